@@ -2,6 +2,7 @@ package org.bolabaden.outrider.plan;
 
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -9,6 +10,7 @@ import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.drain.MaintenancePageSettings;
+import org.bolabaden.outrider.health.drain.SiteHold;
 import org.bolabaden.outrider.health.outliers.BackendsInRotation;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 
@@ -20,19 +22,31 @@ import org.bolabaden.outrider.plan.ServerPlan.Admin;
  * @param forwarding what the proxies need for discovered routes, as the registry has it
  * @param fleet the passed names, and the files beside the rendered ones
  * @param closed the services whose visitors get the maintenance page, also those that have no container now
+ * @param holds the holds of all nodes' running redeploys
  */
 public record Plan(
         long sequence,
         Map<ServiceName, ServicePlan> services,
         NodeForwardingConfig forwarding,
         FleetRoutingPlan fleet,
-        Map<ServiceName, MaintenancePageSettings> closed)
+        Map<ServiceName, MaintenancePageSettings> closed,
+        List<SiteHold> holds)
         implements BackendsInRotation {
     /** The plan before anything is known. */
     public static final Plan EMPTY = new Plan(0, Map.of());
 
     public Plan {
         services = Collections.unmodifiableMap(new LinkedHashMap<>(services));
+    }
+
+    /** Creates a plan in which no site is held. */
+    public Plan(
+            long sequence,
+            Map<ServiceName, ServicePlan> services,
+            NodeForwardingConfig forwarding,
+            FleetRoutingPlan fleet,
+            Map<ServiceName, MaintenancePageSettings> closed) {
+        this(sequence, services, forwarding, fleet, closed, List.of());
     }
 
     /** Creates a plan in which no site is closed. */
@@ -56,18 +70,18 @@ public record Plan(
 
     /** Returns this plan with other plans for its services. */
     public Plan with(Map<ServiceName, ServicePlan> others) {
-        return new Plan(sequence, others, forwarding, fleet, closed);
+        return new Plan(sequence, others, forwarding, fleet, closed, holds);
     }
 
     /** Returns this plan under another number, and without any lowered weight. */
     public Plan atFullWeights(long next) {
         Map<ServiceName, ServicePlan> full = new LinkedHashMap<>(services);
         full.replaceAll((_, service) -> service.atFullWeights());
-        return new Plan(next, full, forwarding, fleet, closed);
+        return new Plan(next, full, forwarding, fleet, closed, holds);
     }
 
     public Plan with(FleetRoutingPlan other) {
-        return new Plan(sequence, services, forwarding, other, closed);
+        return new Plan(sequence, services, forwarding, other, closed, holds);
     }
 
     /** Returns the backends that take sessions in the services that have a single primary. */

@@ -21,6 +21,7 @@ public record PlanToApply(
     public boolean sameAs(PlanToApply other) {
         return plan.services().equals(other.plan.services())
                 && plan.fleet().equals(other.plan.fleet())
+                && plan.holds().equals(other.plan.holds())
                 && running.equals(other.running)
                 && undecided == other.undecided;
     }

@@ -174,7 +174,8 @@ public final class Planner {
                         services,
                         input.registry().forwarding(),
                         FleetRoutingPlan.NONE,
-                        input.drains().at(input.now()).closures()),
+                        input.drains().at(input.now()).closures(),
+                        input.drains().holds()),
                 new PlannerCarryOverState(panic, drained, undrained),
                 again.build().min(Comparator.naturalOrder()));
     }

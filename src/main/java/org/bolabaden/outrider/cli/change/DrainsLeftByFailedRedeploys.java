@@ -13,7 +13,9 @@ record DrainsLeftByFailedRedeploys(List<DrainsJson.Drain> all) {
 
     static DrainsLeftByFailedRedeploys of(List<DrainsJson.Drain> drains, NodeName self) {
         return new DrainsLeftByFailedRedeploys(drains.stream()
-                .filter(drain -> drain.kind().equals("backend") && drain.by().equals(self.value()))
+                .filter(drain ->
+                        (drain.kind().equals("backend") || drain.closes().isPresent())
+                                && drain.by().equals(self.value()))
                 .filter(drain -> drain.reason()
                         .filter(why -> why.equals(RedeployAlertSuppression.REDEPLOY)
                                 || why.startsWith(RedeployAlertSuppression.BROKEN_RELEASE))
@@ -29,6 +31,15 @@ record DrainsLeftByFailedRedeploys(List<DrainsJson.Drain> all) {
 
     /** Returns the drained backends of that name or those services, and the others that failed in the same redeployment. */
     List<String> backends(String name, Set<String> services) {
+        return targets("backend", name, services);
+    }
+
+    /** Returns the closed sites in the same way. */
+    List<String> sites(String name, Set<String> services) {
+        return targets("service", name, services);
+    }
+
+    private List<String> targets(String kind, String name, Set<String> services) {
         Set<String> reasons = new HashSet<>(Set.of(reason(name)));
         all.stream()
                 .filter(drain -> services.contains(service(drain.target())))
@@ -36,13 +47,15 @@ record DrainsLeftByFailedRedeploys(List<DrainsJson.Drain> all) {
                 .filter(why -> why.startsWith(reason("")))
                 .forEach(reasons::add);
         return all.stream()
+                .filter(drain -> drain.kind().equals(kind))
                 .filter(drain -> services.contains(service(drain.target()))
                         || reasons.contains(drain.reason().orElse("")))
                 .map(DrainsJson.Drain::target)
                 .toList();
     }
 
-    static String service(String backend) {
-        return backend.substring(0, backend.indexOf('/'));
+    /** Returns the service of a backend or a site. */
+    static String service(String target) {
+        return target.split("/", 2)[0];
     }
 }

@@ -12,20 +12,27 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.fleet.docker.UnreadyContainer;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.report.api.json.ServiceJson;
+import org.bolabaden.outrider.support.time.Deadline;
 
 /**
  * Waits until the new container of a redeployment answers: the sidecar's checks pass, so does Docker's health check
  * if the container has one, and its page works.
+ *
+ * @param hurried true if requests are waiting. A healthy container's next check may be ten seconds away, which is then too long
  */
 record ReadinessWait(
         SidecarClient sidecar,
         RedeployAffectedBackends target,
         ReplacedContainers containers,
-        RedeploySmokeCheck page) {
+        RedeploySmokeCheck page,
+        boolean hurried) {
     private static final Duration POLL = Duration.ofMillis(250);
     /** Two checks must pass, because the first may have reached the old container while it was stopping. */
     private static final int PROOFS = 2;
+    /** Within this time the sidecar and Traefik have heard of Docker's last event. */
+    private static final Duration SETTLING = Duration.ofSeconds(1);
 
     /** Waits for the new container. Returns empty once it is healthy, or the time waited if the limit ran out first. */
     Optional<Duration> failsAfter(ReadinessDeadline limit) throws InterruptedException {
@@ -33,9 +40,14 @@ record ReadinessWait(
         long start = System.nanoTime();
         Duration waited = Duration.ZERO;
         Map<String, Set<Instant>> passed = new TreeMap<>();
+        Deadline settled = Deadline.after(SETTLING);
         for (ReadinessDeadline left = limit; !left.isOver(); ) {
             Optional<UnreadyContainer> unready = containers.unready();
-            boolean checked = passes(passed, begin);
+            List<ServiceJson.Backend> present = now();
+            if (!areAll(present.stream().filter(ReadinessWait::isHealthy).toList())) {
+                settled = Deadline.after(SETTLING.plus(POLL));
+            }
+            boolean checked = hurried ? settled.hasPassed() : passes(present, passed, begin);
             if (unready.isEmpty() && page.passes() && checked && page.passesNow()) {
                 return Optional.empty();
             }
@@ -50,25 +62,34 @@ record ReadinessWait(
     /**
      * Records the checks that each backend has passed in a row, and returns whether all backends have passed enough.
      */
-    private boolean passes(Map<String, Set<Instant>> passed, Instant begin) {
-        List<ServiceJson.Backend> present = now();
+    private boolean passes(List<ServiceJson.Backend> present, Map<String, Set<Instant>> passed, Instant begin) {
         for (ServiceJson.Backend backend : present) {
             Set<Instant> proofs =
                     passed.computeIfAbsent(RedeployAffectedBackends.id(backend), first -> new HashSet<>());
             backend.lastCheck().filter(check -> check.at().isAfter(begin)).ifPresent(check -> {
                 if (!check.passed()) {
                     proofs.clear();
-                } else if (backend.up()) {
+                } else if (isHealthy(backend)) {
                     proofs.add(check.at());
                 }
             });
         }
-        // A container that publishes another port is another backend, so they are counted and not compared.
         List<ServiceJson.Backend> proven = present.stream()
                 .filter(backend -> passed.getOrDefault(RedeployAffectedBackends.id(backend), Set.of())
                                 .size()
                         >= PROOFS)
                 .toList();
+        return areAll(proven);
+    }
+
+    /** Updates in quick succession make a backend count as flapping, which says nothing of its release. */
+    private static boolean isHealthy(ServiceJson.Backend backend) {
+        return (backend.up() || backend.status().equals(BackendVerdict.Status.HELD.word()))
+                && backend.lastCheck().filter(check -> check.passed()).isPresent();
+    }
+
+    /** A container that publishes another port is another backend, so they are counted and not compared. */
+    private boolean areAll(List<ServiceJson.Backend> proven) {
         return target.services().stream()
                 .allMatch(service -> count(proven, service) >= Math.max(1, count(target.backends(), service)));
     }
@@ -102,20 +123,23 @@ record ReadinessWait(
         return containers
                 .unready()
                 .map(UnreadyContainer::toString)
+                .or(this::gone)
                 .or(page::fault)
                 .orElseGet(this::failedChecks);
     }
 
+    private Optional<String> gone() {
+        return now().stream().allMatch(backend -> backend.status().equals(BackendVerdict.Status.ABSENT.word()))
+                ? Optional.of("its container has exited, or lacks its Traefik labels")
+                : Optional.empty();
+    }
+
     private String failedChecks() {
-        List<ServiceJson.Backend> backends = now();
-        String faults = backends.stream()
+        String faults = now().stream()
                 .flatMap(backend -> backend.lastCheck().stream())
                 .flatMap(check -> check.reason().stream())
                 .distinct()
                 .collect(Collectors.joining(", "));
-        if (backends.isEmpty()) {
-            return "its container has exited, or lacks its Traefik labels; read 'docker compose logs'";
-        }
         return faults.isEmpty() ? "it has not passed two checks yet; give --timeout more time" : faults;
     }
 }

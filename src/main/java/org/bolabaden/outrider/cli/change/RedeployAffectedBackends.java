@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -70,18 +71,26 @@ record RedeployAffectedBackends(
         List<Candidate> here = found.stream().filter(Candidate::isHere).toList();
         List<Candidate> meant = here.isEmpty() ? found : here;
         if (meant.size() > 1
-                && (!here.isEmpty() || left.backends(name, Set.of()).isEmpty())) {
+                && (!here.isEmpty()
+                        || (left.backends(name, Set.of()).isEmpty()
+                                && left.sites(name, Set.of()).isEmpty()))) {
             throw new IOException("'" + name + "' is ambiguous, it matches " + names(meant) + ": name one of them");
         }
         List<ServiceJson.Service> named = meant.size() == 1 ? meant.getFirst().services() : List.of();
-        List<String> leftOut = left.backends(
-                name, named.stream().map(ServiceJson.Service::name).collect(Collectors.toSet()));
-        List<ServiceJson.Service> own = services.stream()
+        Set<String> names = named.stream().map(ServiceJson.Service::name).collect(Collectors.toSet());
+        List<String> leftOut = left.backends(name, names);
+        List<String> closed = left.sites(name, names);
+        List<ServiceJson.Service> own = Stream.concat(services.stream(), removed(closed, services))
                 .filter(service -> (named.contains(service) && !runsOnlyElsewhere(service))
+                        || closed.contains(service.name())
                         || leftOut.stream()
                                 .map(DrainsLeftByFailedRedeploys::service)
                                 .anyMatch(service.name()::equals))
                 .toList();
+        if (own.isEmpty() && !found.isEmpty() && nodes(found).isEmpty()) {
+            throw new IOException("'" + name + "' has no container now; wait for the redeploy that is replacing it,"
+                    + " or else run your command without redeploy");
+        }
         if (own.isEmpty()) {
             throw new IOException(
                     found.isEmpty()
@@ -94,6 +103,40 @@ record RedeployAffectedBackends(
         }
         return new RedeployAffectedBackends(
                 name, own, here.isEmpty() ? List.of() : here.getFirst().routers(), leftOut);
+    }
+
+    /** Returns why a site cannot be redeployed if the name is that of a local-only router or of its host. */
+    static Optional<String> localOnly(String name, List<DiscoveredRoutesJson.Home> routers) {
+        return routers.stream()
+                .filter(home -> home.router().replaceFirst("@.*", "").equals(name.replaceFirst("@.*", ""))
+                        || home.rule().contains("`" + name + "`"))
+                .findFirst()
+                .map(home -> "the requests for " + name + " cannot be held, because its router is local-only ("
+                        + home.reason() + "); run your command without redeploy");
+    }
+
+    /** The sidecar does not list a closed site whose bad release has left no container at all. */
+    private static Stream<ServiceJson.Service> removed(List<String> closed, List<ServiceJson.Service> services) {
+        return closed.stream()
+                .filter(site -> services.stream().map(ServiceJson.Service::name).noneMatch(site::equals))
+                .map(site -> new ServiceJson.Service(
+                        site,
+                        "http",
+                        List.of(),
+                        Optional.empty(),
+                        "",
+                        0,
+                        0,
+                        Optional.empty(),
+                        Optional.empty(),
+                        List.of(),
+                        List.of(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty()));
     }
 
     private static boolean runsOnlyElsewhere(ServiceJson.Service service) {
@@ -150,6 +193,11 @@ record RedeployAffectedBackends(
     /** Returns the name by which the backend is drained. */
     static String id(ServiceJson.Backend backend) {
         return backend.service() + "/" + backend.backend();
+    }
+
+    /** Returns the names of the services. */
+    List<String> names() {
+        return services.stream().map(ServiceJson.Service::name).toList();
     }
 
     /** Returns the target's backends on this node. */

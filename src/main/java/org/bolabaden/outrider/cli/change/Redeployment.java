@@ -10,11 +10,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.cli.command.BaseCommand;
 import org.bolabaden.outrider.cli.terminal.ProgressSpinner;
 import org.bolabaden.outrider.cli.terminal.Terminal;
 import org.bolabaden.outrider.cli.text.DrainText;
+import org.bolabaden.outrider.report.api.json.DrainsJson;
 import org.bolabaden.outrider.report.api.json.DrainsJson.Drain;
 import org.bolabaden.outrider.report.api.json.ServiceJson;
 import org.bolabaden.outrider.report.verdict.RedeployAlertSuppression;
@@ -22,7 +24,7 @@ import org.bolabaden.outrider.support.observe.Traffic;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**
- * Replaces one container: drains it, runs the command, and waits for the new one. At the end it undoes its drains, or
+ * Replaces one container: drains it or holds its requests, runs the command, and waits for the new one. At the end it undoes its drains, or
  * prints how to undo them.
  */
 final class Redeployment {
@@ -47,6 +49,8 @@ final class Redeployment {
     private final RedeployAffectedBackends target;
     private final ReplacedContainers containers;
     private final Manner options;
+    private final HeldRequests requests;
+    private final ClosedSites closed;
     private final String name;
     private final List<String> drained = new ArrayList<>();
 
@@ -58,21 +62,30 @@ final class Redeployment {
      * @param anyway whether to continue although some clients will find no backend
      * @param throughTraefik whether clients come through Traefik, by a file that Outrider writes
      * @param limit how long to wait for the new container; its patience also limits the wait for sessions to end
+     * @param wrapped whether the installer's wrapper prints a container's log
      */
-    record Manner(boolean anyway, boolean throughTraefik, ReadinessDeadline limit) {
+    record Manner(boolean anyway, boolean throughTraefik, ReadinessDeadline limit, boolean wrapped) {
         Duration patience() {
             return limit.patience();
         }
     }
 
     /** Prepares the redeployment. Nothing is changed until {@link #run} is called. */
-    Redeployment(Terminal terminal, SidecarClient sidecar, ReplacedContainers containers, Manner options) {
+    Redeployment(
+            Terminal terminal,
+            SidecarClient sidecar,
+            ReplacedContainers containers,
+            Manner options,
+            HeldRequests requests,
+            ClosedSites closed) {
+        this.requests = requests;
+        this.closed = closed;
         this.terminal = terminal;
         this.sidecar = sidecar;
         this.containers = containers;
         this.target = containers.target();
         this.options = options;
-        this.name = target.services().stream().map(ServiceJson.Service::name).collect(Collectors.joining(", "));
+        this.name = String.join(", ", target.names());
     }
 
     /** Runs the redeployment and returns the exit code. */
@@ -84,6 +97,7 @@ final class Redeployment {
             } catch (Exception failed) {
                 // Clear the interrupt, which would close the connections that are still needed to talk to the sidecar.
                 boolean interrupted = Thread.interrupted() || failed instanceof InterruptedException;
+                requests.release();
                 if (begun) {
                     printStillDrained("interrupted before the health of " + name + " was known");
                 } else {
@@ -94,6 +108,9 @@ final class Redeployment {
                     return BaseCommand.UNHEALTHY;
                 }
                 throw failed;
+            } finally {
+                // After Ctrl-C the program ends with this block.
+                requests.close();
             }
         }
     }
@@ -101,6 +118,7 @@ final class Redeployment {
     private void drain() throws Exception {
         Map<String, Drain> before = drains();
         List<String> alone = target.alone();
+        closed.byOperator().forEach(site -> terminal.say(site + " is closed for maintenance, and stays closed"));
         for (ServiceJson.Backend backend : target.backends()) {
             String one = RedeployAffectedBackends.id(backend);
             if (target.leftOut().contains(one)) {
@@ -173,9 +191,12 @@ final class Redeployment {
 
     private int replace(List<String> command, String typed) throws Exception {
         RedeployFailedRequestsCheck visitors = RedeployFailedRequestsCheck.fromNow(sidecar, target);
-        ReadinessWait answer = new ReadinessWait(sidecar, target, containers, new RedeploySmokeCheck(sidecar, target));
-        Optional<String> goodImage =
-                containers.image().filter(_ -> target.leftOut().isEmpty());
+        ReadinessWait answer = new ReadinessWait(
+                sidecar, target, containers, new RedeploySmokeCheck(sidecar, target), requests.areHeld());
+        Optional<String> goodImage = containers
+                .image()
+                .filter(_ -> target.leftOut().isEmpty() && closed.byBadRelease().isEmpty());
+        requests.hold(options.anyway());
         terminal.say("$ " + typed);
         Process process = new ProcessBuilder(command).inheritIO().start();
         begun = true;
@@ -189,16 +210,69 @@ final class Redeployment {
         drained.addAll(target.leftOut());
         if (failedAfter.isEmpty()) {
             undrain();
-            terminal.say(terminal.good(name + " answers" + (drained.isEmpty() ? "" : ", and is back")));
-            return haveFailed(visitors) && exit == 0 ? BaseCommand.UNHEALTHY : exit;
+            reopen();
+            boolean wasOut = !drained.isEmpty() || !closed.byBadRelease().isEmpty();
+            terminal.say(terminal.good(name + " answers" + (wasOut ? ", and is back" : "")));
+            requests.release();
+            boolean judged = requests.hasSparedAll() && target.names().stream().noneMatch(closed::includes);
+            return judged && haveFailed(visitors) && exit == 0 ? BaseCommand.UNHEALTHY : exit;
         }
         terminal.say(terminal.bad(
                 name + " does not answer after " + failedAfter.get().toSeconds() + " s: " + answer.trouble()));
         keepOut();
+        List<String> shut = keepClosed();
+        requests.release();
+        Optional<String> container = containers.newest();
+        if (container.isPresent()) {
+            new ContainerLog(terminal, options.wrapped()).print(container.get());
+        }
         terminal.say("to roll back, undo your change"
                 + goodImage.map(image -> " (the image was " + image + ")").orElse("")
-                + (drained.isEmpty() ? ", and run: " + typed : ", and repeat this command"));
+                + (drained.isEmpty() && shut.isEmpty() ? ", and run: " + typed : ", and repeat this command"));
         return exit == 0 ? BaseCommand.UNHEALTHY : exit;
+    }
+
+    /** Gives the held sites the maintenance page until a good release, and returns all that have it for a bad one. */
+    private List<String> keepClosed() throws IOException {
+        for (String site : requests.toClose()) {
+            try {
+                // A site's paths close with it.
+                if (!drains().containsKey(site)) {
+                    sidecar.put(
+                            sitePath(site),
+                            JsonNodeFactory.instance
+                                    .objectNode()
+                                    .put("reason", DrainsLeftByFailedRedeploys.reason(target.name()))
+                                    .put("force", true));
+                }
+            } catch (SidecarClient.RefusedException refused) {
+                terminal.say(String.valueOf(refused.getMessage()));
+            }
+        }
+        Map<String, Drain> now = drains();
+        List<String> sites = ClosedSites.among(target.names(), List.copyOf(now.values())).byBadRelease().stream()
+                .flatMap(service -> Stream.ofNullable(now.get(service)).flatMap(drain -> drain.closes().stream()))
+                .map(DrainsJson.ClosedSite::site)
+                .distinct()
+                .toList();
+        if (!sites.isEmpty()) {
+            terminal.say("clients get the maintenance page; to send them to the container anyway: "
+                    + undrainCommands(sites));
+        }
+        return sites;
+    }
+
+    /** A site's other names open with it, so each is looked up anew. */
+    private void reopen() throws IOException {
+        for (String site : closed.byBadRelease()) {
+            if (drains().containsKey(site)) {
+                sidecar.delete(sitePath(site));
+            }
+        }
+    }
+
+    private static String sitePath(String site) {
+        return "/api/v1/drains/" + SidecarClient.encode(site) + "?kind=service";
     }
 
     /** Takes the end off the drains, since a broken release is no better in half an hour. */
@@ -214,7 +288,7 @@ final class Redeployment {
                                 .objectNode()
                                 .put("reason", DrainsLeftByFailedRedeploys.reason(target.name())));
             }
-            terminal.say("it stays drained on this node; to send it traffic anyway: " + undrainCommands());
+            terminal.say("it stays drained on this node; to send it traffic anyway: " + undrainCommands(drained));
         } catch (SidecarClient.RefusedException refused) {
             printStillDrained(String.valueOf(refused.getMessage()));
         }
@@ -266,11 +340,11 @@ final class Redeployment {
         terminal.say(terminal.bad(why));
         if (!drained.isEmpty()) {
             terminal.say("it stays drained on this node for at most " + LONGEST_DRAIN + "; once it is healthy, run: "
-                    + undrainCommands());
+                    + undrainCommands(drained));
         }
     }
 
-    private String undrainCommands() {
-        return drained.stream().map(one -> "outrider undrain " + one).collect(Collectors.joining("; "));
+    private static String undrainCommands(List<String> targets) {
+        return targets.stream().map(one -> "outrider undrain " + one).collect(Collectors.joining("; "));
     }
 }

@@ -71,6 +71,29 @@ record ReplacedContainers(Optional<DockerApi> docker, RedeployAffectedBackends t
         }
     }
 
+    /** Returns the name of the newest container, also if it has crashed. */
+    Optional<String> newest() {
+        try {
+            return docker.isEmpty()
+                    ? Optional.empty()
+                    : docker.get().allContainers().stream()
+                            .filter(container ->
+                                    includes(container) || (target.routers().isEmpty() && namesASite(container)))
+                            .map(Container::place)
+                            .findFirst();
+        } catch (IOException silent) {
+            return Optional.empty();
+        }
+    }
+
+    /** Traefik has forgotten the routers of a container that crashed in an earlier redeploy. */
+    private boolean namesASite(Container container) {
+        return container.labels().entrySet().stream()
+                .filter(label -> label.getKey().startsWith("traefik.http.routers."))
+                .anyMatch(label -> target.services().stream()
+                        .anyMatch(site -> label.getValue().contains("`" + site.name() + "`")));
+    }
+
     boolean includes(Container container) {
         if (words.contains(container.place())) {
             return true;

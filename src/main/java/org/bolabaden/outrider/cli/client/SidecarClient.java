@@ -77,6 +77,11 @@ public final class SidecarClient {
         public boolean isConflict() {
             return status == HttpResponseStatus.CONFLICT.code();
         }
+
+        /** Returns whether the sidecar knows no such thing (status 404). */
+        public boolean isUnknown() {
+            return status == HttpResponseStatus.NOT_FOUND.code();
+        }
     }
 
     /** An HTTP request that the command line sends to the running sidecar. */

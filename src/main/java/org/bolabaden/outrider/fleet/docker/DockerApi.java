@@ -60,6 +60,18 @@ public record DockerApi(Path socket) {
     }
 
     /**
+     * Returns the running and the stopped containers, the newest first.
+     *
+     * @throws IOException as {@link #containers()} does
+     */
+    public List<Container> allContainers() throws IOException {
+        return listAll(version())
+                .valueStream()
+                .map(ContainerListParser::container)
+                .toList();
+    }
+
+    /**
      * The running containers whose own health check does not pass, or has not passed yet.
      *
      * @throws IOException as {@link #containers()} does

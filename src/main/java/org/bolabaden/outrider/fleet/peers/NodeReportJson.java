@@ -40,6 +40,7 @@ import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.drain.LocalDrains;
 import org.bolabaden.outrider.health.drain.RemainingSessions;
+import org.bolabaden.outrider.health.drain.SiteHoldsJson;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.bolabaden.outrider.support.cause.RequestPathStepFault;
@@ -68,6 +69,7 @@ public record NodeReportJson(
         List<DrainJson> drains,
         Optional<Instant> clock,
         List<DrainJson.Id> undrained,
+        Optional<SiteHoldsJson> holds,
         List<InForce> inForce,
         Map<String, Boolean> peers,
         Optional<JsonNode> discovered,
@@ -192,6 +194,7 @@ public record NodeReportJson(
                 DrainJson.made(view.drains()),
                 view.drains().clock().shown(),
                 DrainJson.undrained(view.drains()),
+                SiteHoldsJson.of(view.drains()),
                 sorted(view.left(), InForce::of),
                 peers,
                 view.offers().map(offers -> tree(offers, NodeRouteAdvertisementJson::write)),
@@ -334,10 +337,11 @@ public record NodeReportJson(
                         author,
                         drain.closure()))
                 .toList();
-        return new LocalDrains(
+        LocalDrains told = new LocalDrains(
                 new Drains(made),
                 undrained.stream().map(DrainJson.Id::toId).collect(Collectors.toSet()),
                 clock.map(DrainExpiryClock::showing).orElse(DrainExpiryClock.OURS));
+        return holds.map(some -> some.addedTo(told, author)).orElse(told);
     }
 
     /** Returns the detail of a problem document (RFC 9457) on one line; empty if the bytes are no such document. */

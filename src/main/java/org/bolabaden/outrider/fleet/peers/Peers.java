@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
@@ -24,6 +25,7 @@ import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainId;
 import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.drain.PeerDrainSupplier;
+import org.bolabaden.outrider.health.drain.SiteHold;
 
 /**
  * The other sidecars, as this node sees them. Immutable and pure.
@@ -52,8 +54,27 @@ public final class Peers implements PeerDrainSupplier {
                 ended.addAll(member.view().get().drains().revoked());
             }
         }
-        made = drains;
+        made = drains.holding(members.values().stream().flatMap(Peers::holdsOf).toList());
         revoked = Set.copyOf(ended);
+    }
+
+    /** Unlike a drain, a hold ends with the Outrider that has it. */
+    private static Stream<SiteHold> holdsOf(Peer member) {
+        return member.heardView().filter(_ -> member.up()).stream()
+                .flatMap(view -> view.drains().drains().holds().stream())
+                .map(hold -> SiteHold.locking(hold.id(), member.node(), hold.locked(), hold.held()));
+    }
+
+    /** Returns the peers that answer, and have not confirmed this node's hold yet. An earlier release is not waited for. */
+    public List<NodeName> unawareOf(SiteHold hold) {
+        return members.values().stream()
+                .filter(Peer::up)
+                .filter(member -> member.view()
+                        .flatMap(view -> view.drains().heardHolds())
+                        .filter(heard -> !heard.contains(hold.id()))
+                        .isPresent())
+                .map(Peer::node)
+                .toList();
     }
 
     /** Returns all peers, in the order in which they are configured. */

@@ -13,6 +13,7 @@ import org.bolabaden.outrider.fleet.discovery.DiscoveryStatus;
 import org.bolabaden.outrider.fleet.discovery.RequestDestination;
 import org.bolabaden.outrider.fleet.discovery.advertised.LocalOnlyRouter;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.hops.HaproxyToLocalTraefikHop;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniRouteStatus;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
 import org.bolabaden.outrider.fleet.docker.Container;
@@ -122,6 +123,11 @@ public final class CurrentRoutingQueries {
                                 List.of(now.ownCopies(), docker),
                                 () -> ContainerNamesByService.of(now.ownCopies(), docker))))
                 .orElse(ContainerNamesByService.NONE);
+    }
+
+    /** Returns this node's hop to its own Traefik; empty without discovery. */
+    public Optional<HaproxyToLocalTraefikHop> ownHop() {
+        return routing.get().state().map(state -> new HaproxyToLocalTraefikHop(state.choices()));
     }
 
     /** Returns the node that relays this node's requests for the given one, or empty if they go there directly. */

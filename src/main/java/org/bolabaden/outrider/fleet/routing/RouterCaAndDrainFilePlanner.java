@@ -35,9 +35,13 @@ final class RouterCaAndDrainFilePlanner {
         return files.with(Optional.empty());
     }
 
-    /** Adds the routers with which the other nodes test their hops to this one. They stay as they are until Traefik was read. */
-    RouterCaAndDrainFilePlanner hop(HopProtocolSelector choices) {
-        if (choices.nodes().peers().isEmpty()) {
+    /**
+     * Adds the routers with which the other nodes test their hops to this one. They stay as they are until Traefik was read.
+     *
+     * @param holding true if a redeploy wants to hold requests, for which a node that is alone tests its own hop
+     */
+    RouterCaAndDrainFilePlanner hop(HopProtocolSelector choices, boolean holding) {
+        if (choices.nodes().peers().isEmpty() && !holding) {
             routers.put(OutriderOwnedRouterFile.HOP, Optional.empty());
         } else if (!choices.ownEntryPoints().isEmpty()) {
             Optional<Endpoint> listener =

@@ -152,11 +152,13 @@ record RoutingDecisionAssembler(
         }
         String authorities = facts.own().authorities();
         OptionalInt relayPort = facts.own().relayPort();
+        boolean holding =
+                facts.drains().holds().stream().anyMatch(hold -> !hold.held().isEmpty());
         return steps.of(
                 PlannedRouterCaAndDrainFiles.class,
-                List.of(files, choices, moves.hops(), challenges, relayPort, passed, authorities),
+                List.of(files, choices, moves.hops(), challenges, relayPort, passed, authorities, holding),
                 () -> new RouterCaAndDrainFilePlanner(files.settings())
-                        .hop(choices.with(moves.hops()))
+                        .hop(choices.with(moves.hops()), holding)
                         .challenges(challenges, relayPort)
                         .passed(passed)
                         .with(NodeCaCertificates.wantedCopy(files.settings(), moves.hops(), authorities)));

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -40,13 +41,11 @@ public final class LiveRouterQuery {
         this.wakePoller = wakePoller;
     }
 
-    /**
-     * Blocks until the poller has read the routers; empty if the API does not answer. Only one thread may call this at
-     * a time.
-     */
+    /** Blocks until the poller has read the routers; empty if the API does not answer. */
     public Optional<Reading> read() throws InterruptedException {
-        CompletableFuture<Optional<Reading>> answer = new CompletableFuture<>();
-        pendingRequest.set(answer);
+        CompletableFuture<Optional<Reading>> own = new CompletableFuture<>();
+        CompletableFuture<Optional<Reading>> answer =
+                Objects.requireNonNullElse(pendingRequest.compareAndExchange(null, own), own);
         wakePoller.run();
         try {
             return answer.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
@@ -55,7 +54,7 @@ public final class LiveRouterQuery {
         }
     }
 
-    /** Reads the routers for the thread that waits in {@link #read}, if there is one. */
+    /** Reads the routers for the threads that wait in {@link #read}, if there are any. */
     void answer(Optional<TraefikApi> api) {
         CompletableFuture<Optional<Reading>> asked = pendingRequest.getAndSet(null);
         if (asked != null) {

@@ -27,6 +27,7 @@ public final class DrainManager implements FailedWriteRetrier {
     private final EventSink events;
     private final InstantSource clock;
     private final Supplier<Duration> steps;
+    private final SiteHolds holds;
     private final Object changing = new Object();
     private final BackgroundWriter disk = new BackgroundWriter("drains-file");
     // This node's drains, written under the lock "changing". Expired ones may remain until the next plan.
@@ -62,6 +63,7 @@ public final class DrainManager implements FailedWriteRetrier {
         this.others = others;
         this.events = events;
         this.clock = clock;
+        this.holds = new SiteHolds(() -> others.get().made().holds(), clock);
         this.stateWriter = new FailureReportingStateWriter(events, "a restart now would forget what is drained");
         this.held = new DrainsWithClockOffset(read(), steps.get());
     }
@@ -94,7 +96,17 @@ public final class DrainManager implements FailedWriteRetrier {
         return own().drains()
                 .without(elsewhere.revoked())
                 .and(elsewhere.made().without(own().revoked()).without(elsewhere.revoked()))
-                .at(now);
+                .at(now)
+                .holding(holds.inForce());
+    }
+
+    public SiteHolds holds() {
+        return holds;
+    }
+
+    /** Returns what this node tells its peers of its drains and holds. Never blocks. */
+    public LocalDrains told() {
+        return holds.addedTo(own()).toldAt(clock.instant());
     }
 
     /** Removes the local drains that have expired or were ended on another node, and returns the drains in force. */

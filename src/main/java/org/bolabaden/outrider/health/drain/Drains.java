@@ -20,8 +20,9 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
  * A set of drains from any nodes, with at most one for each target and originating node. Immutable.
  *
  * @param all the drains, sorted by target
+ * @param holds the holds of running redeploys, which take no backend out
  */
-public record Drains(List<Drain> all) {
+public record Drains(List<Drain> all, List<SiteHold> holds) {
     private static final int FEW = 32;
     private static final Comparator<DrainTarget> BY_TARGET =
             Comparator.comparing(DrainTarget::kind).thenComparing(DrainTarget::toString);
@@ -37,6 +38,17 @@ public record Drains(List<Drain> all) {
 
     public Drains {
         all = all.stream().sorted(ORDER).toList();
+        holds = List.copyOf(holds);
+    }
+
+    /** Creates a set without holds. */
+    public Drains(List<Drain> all) {
+        this(all, List.of());
+    }
+
+    /** Returns a copy with these holds instead. */
+    public Drains holding(List<SiteHold> others) {
+        return holds.equals(others) ? this : new Drains(all, others);
     }
 
     /** Returns a copy with this drain, which replaces any drain of the same node for the same target. */
@@ -45,22 +57,24 @@ public record Drains(List<Drain> all) {
         more.removeIf(
                 other -> other.target().equals(drain.target()) && other.by().equals(drain.by()));
         more.add(drain);
-        return new Drains(more);
+        return new Drains(more, holds);
     }
 
     /** Returns a copy without the drains of this target. */
     public Drains without(DrainTarget target) {
         return new Drains(
-                all.stream().filter(drain -> !drain.target().equals(target)).toList());
+                all.stream().filter(drain -> !drain.target().equals(target)).toList(), holds);
     }
 
     /** Returns a copy without the revoked drains. */
     public Drains without(Set<DrainId> revoked) {
         return all.isEmpty() || revoked.isEmpty()
                 ? this
-                : new Drains(all.stream()
-                        .filter(drain -> !revoked.contains(drain.id()))
-                        .toList());
+                : new Drains(
+                        all.stream()
+                                .filter(drain -> !revoked.contains(drain.id()))
+                                .toList(),
+                        holds);
     }
 
     /** Returns the union of these drains and the others. */
@@ -74,14 +88,14 @@ public record Drains(List<Drain> all) {
 
     /** Returns a copy in which each drain ends later by the given time. */
     Drains later(Duration by) {
-        return new Drains(all.stream().map(drain -> drain.later(by)).toList());
+        return new Drains(all.stream().map(drain -> drain.later(by)).toList(), holds);
     }
 
     /** Returns the drains that have not expired at that instant. */
     public Drains at(Instant now) {
         return all.stream().noneMatch(drain -> drain.isOver(now))
                 ? this
-                : new Drains(all.stream().filter(drain -> !drain.isOver(now)).toList());
+                : new Drains(all.stream().filter(drain -> !drain.isOver(now)).toList(), holds);
     }
 
     /** Returns the drains that have expired at that instant. */
@@ -89,10 +103,10 @@ public record Drains(List<Drain> all) {
         return all.stream().filter(drain -> drain.isOver(now)).toList();
     }
 
-    /** Returns when the next drain expires after that instant; empty if none does. */
+    /** Returns when the next drain or hold expires after that instant; empty if none does. */
     public Optional<Instant> nextEnd(Instant now) {
-        return all.stream()
-                .flatMap(drain -> drain.until().stream())
+        return Stream.concat(all.stream().map(Drain::until), holds.stream().map(SiteHold::until))
+                .flatMap(Optional::stream)
                 .filter(end -> end.isAfter(now))
                 .min(Comparator.naturalOrder());
     }

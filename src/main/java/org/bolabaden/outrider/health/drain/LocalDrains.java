@@ -3,6 +3,8 @@ package org.bolabaden.outrider.health.drain;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -12,13 +14,20 @@ import java.util.stream.Collectors;
  * @param drains the drains that were made there
  * @param revoked the other nodes' drains that were ended there
  * @param clock the clock that the drains' ends refer to
+ * @param heardHolds in a report, the ids of the other nodes' holds that are known there; empty for a release without holds
  */
-public record LocalDrains(Drains drains, Set<DrainId> revoked, DrainExpiryClock clock) {
+public record LocalDrains(
+        Drains drains, Set<DrainId> revoked, DrainExpiryClock clock, Optional<Set<String>> heardHolds) {
     /** The state of a node without drains or undrains. */
     public static final LocalDrains NONE = new LocalDrains(Drains.NONE, Set.of());
 
     public LocalDrains {
         revoked = Set.copyOf(revoked);
+    }
+
+    /** Creates local drains that say nothing of holds. */
+    public LocalDrains(Drains drains, Set<DrainId> revoked, DrainExpiryClock clock) {
+        this(drains, revoked, clock, Optional.empty());
     }
 
     /** Creates local drains whose ends refer to this node's clock. */
@@ -32,7 +41,8 @@ public record LocalDrains(Drains drains, Set<DrainId> revoked, DrainExpiryClock 
      */
     public LocalDrains toldAt(Instant now) {
         return drains.all().stream().anyMatch(drain -> drain.until().isPresent())
-                ? new LocalDrains(drains, revoked, DrainExpiryClock.showing(now.truncatedTo(ChronoUnit.SECONDS)))
+                ? new LocalDrains(
+                        drains, revoked, DrainExpiryClock.showing(now.truncatedTo(ChronoUnit.SECONDS)), heardHolds)
                 : this;
     }
 
@@ -46,7 +56,12 @@ public record LocalDrains(Drains drains, Set<DrainId> revoked, DrainExpiryClock 
             return this;
         }
         DrainExpiryClock here = clock.comparedWith(now, earlier.clock);
-        return new LocalDrains(drains.later(here.moved()), revoked, here);
+        return new LocalDrains(drains.later(here.moved()), revoked, here, heardHolds);
+    }
+
+    /** Returns a copy with the node's own holds, and the ids of those that it has heard of. */
+    LocalDrains holding(List<SiteHold> own, Set<String> heard) {
+        return new LocalDrains(drains.holding(own), revoked, clock, Optional.of(Set.copyOf(heard)));
     }
 
     /** Returns a copy with these drains instead. */

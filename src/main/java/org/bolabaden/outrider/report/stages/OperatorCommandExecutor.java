@@ -85,6 +85,12 @@ public record OperatorCommandExecutor(SidecarComponents stages, Consumer<Boolean
         return stages.outputs().statuses();
     }
 
+    /** Brings the outputs up to date with a change of the holds, without the usual pause between two rewrites. Blocks. */
+    void renderNow() {
+        awaitNewPlan();
+        render(false);
+    }
+
     private static boolean isOfOrAfter(Configuration planned, Configuration wanted) {
         return planned.equals(wanted) || planned.at().isAfter(wanted.at());
     }
@@ -203,7 +209,7 @@ public record OperatorCommandExecutor(SidecarComponents stages, Consumer<Boolean
     }
 
     /** Waits for a new plan, so that the operator's next query shows the change. */
-    private void awaitNewPlan() {
+    void awaitNewPlan() {
         // The proxies and the peers get the change at once. Only the operator waits for the routing, which may be busy.
         stages.planner().replan();
         stages.peers().publishSoon();

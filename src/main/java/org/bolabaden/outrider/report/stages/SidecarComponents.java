@@ -234,7 +234,7 @@ public record SidecarComponents(
                 registry.running().at(),
                 health.isolation().map(SuspectedPartition::reason),
                 health.summary(running.registry()),
-                drains.own().toldAt(Instant.now()),
+                drains.told(),
                 DrainingSessionsCounter.of(drains.inForce(), drainable(), this::busy),
                 peers.fleet());
         return report.offering(own.offers(), own.containers(), deadProxies())

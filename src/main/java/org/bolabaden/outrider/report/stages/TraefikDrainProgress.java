@@ -24,8 +24,10 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainId;
 import org.bolabaden.outrider.health.drain.MaintenancePageSettings;
+import org.bolabaden.outrider.health.drain.SiteHold;
 import org.bolabaden.outrider.health.probe.socket.TcpConnectionIdleTimes;
 import org.bolabaden.outrider.health.probe.socket.TcpInfoReader;
+import org.bolabaden.outrider.health.ratelimit.TraefikProbeRateLimiter;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.plan.ServerPlan;
@@ -94,6 +96,26 @@ public final class TraefikDrainProgress {
 
     private static boolean isClosed(SidecarComponents stages, Service service) {
         return stages.drains().inForce().closures().containsKey(service.name());
+    }
+
+    /** Counts the requests that run in this node's containers behind the route. */
+    long running(SidecarComponents stages, DiscoveredRoute route) {
+        return poller.running()
+                .map(traefik -> labelled(route, false, stages, traefik))
+                .map(containers -> running(containers, connections(List.of(containers))))
+                .orElse(0L);
+    }
+
+    /** Returns whether Traefik has loaded routers of the hold; empty if its API does not answer. Blocks. */
+    Optional<Boolean> holds(SiteHold hold) throws InterruptedException {
+        return poller.allRouters()
+                .read()
+                .map(loaded -> loaded.routers().stream()
+                        .anyMatch(router -> router.enabled() && router.name().contains(hold.traefikName())));
+    }
+
+    TraefikProbeRateLimiter budget() {
+        return poller.budget();
     }
 
     /** Returns the URLs of this node's containers behind the route. */

@@ -74,6 +74,8 @@ public final class EventNames {
             "haproxy_traffic_fault",
             "haproxy_up",
             "haproxy_worker_changed",
+            "hold_ended",
+            "hold_started",
             "holder_changed",
             "hop_lost",
             "hop_proven",

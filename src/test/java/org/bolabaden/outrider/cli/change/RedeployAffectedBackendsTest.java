@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.cli.client.ApiJsonMapper;
 import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.report.api.json.DiscoveredRoutesJson;
 import org.bolabaden.outrider.report.api.json.DiscoveredRoutesJson.Application;
 import org.bolabaden.outrider.report.api.json.DrainsJson;
 import org.bolabaden.outrider.report.api.json.ServiceJson.Service;
@@ -105,6 +106,56 @@ class RedeployAffectedBackendsTest {
 
         assertThat(target.services()).isEqualTo(elsewhere.subList(0, 2));
         assertThat(target.leftOut()).containsExactly("shop.example.org/node1:80", "cart.example.org/node1:80");
+    }
+
+    @Test
+    void aClosedSiteWhoseBadReleaseLeftNoContainerIsFoundByTheNameThatWasTyped() throws IOException {
+        List<DrainsJson.Drain> drains = List.of(
+                closed("forum.example.org", DrainsLeftByFailedRedeploys.reason("board")),
+                closed("blog.example.org", "a migration"));
+
+        RedeployAffectedBackends target = RedeployAffectedBackends.find(
+                "board", services, List.of(), DrainsLeftByFailedRedeploys.of(drains, new NodeName("node1")));
+
+        assertThat(target.names()).containsExactly("forum.example.org");
+        assertThat(ClosedSites.among(List.of("forum.example.org", "blog.example.org", "shop.example.org"), drains))
+                .isEqualTo(new ClosedSites(List.of("blog.example.org"), List.of("forum.example.org")));
+    }
+
+    @Test
+    void aSiteWhoseContainerIsBeingReplacedIsNotSaidToRunElsewhere() {
+        assertThatThrownBy(() -> RedeployAffectedBackends.find(
+                        "shop", List.of(), applications, new DrainsLeftByFailedRedeploys(List.of())))
+                .hasMessageStartingWith("'shop' has no container now; wait for the redeploy");
+    }
+
+    @Test
+    void aLocalOnlySiteIsToldWhyItCannotBeHeld() {
+        List<DiscoveredRoutesJson.Home> routers =
+                List.of(new DiscoveredRoutesJson.Home("logs@docker", "Host(`logs.example.org`)", "its label says so"));
+
+        for (String name : List.of("logs", "logs@docker", "logs.example.org")) {
+            assertThat(RedeployAffectedBackends.localOnly(name, routers).orElseThrow())
+                    .contains("cannot be held", "its label says so");
+        }
+        assertThat(RedeployAffectedBackends.localOnly("example.org", routers)).isEmpty();
+    }
+
+    private static DrainsJson.Drain closed(String site, String reason) throws IOException {
+        return ApiJsonMapper.read(
+                new ObjectMapper()
+                        .valueToTree(Map.of(
+                                "target",
+                                site,
+                                "kind",
+                                "service",
+                                "by",
+                                "node1",
+                                "reason",
+                                reason,
+                                "closes",
+                                Map.of("site", site))),
+                DrainsJson.Drain.class);
     }
 
     private static DrainsJson.Drain failed(String site, String node, String typed) throws IOException {

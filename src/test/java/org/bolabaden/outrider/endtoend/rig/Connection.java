@@ -8,6 +8,7 @@ import java.net.Socket;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
@@ -44,6 +45,12 @@ public final class Connection implements AutoCloseable {
             plain.close();
             throw failed;
         }
+    }
+
+    /** Lets each answer take that long. */
+    public Connection waitingUpTo(Duration patience) throws IOException {
+        plain.setSoTimeout((int) patience.toMillis());
+        return this;
     }
 
     public Answer exchange(Visit visit) throws IOException {

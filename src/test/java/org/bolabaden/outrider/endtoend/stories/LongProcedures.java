@@ -125,14 +125,11 @@ class LongProcedures {
     void aCrashingUpdateOfTheOnlyCopyIsUndone() {
         run(alder, "wiki");
         awaitCopies("wiki", alder, alder);
-        String anyway = Operator.printed(
-                alder.outrider().run("redeploy", "wiki", "--", "true").text(), "confirmation, add (\\S+)");
         assertThat(on(alder)
-                        .redeploys(() -> crash("wiki"), anyway, "--timeout=8s", "wiki")
+                        .redeploys(() -> crash("wiki"), "--timeout=8s", "wiki")
                         .exit())
                 .isOne();
-        assertThat(on(alder).redeploys(() -> run(alder, "wiki"), anyway, "wiki").text())
-                .contains("wiki.example.org answers");
+        assertThat(on(alder).redeploys(() -> run(alder, "wiki"), "wiki").text()).contains("wiki.example.org answers");
         awaitCopies("wiki", alder, alder);
     }
 

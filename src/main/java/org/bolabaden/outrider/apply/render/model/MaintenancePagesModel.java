@@ -4,20 +4,25 @@ import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingHeaders;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.drain.DrainRequest;
+import org.bolabaden.outrider.health.drain.SiteHold;
 import org.bolabaden.outrider.support.observe.HtmlEscaper;
 
 /**
  * The sites that are closed, as templates see them. Traefik answers 503 by itself, and takes the page's text from HAProxy.
  *
  * @param bind where HAProxy serves the pages to Traefik; empty if it does not
+ * @param held the routers whose requests wait in HAProxy while a redeploy replaces their container
  */
 @RegisterForReflection(ignoreNested = false)
-public record MaintenancePagesModel(String bind, List<Page> pages, List<ClosingRouter> routers) {
+public record MaintenancePagesModel(
+        String bind, List<Page> pages, List<ClosingRouter> routers, List<HoldingRouter> held) {
 
     /** The model in which all sites are open. */
-    public static final MaintenancePagesModel NONE = new MaintenancePagesModel("", List.of(), List.of());
+    public static final MaintenancePagesModel NONE = new MaintenancePagesModel("", List.of(), List.of(), List.of());
 
     /** The value of {@code Retry-After}, in seconds. */
     public int retryAfter() {
@@ -29,13 +34,38 @@ public record MaintenancePagesModel(String bind, List<Page> pages, List<ClosingR
         return RouterCoexistenceRules.ABOVE_LABELS + 100;
     }
 
+    /** The priority of the holding routers. A site that is closed stays so. */
+    public int holdPriority() {
+        return priority() - 1;
+    }
+
+    /** One element for each pause of a waiting request. */
+    public List<Integer> pauses() {
+        return IntStream.range(0, SiteHold.PAUSES).boxed().toList();
+    }
+
+    /** How many requests of one hold may wait. */
+    public int maxWaiting() {
+        return SiteHold.MAX_WAITING;
+    }
+
+    /** The mark of a request that has been held. */
+    public String released() {
+        return NodeForwardingHeaders.RELEASED;
+    }
+
+    /** The page without a message, which a template must quote. */
+    public String usualHtml() {
+        return Page.html(Page.USUAL);
+    }
+
     /** Returns the page of that service; none if it is open. */
     public List<Page> of(String service) {
         return pages.stream().filter(page -> page.service().equals(service)).toList();
     }
 
     MaintenancePagesModel unbound() {
-        return new MaintenancePagesModel("", pages, routers);
+        return new MaintenancePagesModel("", pages, routers, List.of());
     }
 
     /**
@@ -61,8 +91,11 @@ public record MaintenancePagesModel(String bind, List<Page> pages, List<ClosingR
                             !Character.isISOControl(character) && Character.getType(character) != Character.SURROGATE)
                     .mapToObj(Character::toString)
                     .collect(Collectors.joining());
-            String escaped = text.codePoints().mapToObj(Page::escaped).collect(Collectors.joining());
-            return new Page(service.value(), BEGINNING + escaped + "</p></html>", text);
+            return new Page(service.value(), html(text), text);
+        }
+
+        private static String html(String text) {
+            return BEGINNING + text.codePoints().mapToObj(Page::escaped).collect(Collectors.joining()) + "</p></html>";
         }
 
         private static String escaped(int character) {
@@ -82,4 +115,17 @@ public record MaintenancePagesModel(String bind, List<Page> pages, List<ClosingR
      */
     public record ClosingRouter(
             String name, String service, String rule, String entryPoint, boolean tls, String options) {}
+
+    /**
+     * A router of Traefik that hands the requests of a held service to HAProxy.
+     *
+     * @param to the value of X-Outrider-To: {@code KEY/BACKEND/HOLD/LAST-SECOND/PAUSE-MS/SERVER/ADDRESS/PORT}
+     */
+    public record HoldingRouter(ClosingRouter router, String to) {
+        /** Leaves out the key. */
+        @Override
+        public String toString() {
+            return router.toString();
+        }
+    }
 }

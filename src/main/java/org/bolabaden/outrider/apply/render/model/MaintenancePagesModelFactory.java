@@ -10,6 +10,7 @@ import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.ForwardingRouterSettings;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingBackendNames;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingHeaders;
 import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
@@ -22,27 +23,35 @@ import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
 import org.bolabaden.outrider.fleet.traefik.model.HostToRegexpRewriter;
 import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
 import org.bolabaden.outrider.health.drain.MaintenancePageSettings;
+import org.bolabaden.outrider.health.drain.SiteHold;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 
 /**
- * Derives the pages and routers of the closed sites from a plan. Pure.
+ * Derives the pages and routers of the closed and the held sites from a plan. Pure.
  *
  * <p>A closing router stands above all others, so that a container which starts meanwhile gets no visitor. The site's own routers stay,
  * and with them its certificate.
+ *
+ * <p>A holding router stands there too, and outlasts the container's own. It does not take the requests that HAProxy returns, which
+ * are then routed as ever. So it needs no copy of the site's middlewares, and cannot bypass one.
  */
 record MaintenancePagesModelFactory(
         Plan plan, NodeSettings settings, RouterCoexistenceRules beside, TraefikRules rules, List<ServiceModel> http) {
     private static final String CHALLENGE =
             "Method(`GET`) && PathRegexp(`^/[.]well-known/acme-challenge/[A-Za-z0-9_-]+$`)";
 
+    private static final String PROBE = "HeaderRegexp(`User-Agent`, `^outrider/`)";
+
     /** The requests of a site at one entry point. */
     private record Entrance(String rule, String entryPoint, boolean tls, String options) {}
 
     MaintenancePagesModel model() {
-        if (plan.closed().isEmpty()) {
+        List<MaintenancePagesModel.HoldingRouter> held =
+                plan.holds().stream().flatMap(this::holding).toList();
+        if (plan.closed().isEmpty() && held.isEmpty()) {
             return MaintenancePagesModel.NONE;
         }
         List<MaintenancePagesModel.Page> pages = new ArrayList<>();
@@ -58,7 +67,58 @@ record MaintenancePagesModelFactory(
                         name, service.value(), at.rule(), at.entryPoint(), at.tls(), at.options()));
             }
         });
-        return new MaintenancePagesModel(bind(), pages, routers);
+        return new MaintenancePagesModel(pages.isEmpty() ? "" : bind(), pages, routers, held);
+    }
+
+    private Stream<MaintenancePagesModel.HoldingRouter> holding(SiteHold hold) {
+        return hold.held().stream()
+                .flatMap(name -> Stream.ofNullable(plan.services().get(name)))
+                .map(ServicePlan::service)
+                .flatMap(service -> service.route().stream()
+                        .flatMap(route -> route.variants().stream()
+                                .flatMap(variant -> holding(hold, service.name(), route, variant).stream())));
+    }
+
+    private Optional<MaintenancePagesModel.HoldingRouter> holding(
+            SiteHold hold, ServiceName service, DiscoveredRoute route, ForwardingRouterSettings variant) {
+        String name = hold.traefikName() + ":" + variant.scheme().word() + ":" + service;
+        return destination(hold, variant.scheme(), route.http2())
+                .flatMap(to -> entrance(route, variant, heldRule(route, variant))
+                        .map(at -> new MaintenancePagesModel.HoldingRouter(
+                                new MaintenancePagesModel.ClosingRouter(
+                                        name, service.value(), at.rule(), at.entryPoint(), at.tls(), at.options()),
+                                to)));
+    }
+
+    /** Other containers' paths do not wait, and neither do the checks that tell when the new container serves. */
+    private String heldRule(DiscoveredRoute route, ForwardingRouterSettings variant) {
+        return narrowed(
+                route.rule(),
+                Stream.of(
+                                openAbove(route.host().text(), route.rule(), variant.scheme(), variant.priority()),
+                                variant.except().stream()
+                                        .filter(_ -> route.host().isPattern()),
+                                Stream.of(
+                                        HopCountRouterRules.header(
+                                                NodeForwardingHeaders.MARK, NodeForwardingHeaders.RELEASED),
+                                        PROBE))
+                        .flatMap(others -> others));
+    }
+
+    private static Optional<String> destination(SiteHold hold, EntryPointScheme scheme, boolean http2) {
+        return hold.limit()
+                .flatMap(limit -> hold.wayBack()
+                        .flatMap(way -> way.own(scheme)
+                                .map(own -> String.join(
+                                        "/",
+                                        way.key(),
+                                        NodeForwardingBackendNames.HOLD,
+                                        hold.id(),
+                                        String.valueOf(limit.endSecond()),
+                                        String.valueOf(limit.pause().toMillis()),
+                                        scheme.word() + (http2 ? ":h2" : ""),
+                                        own.address().host(),
+                                        String.valueOf(own.address().port())))));
     }
 
     /** A host's routers at an internal entry point, or for plain HTTP, may be part of no service. */
@@ -127,6 +187,10 @@ record MaintenancePagesModelFactory(
                         Stream.concat(
                                 openAbove(route.host().text(), route.rule(), variant.scheme(), variant.priority()),
                                 variant.except().stream()));
+        return entrance(route, variant, rule);
+    }
+
+    private Optional<Entrance> entrance(DiscoveredRoute route, ForwardingRouterSettings variant, String rule) {
         return PeerForwardingEntryPoint.of(variant.scheme(), route.here(), settings.traefik())
                 .map(at -> {
                     HostMatcherSyntaxSelector.OfRoute tls = beside.forms()
@@ -234,7 +298,6 @@ record MaintenancePagesModelFactory(
         return plan.forwarding().marks().all().stream()
                 .map(mark -> HopCountRouterRules.header(NodeForwardingHeaders.MARK, mark.header()))
                 .reduce((one, other) -> one + " || " + other)
-                .map(marked ->
-                        HopCountRouterRules.TWICE + " && HeaderRegexp(`User-Agent`, `^outrider/`) && (" + marked + ")");
+                .map(marked -> HopCountRouterRules.TWICE + " && " + PROBE + " && (" + marked + ")");
     }
 }

@@ -2,6 +2,7 @@ package org.bolabaden.outrider.apply.render.model;
 
 import java.net.URI;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +39,7 @@ final class PeerForwardingRouterFactory {
     private final Set<String> takenNames;
     private final HostMatcherSyntaxSelector forms;
     private final MissingServices gone;
+    private final Map<ServiceName, NodeName> heldAt = new HashMap<>();
 
     /**
      * A router before it is joined with others.
@@ -52,6 +54,7 @@ final class PeerForwardingRouterFactory {
         this.settings = settings;
         this.takenNames = beside.takenNames();
         this.forms = beside.forms();
+        plan.holds().forEach(hold -> hold.held().forEach(service -> heldAt.put(service, hold.by())));
     }
 
     /**
@@ -88,7 +91,10 @@ final class PeerForwardingRouterFactory {
                 maker.takenNames,
                 maker.forms));
         for (ServicePlan service : discovered) {
-            for (Made made : last.of(service.service().name(), service, () -> maker.routers(service, many))) {
+            for (Made made : last.of(
+                    service.service().name(),
+                    List.of(service, maker.holder(service)),
+                    () -> maker.routers(service, many))) {
                 made.form()
                         .map(form -> alike.computeIfAbsent(form, _ -> new ArrayList<>()))
                         .orElse(all)
@@ -177,7 +183,9 @@ final class PeerForwardingRouterFactory {
             DiscoveredRoute route,
             ForwardingRouterSettings variant,
             PeerForwardingEntryPoint entryPoint) {
-        List<ServerPlan> others = others(plan, variant);
+        Optional<ServerPlan> holder = holder(plan)
+                .filter(server -> variant.edges().containsKey(server.backend().node()));
+        List<ServerPlan> others = holder.map(List::of).orElseGet(() -> others(plan, variant));
         Optional<NodeForwardingConfig.Listener> listener = variant.hopKind() == ForwardingRouterSettings.HopKind.HEADERS
                         || hasLostAllCopies(plan)
                         || (isOutOfTurn(plan) && others.isEmpty())
@@ -187,6 +195,7 @@ final class PeerForwardingRouterFactory {
         // visitors.
         List<PeerForwardingRouter.Place> places = listener.map(
                         own -> List.of(new PeerForwardingRouter.Place(own.url().toString(), 1, "")))
+                .or(() -> holder.map(server -> List.of(place(server, route, variant, 1, false))))
                 .orElseGet(() -> places(others, route, variant, plan.options().countedApart()));
         boolean raised = isPassedOver(plan)
                 && (others.stream().anyMatch(PeerForwardingRouterFactory::isUp)
@@ -214,7 +223,9 @@ final class PeerForwardingRouterFactory {
                 tls.form(),
                 places.stream().anyMatch(place -> place.url().startsWith("https:")) ? route.askedName() : "",
                 caFile(plan.service()),
-                listener.map(own -> request(own, plan, route, variant, dead)).orElse(""),
+                listener.map(own -> holder.map(server -> request(own, server, route, variant))
+                                .orElseGet(() -> request(own, plan, route, variant, dead)))
+                        .orElse(""),
                 route.http2(),
                 plan.service().balance().key(),
                 route.sticky() && listener.isEmpty(),
@@ -225,6 +236,28 @@ final class PeerForwardingRouterFactory {
                 SpilloverRouter.of(forwarding, plan, route, variant),
                 dead,
                 places);
+    }
+
+    /** Returns the other node that holds the service's requests, while its container is away. It gets them all the same. */
+    private Optional<ServerPlan> holder(ServicePlan plan) {
+        NodeName node = heldAt.get(plan.service().name());
+        return node == null
+                        || plan.service().hasLocal()
+                        || plan.servers().stream().anyMatch(PeerForwardingRouterFactory::isUp)
+                ? Optional.empty()
+                : plan.servers().stream()
+                        .filter(server -> server.backend().node().equals(node) && !server.is(Order.BLOCK))
+                        .findFirst();
+    }
+
+    /** Returns the value of X-Outrider-To that leads to one node, whatever the service's pool has. */
+    private static String request(
+            NodeForwardingConfig.Listener listener,
+            ServerPlan server,
+            DiscoveredRoute route,
+            ForwardingRouterSettings variant) {
+        String node = NodeForwardingBackendNames.ofNode(server.backend().node(), variant.scheme(), route.http2());
+        return NodeForwardingBackendNames.request(listener.key(), node, node);
     }
 
     /**
@@ -355,14 +388,24 @@ final class PeerForwardingRouterFactory {
                 .mapToInt(server -> server.weight().value())
                 .reduce(0, PeerForwardingRouterFactory::commonDivisor);
         return asked.stream()
-                .map(server -> new PeerForwardingRouter.Place(
-                        written(
-                                Objects.requireNonNull(
-                                        variant.edges().get(server.backend().node())),
-                                route.http2()),
+                .map(server -> place(
+                        server,
+                        route,
+                        variant,
                         up.isEmpty() ? 1 : server.weight().value() / unit,
-                        apart ? server.backend().id().serverName() : ""))
+                        apart))
                 .toList();
+    }
+
+    private static PeerForwardingRouter.Place place(
+            ServerPlan server, DiscoveredRoute route, ForwardingRouterSettings variant, int weight, boolean apart) {
+        return new PeerForwardingRouter.Place(
+                written(
+                        Objects.requireNonNull(
+                                variant.edges().get(server.backend().node())),
+                        route.http2()),
+                weight,
+                apart ? server.backend().id().serverName() : "");
     }
 
     private static int commonDivisor(int one, int other) {

@@ -34,7 +34,7 @@ final class PeerHopModelFactory {
 
     static HopModel of(Plan plan, NodeSettings.Traefik settings, RouterCoexistenceRules routers) {
         NodeForwardingConfig forwarding = plan.forwarding();
-        Optional<NodeForwardingConfig.Listener> listener = forwarding.listener();
+        Optional<NodeForwardingConfig.Listener> listener = forwarding.listener().or(() -> forHolds(plan));
         List<NodeForwardingConfig.Target> targets =
                 listener.map(NodeForwardingConfig.Listener::targets).orElse(List.of());
         List<HopModel.Backend> pools = plan.services().values().stream()
@@ -67,6 +67,15 @@ final class PeerHopModelFactory {
                         : targets.stream().map(target -> server(target, false)).toList(),
                 listener.map(own -> turns(plan, own)).orElse(OneAtATimeModel.NONE),
                 refusals(plan, settings, routers));
+    }
+
+    /** A node without a hop to other nodes listens only while it has a hold. */
+    private static Optional<NodeForwardingConfig.Listener> forHolds(Plan plan) {
+        return plan.holds().stream()
+                .flatMap(hold -> hold.wayBack().stream())
+                .findFirst()
+                .map(way -> new NodeForwardingConfig.Listener(
+                        way.bind(), way.key(), way.ca(), way.nodes(), List.of(), List.of(), List.of()));
     }
 
     private static OneAtATimeModel turns(Plan plan, NodeForwardingConfig.Listener listener) {

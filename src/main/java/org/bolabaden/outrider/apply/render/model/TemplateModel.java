@@ -156,6 +156,6 @@ public record TemplateModel(
                 tcp.stream().map(ofService).toList(),
                 List.of(),
                 hop.structure(),
-                new MaintenancePagesModel(maintenance.bind(), maintenance.pages(), List.of()));
+                new MaintenancePagesModel(maintenance.bind(), maintenance.pages(), List.of(), List.of()));
     }
 }

@@ -10,6 +10,9 @@ public final class NodeForwardingBackendNames {
 
     private static final String PREFIX = "outrider:hop:";
 
+    /** The name of the backend in which a redeploy's requests wait, and of its stick table. */
+    public static final String HOLD = PREFIX + "hold";
+
     private static final String DEAD = ":dead";
 
     private NodeForwardingBackendNames() {}

@@ -61,6 +61,12 @@ public final class NodeForwardingHeaders {
     /** The beginning of the value of {@link #MARK}. */
     public static final String MARK_PREFIX = "Outrider ";
 
+    /**
+     * The value of {@link #MARK} on a request that has been held. It is no node's secret, so it opens nothing. It has the prefix, so
+     * a request that came from another node still meets the limit of hops and the guards.
+     */
+    public static final String RELEASED = MARK_PREFIX + "released";
+
     /** The header with the {@linkplain NodeToNodeRequestSecret#tag tag} of the sender on the hop by headers, since Traefik cannot send a {@link #MARK}. */
     public static final String NODE = "X-Outrider-Node";
 

@@ -11,6 +11,7 @@ import org.bolabaden.outrider.config.registry.routes.ForwardingRouterSettings;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
+import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 
 /**
@@ -48,6 +49,34 @@ public record HaproxyToLocalTraefikHop(HopProtocolSelector hops) {
                 .filter(_ -> told)
                 .flatMap(edge -> hops.address(own)
                         .map(address -> new NodeForwardingConfig.Target(own.node(), own.scheme(), edge, address)));
+    }
+
+    /** Returns why this node is not set up to return held requests to that entry point with the client's address. */
+    public Optional<String> whyNotFor(EntryPointScheme scheme) {
+        NodeEntryPoint own = new NodeEntryPoint(hops.self(), scheme);
+        if (hops.own().isEmpty() || hops.address(own).isEmpty()) {
+            return Optional.of("Outrider does not know the address of this node's Traefik; see 'outrider discovered'");
+        }
+        return hops.wantsProxy(own) ? Optional.empty() : Optional.of(new HopUnavailableReasons(hops).whyNoProxy(own));
+    }
+
+    /** Returns the listener that leads to these entry points of this node. {@link #whyNotFor} must have found nothing against them. */
+    public NodeForwardingConfig.Listener listener(Endpoint bind, List<EntryPointScheme> schemes) {
+        return new NodeForwardingConfig.Listener(
+                bind,
+                hops.known().key(),
+                Optional.empty(),
+                hops.nodes().ofAll(),
+                List.of(),
+                schemes.stream()
+                        .map(scheme -> new NodeEntryPoint(hops.self(), scheme))
+                        .map(own -> new NodeForwardingConfig.Target(
+                                own.node(),
+                                own.scheme(),
+                                hops.edge(own).orElseThrow(),
+                                hops.address(own).orElseThrow()))
+                        .toList(),
+                List.of());
     }
 
     private boolean believesHeaders(NodeEntryPoint entryPoint) {

@@ -112,6 +112,8 @@ public class ReadAccess {
                                 || path.startsWith("/api/v1/primaries/")
                                 || path.startsWith("/api/v1/gone/")
                                 || path.startsWith("/api/v1/copies/")
+                                || path.equals("/api/v1/redeploys")
+                                || path.startsWith("/api/v1/redeploys/")
                                 || path.equals("/api/v1/certificates/renewals")
                                 || path.equals("/api/v1/reload")
                         : path.equals(NodeReportJson.PATH)

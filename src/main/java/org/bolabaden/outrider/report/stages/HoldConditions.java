@@ -1,0 +1,113 @@
+package org.bolabaden.outrider.report.stages;
+
+import java.io.IOException;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.haproxy.sessions.HoldTable;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
+import org.bolabaden.outrider.config.registry.routes.ForwardingRouterSettings;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.fleet.discovery.connectivity.OwnHopProbe;
+import org.bolabaden.outrider.fleet.discovery.hops.HaproxyToLocalTraefikHop;
+import org.bolabaden.outrider.support.names.HostNameOrWildcard;
+
+/** The conditions under which it is known to be safe to hold a site's requests. Each method returns the one that is not met. */
+record HoldConditions(SidecarComponents stages) {
+    private static final List<String> TEMPLATES = List.of("builtin:traefik-http", "builtin:haproxy-tcp");
+
+    Optional<HoldTable> table() {
+        return stages.settings().haproxy().socket().map(socket -> new HoldTable(new RuntimeSocket(socket)));
+    }
+
+    /** Judges the settings of the service and of this node. */
+    Optional<String> unmetBy(ServiceName name) {
+        return stages.services()
+                .service(name)
+                .map(this::unmetBy)
+                .orElse(Optional.of("it has no HTTP router on this node now"));
+    }
+
+    private Optional<String> unmetBy(Service service) {
+        if (service.section() != ServicesYamlSection.HTTP) {
+            return Optional.of("only HTTP requests can wait");
+        }
+        Optional<HaproxyToLocalTraefikHop> hop = stages.discovery().view().ownHop();
+        if (service.route().isEmpty() || hop.isEmpty()) {
+            return Optional.of("only a site with Traefik's labels can be held");
+        }
+        if (table().isEmpty()
+                || !stages.settings().templates().stream()
+                        .map(NodeSettings.Template::kind)
+                        .toList()
+                        .containsAll(TEMPLATES)) {
+            return Optional.of("this node needs a HAProxy, with haproxy.socket and the templates "
+                    + String.join(" and ", TEMPLATES) + " in watcher.yaml");
+        }
+        return unmetByVersion(table().orElseThrow())
+                .or(() -> schemes(Stream.of(service)).stream()
+                        .flatMap(scheme -> hop.get().whyNotFor(scheme).stream())
+                        .findFirst());
+    }
+
+    private static Optional<String> unmetByVersion(HoldTable table) {
+        try {
+            return table.tooOld()
+                    .map(version -> "this node has HAProxy " + version + ", and a hold needs 3.2 or later");
+        } catch (IOException silent) {
+            return Optional.of(isSilent(silent));
+        }
+    }
+
+    private static String isSilent(IOException silent) {
+        return "HAProxy does not answer on its runtime socket (" + silent.getMessage() + ")";
+    }
+
+    /** Returns the way on which the requests of these services come back. {@link #unmetBy} must have found nothing against them. */
+    NodeForwardingConfig.Listener wayBack(List<Service> services) {
+        return stages.discovery()
+                .view()
+                .ownHop()
+                .orElseThrow()
+                .listener(stages.settings().discovery().orElseThrow().hopBind(), schemes(services.stream()));
+    }
+
+    private static List<EntryPointScheme> schemes(Stream<Service> services) {
+        return services.flatMap(service -> service.route().stream())
+                .flatMap(route -> route.variants().stream())
+                .map(ForwardingRouterSettings::scheme)
+                .distinct()
+                .toList();
+    }
+
+    /** Tests the running proxies. If Traefik ignored the client's address, an IP allowlist would judge this node's. Blocks. */
+    Optional<String> unmetBy(NodeForwardingConfig.Listener wayBack) {
+        try {
+            return table().orElseThrow().exists()
+                    ? OwnHopProbe.fault(wayBack, stages.traefikSessions().budget())
+                    : Optional.of("HAProxy does not run the latest file of builtin:haproxy-tcp; see 'outrider status'");
+        } catch (IOException silent) {
+            return Optional.of(isSilent(silent));
+        }
+    }
+
+    /** Returns true if no other container serves a path of these services' hosts, so that closing them harms no other site. */
+    boolean haveTheirHostsAlone(List<ServiceName> services) {
+        Map<Boolean, Set<HostNameOrWildcard>> hosts = stages.services().services().values().stream()
+                .collect(Collectors.partitioningBy(
+                        service -> services.contains(service.name()),
+                        Collectors.flatMapping(
+                                service -> service.route().map(DiscoveredRoute::host).stream(), Collectors.toSet())));
+        return Collections.disjoint(hosts.getOrDefault(true, Set.of()), hosts.getOrDefault(false, Set.of()));
+    }
+}

@@ -1,0 +1,297 @@
+package org.bolabaden.outrider.report.stages;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import org.bolabaden.outrider.apply.haproxy.sessions.HoldTable;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.config.registry.yaml.DurationText;
+import org.bolabaden.outrider.health.drain.SiteHold;
+import org.bolabaden.outrider.health.drain.SiteHolds;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.time.Deadline;
+
+/**
+ * Takes a {@link SiteHold} through the steps of a redeploy: lock, hold, release and end. Each step changes the plan, and returns when
+ * the peers or the proxies are seen to follow. Blocks; safe for use by several threads.
+ */
+public final class RedeployHolds {
+    /** A redeploy that is killed stops renewing its hold, which then ends within this time. */
+    public static final Duration LEASE = Duration.ofSeconds(15);
+
+    // HAProxy lets the requests go first, since a node that is alone then closes its listener.
+    private static final Duration AFTER_HAPROXY = Duration.ofSeconds(2);
+    // The other nodes' checks need some seconds to find the new container.
+    private static final Duration FOR_PEERS_CHECKS = Duration.ofSeconds(10);
+    private static final Duration PATIENCE = Duration.ofSeconds(12);
+    private static final Duration LONGEST_DRAIN = Duration.ofSeconds(30);
+    private static final Duration POLL = Duration.ofMillis(150);
+
+    private final SidecarComponents stages;
+    private final OperatorCommandExecutor operator;
+    private final SiteHolds holds;
+    private final HoldConditions conditions;
+    private final Map<String, HoldTable.Counts> counted = new ConcurrentHashMap<>();
+    // Keeps a renewal from undoing a release.
+    private final Object leases = new Object();
+
+    /** A step cannot be taken. The message is for the operator. */
+    public static final class RefusedException extends Exception {
+        private static final long serialVersionUID = 1L;
+
+        RefusedException(String message) {
+            super(message);
+        }
+    }
+
+    /**
+     * A redeploy that has its lock.
+     *
+     * @param notHeld why each of the other services that were to be held cannot be
+     * @param closable whether the held services can be closed without closing another container's path
+     */
+    public record Locked(SiteHold hold, Map<ServiceName, String> notHeld, boolean closable) {}
+
+    private interface Test {
+        Optional<String> fault() throws InterruptedException;
+    }
+
+    public RedeployHolds(SidecarComponents stages, OperatorCommandExecutor operator) {
+        this.stages = stages;
+        this.operator = operator;
+        this.holds = stages.drains().holds();
+        this.conditions = new HoldConditions(stages);
+    }
+
+    /**
+     * Locks the services on all nodes that answer, and prepares the hold of some. No request waits yet.
+     *
+     * @throws RefusedException if another redeploy has one of them
+     */
+    public Locked lock(List<ServiceName> services, List<ServiceName> toHold)
+            throws RefusedException, InterruptedException {
+        Map<ServiceName, String> notHeld = new TreeMap<>();
+        toHold.forEach(service -> conditions.unmetBy(service).ifPresent(why -> notHeld.put(service, why)));
+        List<Service> fit = toHold.stream()
+                .filter(service -> !notHeld.containsKey(service))
+                .flatMap(service -> stages.services().service(service).stream())
+                .toList();
+        SiteHold hold = SiteHold.locking(
+                        UUID.randomUUID().toString(), stages.settings().node(), services, List.of())
+                .holding(names(fit), fit.isEmpty() ? Optional.empty() : Optional.of(conditions.wayBack(fit)));
+        claim(hold.endingAt(Instant.now().plus(PATIENCE).plus(LEASE)));
+        renew(hold.id());
+        if (hold.wayBack().isPresent()) {
+            operator.renderNow();
+            renew(hold.id());
+            await(() -> conditions.unmetBy(hold.wayBack().orElseThrow())).ifPresent(why -> {
+                fit.forEach(service -> notHeld.put(service.name(), why));
+                holds.change(hold.id(), own -> own.holding(List.of(), Optional.empty()));
+            });
+        }
+        return new Locked(renew(hold.id()), notHeld, conditions.haveTheirHostsAlone(hold.held()));
+    }
+
+    private static List<ServiceName> names(List<Service> services) {
+        return services.stream().map(Service::name).toList();
+    }
+
+    /** Of two nodes that claim a service at once, each sees the other's hold no later than its confirmation. The lower id goes on. */
+    private void claim(SiteHold hold) throws RefusedException, InterruptedException {
+        Optional<String> refusal = holds.add(hold).map(rival -> isRunning(hold, rival));
+        if (refusal.isEmpty()) {
+            operator.awaitNewPlan();
+            Predicate<SiteHold> wins = rival -> rival.id().compareTo(hold.id()) < 0;
+            await(() ->
+                    obstacle(hold).filter(_ -> holds.rivalOf(hold).filter(wins).isEmpty()));
+            refusal = obstacle(hold);
+        }
+        if (refusal.isPresent()) {
+            holds.remove(hold.id());
+            operator.awaitNewPlan();
+            throw new RefusedException(refusal.get());
+        }
+    }
+
+    private Optional<String> obstacle(SiteHold hold) {
+        // The confirmations are read first, so that the rivals are no older than they.
+        List<NodeName> unaware = stages.peers().fleet().unawareOf(hold);
+        return holds.rivalOf(hold)
+                .map(rival -> isRunning(hold, rival))
+                .or(() -> unaware.stream()
+                        .findFirst()
+                        .map(node -> node
+                                + " has not confirmed that no redeploy runs there; run 'outrider peers' on that node"));
+    }
+
+    private static String isRunning(SiteHold hold, SiteHold rival) {
+        ServiceName both = hold.locked().stream()
+                .filter(rival.locked()::contains)
+                .findFirst()
+                .orElseThrow();
+        return "a redeploy of " + both + " is running on " + rival.by() + "; wait for its end, which is at most "
+                + LEASE.plus(AFTER_HAPROXY).toSeconds() + " s after it was killed";
+    }
+
+    /**
+     * Extends the hold's lease, here and in HAProxy.
+     *
+     * @throws RefusedException if it has ended
+     */
+    public SiteHold renew(String id) throws RefusedException {
+        synchronized (leases) {
+            Instant end = Instant.now().plus(LEASE);
+            SiteHold hold = change(id, own -> own.locked().isEmpty() ? own : own.endingAt(end.plus(AFTER_HAPROXY)));
+            if (hold.limit().isPresent()) {
+                tell(table -> {
+                    table.keep(id, end);
+                    count(table, id);
+                });
+            }
+            return hold;
+        }
+    }
+
+    private HoldTable.Counts count(HoldTable table, String id) throws IOException {
+        counted.keySet().retainAll(holds.inForce().stream().map(SiteHold::id).toList());
+        return counted.merge(id, table.counts(id), HoldTable.Counts::orMore);
+    }
+
+    private SiteHold change(String id, UnaryOperator<SiteHold> change) throws RefusedException {
+        return holds.change(id, change)
+                .orElseThrow(
+                        () -> new RefusedException("the redeploy's hold has ended, as it does when Outrider restarts"));
+    }
+
+    /**
+     * Has new requests wait, and gives the running ones a third of the limit to finish.
+     *
+     * @return how many are still running
+     * @throws RefusedException if the proxies do not follow; no request waits then
+     */
+    public long hold(String id, Duration limit) throws RefusedException, InterruptedException {
+        SiteHold hold =
+                change(id, own -> own.limitedTo(own.wayBack().map(_ -> new SiteHold.Limit(Instant.now(), limit))));
+        if (hold.limit().isEmpty()) {
+            throw new RefusedException("this redeploy has no site that can be held");
+        }
+        try {
+            renew(id);
+            if (!traefikFollows(hold, true)) {
+                throw new RefusedException(
+                        "Traefik has not loaded the router that holds the requests; see 'outrider status'");
+            }
+        } catch (RefusedException refused) {
+            release(id);
+            throw refused;
+        }
+        emit(Event.info("hold_started"), hold, "a redeploy holds its requests for up to " + DurationText.of(limit));
+        return awaitRunning(hold, Collections.min(List.of(limit.dividedBy(3), LONGEST_DRAIN)));
+    }
+
+    private boolean traefikFollows(SiteHold hold, boolean holding) throws InterruptedException {
+        operator.renderNow();
+        return await(() -> stages.traefikSessions().holds(hold).equals(Optional.of(holding))
+                        ? Optional.empty()
+                        : Optional.of("not yet"))
+                .isEmpty();
+    }
+
+    /** A request that is still at its auth server has no connection to the container yet, so one empty reading is not enough. */
+    private long awaitRunning(SiteHold hold, Duration patience) throws InterruptedException {
+        Deadline end = Deadline.after(patience);
+        long before;
+        long running = -1;
+        do {
+            Thread.sleep(POLL);
+            before = running;
+            running = hold.held().stream()
+                    .flatMap(name -> stages.services().service(name).flatMap(Service::route).stream())
+                    .mapToLong(route -> stages.traefikSessions().running(stages, route))
+                    .max()
+                    .orElse(0);
+        } while ((running != 0 || before != 0) && !end.hasPassed());
+        return running;
+    }
+
+    /** Lets the waiting requests go on. Traefik gets its file first, so that they meet the routers of the present plan. */
+    public HoldTable.Counts release(String id) throws RefusedException, InterruptedException {
+        Optional<SiteHold.Limit> limit = change(id, own -> own).limit();
+        if (limit.isEmpty()) {
+            return HoldTable.Counts.NONE;
+        }
+        SiteHold hold = change(id, own -> own.limitedTo(Optional.empty()));
+        traefikFollows(hold, false);
+        synchronized (leases) {
+            tell(table -> table.release(id));
+        }
+        // Each request notices the release when its pause ends.
+        Thread.sleep(limit.get().pause().plus(POLL));
+        try {
+            HoldTable.Counts counts = count(conditions.table().orElseThrow(), id);
+            emit(
+                    Event.info("hold_ended"),
+                    hold,
+                    counts.waited() + " requests waited, and " + counts.turnedAway() + " got the maintenance page");
+            return counts;
+        } catch (IOException silent) {
+            throw new RefusedException("HAProxy does not say how many requests waited: " + silent.getMessage());
+        }
+    }
+
+    /** Releases what still waits, and gives the lock back. */
+    public void end(String id) throws RefusedException, InterruptedException {
+        try {
+            release(id);
+            // A release that met a reload has reached the old worker alone.
+            if (change(id, own -> own).wayBack().isPresent()) {
+                tell(table -> table.release(id));
+            }
+        } finally {
+            holds.change(
+                    id,
+                    own -> own.finished()
+                            .endingAt(Instant.now().plus(own.held().isEmpty() ? Duration.ZERO : FOR_PEERS_CHECKS)));
+            operator.awaitNewPlan();
+        }
+    }
+
+    private interface Command {
+        void send(HoldTable table) throws IOException;
+    }
+
+    private void tell(Command command) throws RefusedException {
+        try {
+            command.send(conditions.table().orElseThrow(() -> new IOException("haproxy.socket is not set")));
+        } catch (IOException failed) {
+            throw new RefusedException("HAProxy cannot be told of the hold: " + failed.getMessage());
+        }
+    }
+
+    private void emit(Event event, SiteHold hold, String reason) {
+        hold.held()
+                .forEach(service -> stages.events().emit(event.service(service).reason(reason)));
+    }
+
+    /** Repeats the test until it passes, or returns its last fault. */
+    private static Optional<String> await(Test test) throws InterruptedException {
+        Deadline end = Deadline.after(PATIENCE);
+        Optional<String> fault = test.fault();
+        while (fault.isPresent() && !end.hasPassed()) {
+            Thread.sleep(POLL);
+            fault = test.fault();
+        }
+        return fault;
+    }
+}

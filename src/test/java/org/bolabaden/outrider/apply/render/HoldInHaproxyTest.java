@@ -1,0 +1,194 @@
+package org.bolabaden.outrider.apply.render;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
+import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
+import org.bolabaden.outrider.apply.haproxy.sessions.HoldTable;
+import org.bolabaden.outrider.apply.render.model.HopModel;
+import org.bolabaden.outrider.apply.render.model.OneAtATimeModel;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingBackendNames;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingHeaders;
+import org.bolabaden.outrider.endtoend.rig.HttpMessage;
+import org.bolabaden.outrider.health.drain.SiteHold;
+import org.bolabaden.outrider.support.process.FreePorts;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** The rendered hold in real HAProxies. The test asks as Traefik does, and a frontend in Traefik's place tells what came back. */
+@Tag("slow")
+class HoldInHaproxyTest {
+    private static final String KEY = "0123456789abcdef";
+    private static final String HOLD = "a-hold";
+    private static final String VISITOR = "2001:db8::7";
+    private static final Duration LONG = Duration.ofMinutes(5);
+
+    @TempDir
+    Path directory;
+
+    private final int listener = FreePorts.next();
+    private final int traefik = FreePorts.next();
+    private final List<AutoCloseable> opened = new ArrayList<>();
+    private HaproxyProcess haproxy;
+    private HoldTable table;
+
+    private void start(HaproxyVersion version) throws Exception {
+        List<HopModel.Backend> none = List.of();
+        HopModel hop = new HopModel(
+                "127.0.0.1:" + listener,
+                KEY,
+                "Outrider secret",
+                "",
+                "",
+                "",
+                List.of(),
+                none,
+                none,
+                none,
+                none,
+                List.of(),
+                OneAtATimeModel.NONE,
+                List.of());
+        haproxy = HaproxyProcess.of(version)
+                .masterWorker()
+                .section(RenderedHop.of(hop, directory).replace("maxconn 300", "maxconn 1500"), List.of())
+                .section(
+                        "frontend traefik from outrider:hop",
+                        List.of(
+                                "bind 127.0.0.1:" + traefik + " accept-proxy",
+                                "http-request return hdr version %[fc_http_major] hdr visitor %[src] hdr mark %[req.fhdr(proxy-authenticate)]"
+                                        + " hdr chain %[req.fhdr(x-forwarded-for)] hdr to %[req.fhdr(x-outrider-to)]"))
+                .start();
+        opened.add(haproxy);
+        table = new HoldTable(haproxy.runtime());
+    }
+
+    @AfterEach
+    void close() throws Exception {
+        for (AutoCloseable one : opened.reversed()) {
+            one.close();
+        }
+    }
+
+    private static Instant in(Duration time) {
+        return Instant.now().plus(time);
+    }
+
+    private Socket send(String key, Duration limit) throws IOException {
+        return send(key, limit, "http");
+    }
+
+    private Socket send(String key, Duration limit, String server) throws IOException {
+        Socket socket = new Socket(InetAddress.getLoopbackAddress(), listener);
+        opened.add(socket);
+        socket.setSoTimeout(60_000);
+        String to = "%s/%s/%s/%d/1000/%s/127.0.0.1/%d"
+                .formatted(key, NodeForwardingBackendNames.HOLD, HOLD, in(limit).getEpochSecond(), server, traefik);
+        new HttpMessage(
+                        "POST / HTTP/1.1",
+                        Map.of(
+                                "Host",
+                                "shop.test",
+                                "X-Forwarded-For",
+                                "10.8.0.50, " + VISITOR,
+                                NodeForwardingBackendNames.HEADER,
+                                to),
+                        "an order")
+                .writeTo(socket.getOutputStream());
+        return socket;
+    }
+
+    private static HttpMessage answer(Socket socket) throws IOException {
+        return HttpMessage.readFrom(socket.getInputStream(), false);
+    }
+
+    private void awaitWaiting(long requests) {
+        await().atMost(Duration.ofMinutes(1))
+                .ignoreExceptions()
+                .until(() -> table.counts(HOLD).waited() == requests);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"V3_2", "V3_4"})
+    void aRequestWaitsThroughAReloadAndComesBackAsItCame(HaproxyVersion version) throws Exception {
+        start(version);
+        table.keep(HOLD, in(LONG));
+        Socket client = send(KEY, LONG);
+        awaitWaiting(1);
+
+        String old = haproxy.byHand("show info typed")
+                .lines()
+                .filter(line -> line.contains(".Pid."))
+                .findFirst()
+                .orElseThrow();
+        haproxy.reload();
+        await().ignoreExceptions()
+                .until(() -> haproxy.byHand("show info typed"), info -> info.contains(".Pid.") && !info.contains(old));
+        awaitWaiting(1);
+        assertThat(client.getInputStream().available()).isZero();
+        table.release(HOLD);
+
+        assertThat(answer(client).headers())
+                .containsEntry("visitor", VISITOR)
+                .containsEntry("chain", "10.8.0.50")
+                .containsEntry("mark", NodeForwardingHeaders.RELEASED)
+                .doesNotContainKey("to");
+        assertThat(answer(send(KEY, LONG, "http:h2")).header("version")).isEqualTo("2");
+        assertThat(table.counts(HOLD).longest()).isPositive();
+        assertThat(answer(send("another-key", LONG)).firstLine()).contains(" 403 ");
+    }
+
+    @Test
+    void pastTheLimitClientsGetThePageUntilTheLeaseRunsOut() throws Exception {
+        start(HaproxyVersion.V3_2);
+        table.keep(HOLD, in(LONG));
+
+        HttpMessage page = answer(send(KEY, Duration.ofSeconds(2)));
+
+        assertThat(page.firstLine()).contains(" 503 ");
+        assertThat(page.header("retry-after")).isEqualTo("120");
+        assertThat(page.body()).contains("Down for maintenance");
+        assertThat(table.counts(HOLD).turnedAway()).isOne();
+
+        table.keep(HOLD, in(Duration.ofSeconds(2)));
+        assertThat(answer(send(KEY, LONG)).firstLine()).contains(" 200 ");
+        assertThat(answer(send(KEY, LONG.negated())).firstLine()).contains(" 200 ");
+    }
+
+    @Test
+    void aRequestTooManyGetsThePageAtOnce() throws Exception {
+        start(HaproxyVersion.V3_2);
+        table.keep(HOLD, in(LONG));
+        for (int request = 0; request < SiteHold.MAX_WAITING; request++) {
+            send(KEY, LONG);
+        }
+        awaitWaiting(SiteHold.MAX_WAITING);
+
+        assertThat(answer(send(KEY, LONG)).body()).contains("Down for maintenance");
+        assertThat(table.counts(HOLD).waited()).isEqualTo(SiteHold.MAX_WAITING);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void onlyAHaproxyWithPauseHasTheTable(HaproxyVersion version) throws Exception {
+        start(version);
+
+        assertThat(table.exists())
+                .isEqualTo(table.tooOld().isEmpty())
+                .isEqualTo(version.compareTo(HaproxyVersion.V3_2) >= 0);
+    }
+}
