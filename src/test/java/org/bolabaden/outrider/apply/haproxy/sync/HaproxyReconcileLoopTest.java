@@ -166,8 +166,9 @@ class HaproxyReconcileLoopTest {
         apply(Plans.service(REDIS).ready("a", 1).maint("b", 2).plan());
 
         // Again until it is seen: what differs within the first moments with a worker is replayed, not counted.
+        // A drift is counted before it is undone, so the count has to be read after the state.
         eventually(() -> {
-            if (driven.drifts.get() == 0 && haproxy.server(REDIS, "a:1").admin() == Admin.READY) {
+            if (haproxy.server(REDIS, "a:1").admin() == Admin.READY && driven.drifts.get() == 0) {
                 haproxy.byHand("set server " + REDIS + "/a:1 state maint");
             }
             assertThat(driven.drifts).hasValue(1);
