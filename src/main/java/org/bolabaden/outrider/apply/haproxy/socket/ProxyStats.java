@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.apply.haproxy.socket;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -25,6 +26,7 @@ import org.bolabaden.outrider.support.observe.PrintableText;
  * @param rise how many passed checks in a row bring the server back; 0: not checked
  * @param fall how many failed checks in a row take the server out; 0: not checked
  * @param failures how many of those have failed, while the server is still up
+ * @param sameFor how long the server has been up, or down, in whole seconds
  * @param weight the effective weight; in a backend's row the sum
  * @param traffic the traffic counters
  */
@@ -42,6 +44,7 @@ public record ProxyStats(
         long rise,
         long fall,
         long failures,
+        Duration sameFor,
         long weight,
         TrafficTotals traffic) {
     public static final int BACKEND_ROW = 1;
@@ -89,6 +92,7 @@ public record ProxyStats(
                         row.number("check_rise"),
                         row.number("check_fall"),
                         failures(row),
+                        Duration.ofSeconds(row.number("lastchg")),
                         row.number("weight"),
                         totals.computeIfAbsent(TrafficTotals.of(row), Function.identity())));
             }

@@ -30,7 +30,14 @@ final class ServersEjectedByOutrider {
     // Outrider's own checks see the end of an outage up to this much later.
     private static final Duration LAG = Duration.ofSeconds(2);
 
+    // HAProxy tells the age of a state in whole seconds.
+    private static final Duration ROUNDING = Duration.ofMillis(1_500);
+
     private final Map<ServerRef, Outage> outages = new HashMap<>();
+    private final Map<ServerRef, Mark> marks = new HashMap<>();
+
+    /** When our mark was first read, and whether an operator has since disabled the check while it was in force. */
+    private record Mark(long readAt, boolean frozen) {}
 
     /**
      * The outage of a server that was up in HAProxy when Outrider took it out.
@@ -62,15 +69,12 @@ final class ServersEjectedByOutrider {
                 .filter(command -> command instanceof RuntimeApiCommand.HealthDown)
                 .flatMap(command -> actual.server(command.server()).stream())
                 .filter(server -> server.operational() != 0)
-                .forEach(server -> outages.putIfAbsent(
-                        server.ref(),
-                        new Outage(
-                                written.of(server.ref(), actual),
-                                counted(server.ref(), actual),
-                                now,
-                                now,
-                                true,
-                                false)));
+                .map(ServerState::ref)
+                .forEach(ref -> {
+                    outages.putIfAbsent(
+                            ref, new Outage(written.of(ref, actual), counted(ref, actual), now, now, true, false));
+                    marks.remove(ref);
+                });
     }
 
     private static long counted(ServerRef server, ActualState actual) {
@@ -98,6 +102,8 @@ final class ServersEjectedByOutrider {
                 .removeIf(ref -> actual.server(ref)
                         .filter(server -> server.checkedDown() || (server.serving() && out.contains(ref)))
                         .isEmpty());
+        marks.keySet().retainAll(outages.keySet());
+        outages.keySet().removeIf(ref -> !followMark(ref, actual, now));
         Set<ServerRef> ended = new HashSet<>();
         for (DesiredState.Pool pool : desired.pools()) {
             boolean needed = pool.servers().stream().noneMatch(server -> serves(server, actual));
@@ -107,7 +113,7 @@ final class ServersEjectedByOutrider {
                         .filter(state -> !state.checkEnabled())
                         .isPresent();
                 if (paused) {
-                    if (isHealthy(server) && wasUnconfirmed(ref)) {
+                    if (isHealthy(server) && isFrozen(ref) && wasUnconfirmed(ref)) {
                         ended.add(ref);
                     }
                     continue;
@@ -130,6 +136,31 @@ final class ServersEjectedByOutrider {
             }
         }
         return ended;
+    }
+
+    /**
+     * Returns false if the server is down by another's mark. Between two readings, HAProxy's check may have brought it up, and an operator
+     * may have disabled that check and set it down. Only the age of the state shows this.
+     */
+    private boolean followMark(ServerRef server, ActualState actual, long now) {
+        Optional<ServerState> down = actual.server(server).filter(state -> state.operational() == 0);
+        if (down.isEmpty()) {
+            return true;
+        }
+        Mark mark = marks.computeIfAbsent(server, _ -> new Mark(now, false));
+        ProxyStats row = actual.serverStats().get(server);
+        // Statistics that still show a check are older than the state.
+        if (down.get().checkEnabled() || row == null || row.rise() > 0) {
+            marks.put(server, new Mark(mark.readAt, false));
+            return true;
+        }
+        marks.put(server, new Mark(mark.readAt, true));
+        return mark.frozen || row.sameFor().plus(ROUNDING).toNanos() >= now - mark.readAt;
+    }
+
+    private boolean isFrozen(ServerRef server) {
+        Mark mark = marks.get(server);
+        return mark != null && mark.frozen;
     }
 
     /** A check that an operator disables freezes the state, which HAProxy alone may still have had up. No rise would end our mark then. */

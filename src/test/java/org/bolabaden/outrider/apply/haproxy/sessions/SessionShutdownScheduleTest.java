@@ -84,6 +84,7 @@ class SessionShutdownScheduleTest {
                 0,
                 0,
                 0,
+                Duration.ZERO,
                 1,
                 one);
         return new ActualState(new WorkerInfo(7, "3.2.0", 1), Map.of(), Map.of(server, row), Map.of());

@@ -162,6 +162,27 @@ class OperatorOverrulesTest {
     }
 
     @Test
+    void healthDownStaysIfItComesRightAfterHaproxysCheckHasEndedOurMark() throws Exception {
+        try (TcpServer application = TcpServer.echo()) {
+            start(
+                    "check inter 300ms fall 1 rise 4 port " + application.port(),
+                    "option tcp-check",
+                    "tcp-check send hello",
+                    "tcp-check expect string hello");
+            pool.apply(failing());
+            pool.skip(Duration.ofMillis(3_900));
+            pool.apply(healthy());
+            await().until(() -> one().serving());
+
+            pool.haproxy.byHand("disable health pool/one");
+            pool.haproxy.byHand("set server pool/one health down");
+            pool.apply(healthy());
+
+            assertThat(one().serving()).isFalse();
+        }
+    }
+
+    @Test
     void healthDownOfAServerWithoutACheckStays() throws IOException {
         start("");
         pool.haproxy.byHand("set server pool/one health down");

@@ -3,6 +3,7 @@ package org.bolabaden.outrider.apply.haproxy.sync;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.InetAddress;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -254,6 +255,7 @@ class ServerDiffPropertyTest {
                 0,
                 0,
                 0,
+                Duration.ZERO,
                 1,
                 nothing);
     }
