@@ -6,7 +6,7 @@ package org.bolabaden.outrider.health.weights;
  *
  * <p>One sum looks for a slight rise, which shows soon where refusals are rare. Among many 404s it would take many seconds, so the other
  * looks for a steep rise. A limit is mostly met as the shift begins, so that sum needs less certainty then. It pays for this by undoing
- * some harmless shifts in a pool with many 4xx.
+ * some harmless shifts in a pool with many 4xx. Clients cause 4xx at will, but seldom 5xx, so one early window of those can suffice.
  */
 final class RefusalEvidence {
     private static final double CERTAINTY = 12;
@@ -18,18 +18,29 @@ final class RefusalEvidence {
     // A few 404s in a row are no steep rise, however rare they have been.
     private static final double LEAST_USUAL = 0.06;
 
+    private static final double LEAST_USUAL_ERRORS = 0.01;
+    private static final double SUDDEN_ERRORS = 3;
+
+    private final boolean serverErrors;
     private double slight;
     private double steep;
     private double requests;
 
-    /** Weighs one window of responses, and returns true if chance no longer explains them. One window never suffices. */
+    /** Creates the sums for the responses of 5xx alone, or for those of 4xx too. */
+    RefusalEvidence(boolean serverErrors) {
+        this.serverErrors = serverErrors;
+    }
+
+    /** Weighs one window of responses, and returns true if chance no longer explains them. */
     boolean proves(RefusalCounts window, double expectedShare) {
         requests += window.requests();
         double rise = 0.005 + 0.1 * Math.sqrt(expectedShare * (1 - expectedShare));
         slight = add(slight, odds(window, expectedShare, rise), CERTAINTY, 0.5);
         double early = Math.min(CERTAINTY, EARLY_CERTAINTY + 3 * Math.log1p(requests / EARLY_REQUESTS));
-        double usual = Math.max(LEAST_USUAL, expectedShare);
-        steep = add(steep, odds(window, usual, STEEP_RISE * (1 - usual)), early, 0.7);
+        boolean wary = serverErrors && requests <= EARLY_REQUESTS;
+        double usual = Math.max(wary ? LEAST_USUAL_ERRORS : LEAST_USUAL, expectedShare);
+        double maxPart = wary && window.refused() >= SUDDEN_ERRORS ? 1 : 0.7;
+        steep = add(steep, odds(window, usual, STEEP_RISE * (1 - usual)), early, maxPart);
         return steep >= early || slight >= Math.min(CERTAINTY, LEAST_CERTAINTY + Math.log(window.requests()));
     }
 

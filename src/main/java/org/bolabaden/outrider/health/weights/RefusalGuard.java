@@ -6,7 +6,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.values.BackendId;
@@ -37,21 +36,31 @@ final class RefusalGuard {
     private static final double NO_BETTER = 0.75;
 
     private final Map<BackendId, ServerRefusalHistory> servers = new HashMap<>();
-    private final Function<ServerTrafficSample, RefusalCounts> counter;
+    private final boolean serverErrors;
     private double now;
     private double windowBegan;
     private double settledAt;
     private double undoneAt = -AFTERMATH;
     private final Map<BackendId, Double> outSince = new HashMap<>();
-    private RefusalEvidence evidence = new RefusalEvidence();
+    private RefusalEvidence evidence;
     private RefusalCounts risen = RefusalCounts.NONE;
     // What the last undone shift was held against, and the share of all requests that it had cost.
     private ExpectedRefusals missed = ExpectedRefusals.NONE;
     private double added;
 
-    /** Creates a guard against the refusals that this function counts. */
-    RefusalGuard(Function<ServerTrafficSample, RefusalCounts> counter) {
-        this.counter = counter;
+    private RefusalGuard(boolean serverErrors) {
+        this.serverErrors = serverErrors;
+        this.evidence = new RefusalEvidence(serverErrors);
+    }
+
+    /** Creates a guard that counts 4xx and 5xx together. */
+    static RefusalGuard ofAllRefusals() {
+        return new RefusalGuard(false);
+    }
+
+    /** Creates a guard that counts 5xx alone. */
+    static RefusalGuard ofServerErrors() {
+        return new RefusalGuard(true);
     }
 
     /** Takes what has happened since the last step, and returns why each server must keep its load. */
@@ -68,7 +77,9 @@ final class RefusalGuard {
         for (ServerTrafficSample member : members) {
             ServerRefusalHistory server = servers.computeIfAbsent(member.id(), _ -> new ServerRefusalHistory());
             if (!shift.countedTogether() || !shift.relieved().contains(member.id())) {
-                server.add(counter.apply(member), member.unanswered());
+                server.add(
+                        serverErrors ? RefusalCounts.ofServerErrors(member) : RefusalCounts.of(member),
+                        member.unanswered());
             }
         }
         if (now - windowBegan >= WINDOW) {
@@ -104,7 +115,7 @@ final class RefusalGuard {
             weigh(relieved, those(server -> !server.isRelieved()), shift.delay());
             return;
         }
-        evidence = new RefusalEvidence();
+        evidence = new RefusalEvidence(serverErrors);
         // During a wait, the refusals may be those of another proxy's try.
         if (kept.isEmpty() && outSince.isEmpty()) {
             learn();
@@ -130,7 +141,7 @@ final class RefusalGuard {
             added = expected.addedBy(risen);
             settledAt = now + WINDOW / 2 + 2 * delay;
             undoneAt = now;
-            evidence = new RefusalEvidence();
+            evidence = new RefusalEvidence(serverErrors);
         }
     }
 

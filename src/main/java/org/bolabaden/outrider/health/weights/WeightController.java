@@ -68,8 +68,7 @@ public final class WeightController {
 
     private final Map<BackendId, ServerWeightState> servers = new HashMap<>();
     private final SpilloverController preference = new SpilloverController();
-    private final List<RefusalGuard> guards =
-            List.of(new RefusalGuard(RefusalCounts::of), new RefusalGuard(RefusalCounts::ofServerErrors));
+    private final List<RefusalGuard> guards = List.of(RefusalGuard.ofAllRefusals(), RefusalGuard.ofServerErrors());
     private final BaselineLatency normalLatency = new BaselineLatency();
     private final Ewma rate = new Ewma();
     private final Ewma elsewhere = new Ewma();

@@ -133,7 +133,7 @@ class RefusalGuardTest {
 
     @Test
     void refusalsDuringAServersOutageAreNotTakenForTheBackground() {
-        RefusalGuard guard = new RefusalGuard(RefusalCounts::of);
+        RefusalGuard guard = RefusalGuard.ofAllRefusals();
         LoadShift none = new LoadShift(Set.of(), false, 0.1);
         LoadShift offTheFirst = new LoadShift(Set.of(second("a", 0, 0).id()), false, 0.1);
         IntStream.range(0, 18).forEach(_ -> guard.step(List.of(second("a", 6, 1), second("b", 6, 1)), none, 1));
@@ -148,8 +148,34 @@ class RefusalGuardTest {
         assertThat(secondsOfTheShift).isLessThan(4);
     }
 
+    @Test
+    void oneSecondOfServerErrorsUndoesAShiftInAPoolThatHadNone() {
+        assertThat(undoesAtOnce(0, 3)).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 2", "1, 3"})
+    void oneSecondOfFewOrUsualServerErrorsUndoesNoShift(int usual, int now) {
+        assertThat(undoesAtOnce(usual, now)).isFalse();
+    }
+
+    private static boolean undoesAtOnce(int errorsBefore, int errorsAfter) {
+        RefusalGuard guard = RefusalGuard.ofServerErrors();
+        LoadShift none = new LoadShift(Set.of(), false, 0.1);
+        LoadShift offTheFirst = new LoadShift(Set.of(second("a", 0, 0).id()), false, 0.1);
+        IntStream.range(0, 18)
+                .forEach(_ ->
+                        guard.step(List.of(second("a", 6, 0, errorsBefore), second("b", 6, 0, errorsBefore)), none, 1));
+        return !guard.step(List.of(second("a", 1, 0), second("b", 8, 0, errorsAfter)), offTheFirst, 1)
+                .isEmpty();
+    }
+
     /** Returns one second of a server's responses, of which some are 4xx. */
     private static ServerTrafficSample second(String server, int responses, int refused) {
+        return second(server, responses, refused, 0);
+    }
+
+    private static ServerTrafficSample second(String server, int responses, int refused, int errors) {
         return new ServerTrafficSample(
                 TestBackends.peer("site", server, 80).id(),
                 1,
@@ -157,7 +183,7 @@ class RefusalGuardTest {
                 false,
                 Optional.empty(),
                 responses,
-                0,
+                errors,
                 0,
                 0,
                 new ResponseTimes(responses, refused, 0.03 * responses, 0),
