@@ -50,6 +50,7 @@ record OwnChecks(History history) {
         double earliest = history.round.reloaded(since, to) ? since - check.longestRise() : since;
         return history.round.machinePaused(earliest - check.phase(), to)
                 || (history.round.stalled(earliest, to) && isOnEdge(server, earliest, to))
+                || stalledWhileDown(server, earliest, to)
                 || outages(server).filter(begin -> begin <= to).anyMatch(begin -> {
                     double end = endOfOutage(server, begin);
                     return end >= earliest
@@ -58,6 +59,14 @@ record OwnChecks(History history) {
                                     || history.round.stalled(begin - check.phase(), end + check.phase())
                                     || !hasRisenBefore(server, begin));
                 });
+    }
+
+    /** A stall times out the check that is under way, and so the rise of a server that is down begins anew. */
+    private boolean stalledWhileDown(int server, double from, double to) {
+        return history.round.stalls.stream()
+                .filter(stall -> stall.overlaps(from, to))
+                .mapToDouble(stall -> stall.from() - BLUR)
+                .anyMatch(before -> mayHaveFallen(server, before, before));
     }
 
     /** After a start, a reload or maintenance, one failed check is enough. */
