@@ -16,16 +16,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import javax.net.ssl.SSLException;
-import javax.net.ssl.SSLParameters;
-import javax.net.ssl.SSLSocket;
 import org.bolabaden.outrider.report.siteprobes.SiteProbeResult.Kind;
 import org.bolabaden.outrider.support.http.BlockingConnection;
 import org.bolabaden.outrider.support.http.HttpExchange;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Version;
 import org.bolabaden.outrider.support.time.Deadline;
-import org.bolabaden.outrider.support.tls.BrowserStyleHostnameVerifier;
-import org.bolabaden.outrider.support.tls.TrustAllManager;
 
 /** Sends a {@link SiteProbe}. It takes any certificate, since it sends no secret and {@link ProxyCertificateMonitor} judges them. */
 final class SiteProbeClient {
@@ -38,6 +34,7 @@ final class SiteProbeClient {
     private static final int BODY_BYTES = 1_000;
     private static final int MAX_REDIRECTS = 8;
     private static final String WHOLE_SERVER = "*";
+    private static final SiteProbeTls TLS = new SiteProbeTls();
 
     private SiteProbeClient() {}
 
@@ -148,12 +145,7 @@ final class SiteProbeClient {
     private static Socket secured(Socket plain, String host) throws IOException {
         plain.setSoTimeout((int) SLOWEST_PAGE.toMillis());
         plain.setTcpNoDelay(true);
-        SSLSocket tls = (SSLSocket) TrustAllManager.sockets().createSocket(plain, host, plain.getPort(), true);
-        SSLParameters parameters = tls.getSSLParameters();
-        parameters.setServerNames(List.of(BrowserStyleHostnameVerifier.asked(host)));
-        tls.setSSLParameters(parameters);
-        tls.startHandshake();
-        return tls;
+        return TLS.secure(plain, host);
     }
 
     private static Reply ask(Socket socket, SiteProbe visit) throws IOException {

@@ -20,10 +20,15 @@ public final class TrustAllManager implements X509TrustManager {
     }
 
     public static SSLSocketFactory sockets() throws IOException {
+        return context().getSocketFactory();
+    }
+
+    /** Returns a new context, which has no session yet. */
+    public static SSLContext context() throws IOException {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(null, managers(), null);
-            return context.getSocketFactory();
+            return context;
         } catch (GeneralSecurityException none) {
             throw new IOException("TLS cannot be initialised: " + none.getMessage(), none);
         }
