@@ -43,6 +43,8 @@ record FleetAdvertisedRoutesCollector(
 
     private record Told(FleetRouteClaims claims) {}
 
+    private record BelowPatterns(List<HostNameOrWildcard> hosts) {}
+
     /** Returns this node's claims at the last decision. */
     FleetRouteClaims before() {
         LocalRouteClaims last = memory.own;
@@ -69,11 +71,17 @@ record FleetAdvertisedRoutesCollector(
     }
 
     private List<HostNameOrWildcard> askedBelowPatterns() {
-        return files.registry()
-                .discovery()
-                .belowPatterns(facts.own().docker().flatMap(LocalPublishedServices::states).stream()
-                        .flatMap(states ->
-                                new LabelledHostsAndPorts(states.byRequest().keySet()).hosts()));
+        Optional<ContainerStates> docker = facts.own().docker().flatMap(LocalPublishedServices::states);
+        return steps.of(
+                        BelowPatterns.class,
+                        List.of(files, docker),
+                        () -> new BelowPatterns(files.registry()
+                                .discovery()
+                                .belowPatterns(docker.stream()
+                                        .flatMap(states -> new LabelledHostsAndPorts(
+                                                        states.byRequest().keySet())
+                                                .hosts()))))
+                .hosts();
     }
 
     Optional<LocalSniRouteClassifier> ownNames() {
