@@ -10,6 +10,12 @@ GUARD_TABLE='inet outrider_guard'
 GUARD_UNIT=outrider-guard.service
 UNITS=/etc/systemd/system
 GUARD_LINKS=("$UNITS"/{multi-user.target,docker.service,nftables.service}".wants/$GUARD_UNIT")
+GUARD_DROP_IN=$UNITS/nftables.service.d/outrider-guard.conf
+# Where Debian and Ubuntu, and where Fedora and its relatives, keep the owner's ruleset.
+SAVED_RULESETS=(/etc/nftables.conf /etc/sysconfig/nftables.conf)
+
+# Outrider may not read the firewall. It knows that the rules are loaded while they drop its datagram to this address: AddressGuardCheck.
+GUARD_PROBE=127.79.71.1
 
 # Half of Linux's 64: across up to 31 routers, a marked packet arrives and a node's own is not taken for marked.
 GUARD_TTL=32
@@ -50,7 +56,7 @@ guard_rules() { # ip|ip6, NAME OF THE TTL, UNTRUSTED SOURCE, PRIVATE RANGES
     local nodes marked targets
     nodes=$(guarded_addresses "$1")
     if [ -z "$nodes" ]; then return; fi
-    marked="$1 saddr {$nodes} $1 $2 <= $GUARD_TTL meta l4proto tcp ct original proto-dst {$(guarded_ports)}"
+    marked="$1 saddr {$nodes} $1 $2 <= $GUARD_TTL meta l4proto tcp ct original proto-dst @ports"
     echo "distrust $marked snat $1 to $3"
     if has_bridged_traefik; then
         echo "distrust_published ct status dnat $marked masquerade"
@@ -63,23 +69,29 @@ guard_rules() { # ip|ip6, NAME OF THE TTL, UNTRUSTED SOURCE, PRIVATE RANGES
 }
 
 # nft loads a file in one transaction. By the comment, is_guard_loaded tells these rules from earlier ones.
+# The set of ports has a name, because nftables 1.0.6 lists an anonymous one in a form that it cannot load again.
 guard_text() {
-    local rules
+    local rules ports
+    ports=$(guarded_ports)
     rules=$(
         guard_rules ip ttl "$(untrusted_ipv4)" 10.0.0.0/8,100.64.0.0/10,172.16.0.0/12,192.168.0.0/16
         guard_rules ip6 hoplimit $UNTRUSTED_IPV6 fc00::/7
+        echo "mark_forwarded ip daddr $GUARD_PROBE meta l4proto udp drop"
     )
     cat <<END
 # Made by bootstrap.sh, anew at each run. These rules keep containers from forging a client's address: docs/security.md.
 add table $GUARD_TABLE
 delete table $GUARD_TABLE
 table $GUARD_TABLE {
+    set ports { type inet_service; elements = { $ports }; }
     chain mark_forwarded { type filter hook postrouting priority 200; }
     chain distrust { type nat hook input priority 99; }
     chain distrust_published { type nat hook postrouting priority 99; }
 }
 END
-    awk -v table="$GUARD_TABLE" -v sum="$(cksum <<<"$rules")" '{ print "add rule", table, $0, "comment \"" sum "\"" }' <<<"$rules"
+    awk -v table="$GUARD_TABLE" -v sum="$(cksum <<<"$ports $rules")" '{ print "add rule", table, $0, "comment \"" sum "\"" }' <<<"$rules"
+    # Nothing loads the files below --root, and a node that is alone needs no rules yet.
+    if [ -z "$ROOT" ] && [ "$(node_count)" -gt 1 ]; then echo "# Outrider warns while these rules are not loaded."; fi
 }
 
 guard_commands() {
@@ -94,10 +106,7 @@ guard_unit() {
 Description=Outrider's firewall rules against forged client addresses
 RequiresMountsFor=${SETTINGS[BOLABADEN_ETC]}
 Before=docker.service
-# nftables.service flushes all rules when it starts or reloads.
 After=nftables.service
-PartOf=nftables.service
-ReloadPropagatedFrom=nftables.service
 
 [Service]
 Type=oneshot
@@ -107,6 +116,17 @@ ExecReload=nft -f $(guard_file)
 
 [Install]
 WantedBy=multi-user.target docker.service nftables.service
+END
+}
+
+# A failure is ignored, so that the owner's firewall never depends on these rules.
+guard_drop_in() {
+    cat <<END
+# Made by bootstrap.sh, anew at each run. nftables.service flushes all rules, so it loads Outrider's again.
+[Service]
+ExecStartPost=-nft -f $(guard_file)
+ExecReload=-nft -f $(guard_file)
+ExecStopPost=-nft -f $(guard_file)
 END
 }
 
@@ -125,6 +145,7 @@ make_guard() {
     fi
     guard_text | put 0644 0:0 "$(guard_file)"
     guard_unit | put 0644 0:0 "$UNITS/$GUARD_UNIT"
+    guard_drop_in | put 0644 0:0 "$GUARD_DROP_IN"
     for link in "${GUARD_LINKS[@]}"; do
         if [ -L "$ROOT$link" ]; then continue; fi
         changed "$ROOT$link"
@@ -140,7 +161,10 @@ load_guard() {
     if ! systemctl daemon-reload || ! systemctl start $GUARD_UNIT; then warn "systemd does not start $GUARD_UNIT, see above"; fi
 }
 
+saved_copies_of_guard() { grep -lsF "table $GUARD_TABLE" "${SAVED_RULESETS[@]}" || true; }
+
 remove_guard() {
+    local file
     if [ ! -e "$ROOT$(guard_file)" ]; then return; fi
     changed "$ROOT$(guard_file) is removed, with its firewall rules and $GUARD_UNIT"
     if ! writing; then return; fi
@@ -148,9 +172,12 @@ remove_guard() {
         if has_systemd; then systemctl stop $GUARD_UNIT || true; fi
         nft "delete table $GUARD_TABLE" 2>/dev/null || true
         ip -6 route del local $UNTRUSTED_IPV6 dev lo 2>/dev/null || true
+        for file in $(saved_copies_of_guard); do
+            warn "$file has a copy of the removed rules, which the next boot loads. Delete the table $GUARD_TABLE from that file"
+        done
     fi
-    rm -f "${GUARD_LINKS[@]/#/$ROOT}" "$ROOT$UNITS/$GUARD_UNIT" "$ROOT$(guard_file)"
-    rmdir "$ROOT$UNITS"/{docker,nftables}.service.wants 2>/dev/null || true
+    rm -f "${GUARD_LINKS[@]/#/$ROOT}" "$ROOT$UNITS/$GUARD_UNIT" "$ROOT$GUARD_DROP_IN" "$ROOT$(guard_file)"
+    rmdir "$ROOT$UNITS"/{docker,nftables}.service.wants "$ROOT${GUARD_DROP_IN%/*}" 2>/dev/null || true
     if [ -z "$ROOT" ] && has_systemd; then systemctl daemon-reload; fi
 }
 
@@ -166,14 +193,28 @@ guard_gaps() { # all|lost
         echo "$risk, because this host lacks the program nft. Install the package nftables, and run: sudo $BUNDLE/bootstrap.sh"
     elif [ $EUID -eq 0 ] && ! is_guard_loaded; then
         echo "$risk, because the firewall rules of $(guard_file) are not loaded. Run: sudo $BUNDLE/bootstrap.sh"
-    elif [ "$1" = all ] && ! grep -q '^add rule .* mark_forwarded ' "$(guard_file)"; then
+    elif [ "$1" = all ] && ! grep -qE '^add rule .* (ttl|hoplimit) set ' "$(guard_file)"; then
         echo "this node's $risk at other nodes, because its Traefik is in a bridge network too." \
             "Give Traefik network_mode: host, and run: sudo $BUNDLE/bootstrap.sh"
     fi
 }
 
+# Prints the fault of a ruleset that nftables 1.0.6 has saved with the rules of 0.6.0 in it.
+unloadable_ruleset() {
+    local file
+    for file in $(saved_copies_of_guard); do
+        if grep -q 'proto-dst .*\[invalid type\]' "$file"; then
+            echo "this host boots without its firewall, because nft cannot load an earlier release's rules in $file." \
+                "Delete the table $GUARD_TABLE from that file, and check it with: sudo nft -c -f $file"
+            return
+        fi
+    done
+}
+
 advise_on_guard() {
     local gap
+    gap=$(unloadable_ruleset)
+    if [ -n "$gap" ]; then warn "$gap"; fi
     gap=$(guard_gaps "$(if [ -e "$(guard_file)" ]; then echo all; else echo lost; fi)")
     if [ -n "$gap" ]; then warn "$gap"; fi
     if touched "$UNITS/$GUARD_UNIT" && ! has_systemd; then

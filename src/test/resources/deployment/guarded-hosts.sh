@@ -19,6 +19,7 @@ wire() { # NETWORK HOST HOST MTU
 }
 
 # Writes the files of a node beside a Traefik in that network, runs the unit's commands as at a boot, and prints what lint says.
+# The owner then saves the whole ruleset, and loads it again.
 guard() { # HOST host|bridge
     at "$1" bash -euo pipefail <<END
 HERE=helm-free-deploy
@@ -27,6 +28,9 @@ SETTINGS=([NODES]="near=$(address 1 1) far=$(address 1 2)" [PROFILES]=beside [BO
 FACTS=\$'NETWORK=$2\\nPORTS=443 8443'
 guard_text >\$(guard_file)
 guard_unit | sed -n 's/^ExecStart=//p' | sh -e
+nft list ruleset >/run/saved.nft
+nft flush ruleset
+nft -f /run/saved.nft
 guard_gaps all
 END
 }
@@ -45,6 +49,19 @@ while True:
 
 seen() { # TITLE HOST PORT [NUMBER OF THE ADDRESS]
     echo "$1: $(at "$2" timeout 20 bash -c "tr -d ' ' </dev/tcp/$(address 1 "${4:-2}")/$3")"
+}
+
+# Prints whether the rules drop Outrider's probe, after the owner's firewall has flushed them and systemd has run that key of the drop-in.
+after_flush() { # KEY
+    at near bash -euo pipefail <<END
+HERE=helm-free-deploy
+for part in messages settings; do . \$HERE/lib/\$part.sh; done
+SETTINGS=([BOLABADEN_ETC]=/run)
+nft flush ruleset
+guard_drop_in | sed -n 's/^$1=-//p' | sh -e
+python3 -Sc "import socket; own = socket.socket(type=socket.SOCK_DGRAM); own.bind(('\$GUARD_PROBE', 0)); own.sendto(b'.', own.getsockname())" \\
+    2>/dev/null && echo "$1: no rules" || echo "$1: rules"
+END
 }
 
 for host in near far box proxy; do
@@ -80,3 +97,4 @@ seen "node, to a bridged Traefik" near 443
 said=$(guard near bridge)
 seen "bridged Traefik" box 443
 echo "lint: $(grep -o 'its Traefik is in a bridge network' <<<"$said")"
+for key in ExecStart ExecStartPost ExecReload ExecStopPost; do after_flush $key; done

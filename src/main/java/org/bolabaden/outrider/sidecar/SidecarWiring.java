@@ -59,6 +59,7 @@ import org.bolabaden.outrider.report.siteprobes.HealthRecheckOnCertificateChange
 import org.bolabaden.outrider.report.siteprobes.MissingDnsRecordCheck;
 import org.bolabaden.outrider.report.siteprobes.RouteAndCertificateCheckStage;
 import org.bolabaden.outrider.report.siteprobes.RouteMonitor;
+import org.bolabaden.outrider.report.stages.AddressGuardCheck;
 import org.bolabaden.outrider.report.stages.ComponentFailureTracker;
 import org.bolabaden.outrider.report.stages.OperatorCommandExecutor;
 import org.bolabaden.outrider.report.stages.ServicesMissingFromProxies;
@@ -291,6 +292,7 @@ class SidecarWiring {
         all.addAll(List.of(stages.discovery(), orders));
         all.add(PeriodicTask.retryWrites(context.vertx(), List.of(stages.drains(), stages.peers(), stages.registry())));
         all.add(new AuthWarnings(stages.discovery()::containers, poller::running));
+        all.add(new AddressGuardCheck(stages.registry().directory()));
         all.add(new SecretFileWarnings(context.stateDirectory(), context.events()));
         all.addAll(List.of(
                 registryWatcher(), stages.history(), stages.verdict(), PeriodicTask.releasePages(context.vertx())));

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The source address that a node sees with the installer's firewall rules. The networks are those of {@code guarded-hosts.sh}. */
+/** The source address that a node sees with the installer's firewall rules, after the owner has saved and loaded them. The networks are those of {@code guarded-hosts.sh}. */
 @Tag("slow")
 class AddressGuardTest {
     @ParameterizedTest
@@ -30,6 +30,10 @@ class AddressGuardTest {
                 node, to a bridged Traefik: %1$s
                 bridged Traefik: %1$s
                 lint: its Traefik is in a bridge network
+                ExecStart: no rules
+                ExecStartPost: rules
+                ExecReload: rules
+                ExecStopPost: rules
                 """, node, untrusted, gateway);
     }
 }

@@ -148,6 +148,8 @@ public enum CauseKind implements LowerCaseEnum {
     EDGE,
     /** A shared name may let strangers in. */
     SHARED,
+    /** The installer's firewall rules against forged client addresses are not loaded. */
+    FIREWALL,
     /** A rendered file is not in force. */
     OUTPUT(Trait.DEGRADES),
     /** A reload command fails. */
