@@ -18,6 +18,7 @@ public record ContainerState(Kind kind, String container, String words) {
     private static final Set<String> STOPPED_CODES = Set.of("", "0", "130", "137", "143");
 
     private static final int LONGEST_ERROR = 200;
+    private static final String NEVER_STARTED = " was created, and has not started";
 
     /** The states, in the order in which they count if several containers have the same labels. */
     public enum Kind {
@@ -29,6 +30,11 @@ public record ContainerState(Kind kind, String container, String words) {
         /** A program that starts containers on demand has stopped the container. */
         SLEEPS,
         STOPPED
+    }
+
+    /** Returns true if these {@link #words} are those of a container that has never run. The peers get only the words. */
+    public static boolean saysNeverStarted(String words) {
+        return words.contains(NEVER_STARTED);
     }
 
     /** Returns true if Docker would list the container without {@code --all}. */
@@ -74,7 +80,7 @@ public record ContainerState(Kind kind, String container, String words) {
         if (isRunning(listed)) {
             return ofRunning(listed, name, says);
         }
-        String words = says + (state.equals("created") ? " was created, and has not started" : " exited") + end;
+        String words = says + (state.equals("created") ? NEVER_STARTED : " exited") + end;
         if (memory || !error.isEmpty() || !(stopped || STOPPED_CODES.contains(code))) {
             return new ContainerState(Kind.CRASHED, name, words);
         }

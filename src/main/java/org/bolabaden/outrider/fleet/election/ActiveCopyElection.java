@@ -147,7 +147,7 @@ record ActiveCopyElection(
     private boolean failsElsewhere(ElectionCandidate copy) {
         return contenders
                 .siblings(copy)
-                .anyMatch(other -> other.presence() == ElectionCandidate.Presence.STOPPED
+                .anyMatch(other -> other.isStopped()
                         || (other.runs()
                                 && check(other)
                                         .filter(state -> state != ActiveCopyEligibility.UP)

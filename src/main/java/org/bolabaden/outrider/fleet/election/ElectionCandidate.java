@@ -30,6 +30,8 @@ public record ElectionCandidate(
     public enum Presence {
         RUNS,
         STOPPED,
+        /** An earlier container has run, and the present one has never started, as after {@code docker compose create}. */
+        CREATED,
         /** The container was removed or forgotten, or is a one-off of {@code docker compose run}. */
         ENDED
     }
@@ -48,6 +50,15 @@ public record ElectionCandidate(
 
     boolean runs() {
         return presence == Presence.RUNS;
+    }
+
+    boolean isStopped() {
+        return presence == Presence.STOPPED || presence == Presence.CREATED;
+    }
+
+    /** Returns true if the container exists, and has run or runs. */
+    boolean hasRun() {
+        return exists() && presence != Presence.CREATED;
     }
 
     boolean exists() {

@@ -186,7 +186,7 @@ public record RouteHolderElection(
                 && contenders
                         .at(place)
                         .anyMatch(one -> one.offerId().equals(id)
-                                && one.presence() == ElectionCandidate.Presence.STOPPED
+                                && one.isStopped()
                                 && (contenders.word(holder).takesTurns() || refuses(holder, one)));
     }
 

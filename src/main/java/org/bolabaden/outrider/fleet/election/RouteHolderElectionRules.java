@@ -121,11 +121,14 @@ record RouteHolderElectionRules(
         return holder.hasEnded() ? holder : holder.refusing(rivals(holder, removed), removed);
     }
 
-    /** One list of Docker may show both the removal and a new container, as when a project is renamed. That one is no rival. */
+    /**
+     * One list of Docker may show both the removal and a new container, as when a project is renamed. That one is no rival. Nor is a
+     * container that was only created, which is the first step of a move.
+     */
     private Set<ApplicationCopyId> rivals(RouteHolderRecord holder, boolean removed) {
         Stream<ApplicationCopyId> present = contenders
                 .at(holder.place())
-                .filter(one -> one.exists() && contenders.isRival(holder, one))
+                .filter(one -> one.hasRun() && contenders.isRival(holder, one))
                 .filter(one -> !outranks(one, holder))
                 .filter(one -> !removed || !one.node().equals(holder.node()))
                 .map(ElectionCandidate::id);

@@ -2,6 +2,7 @@ package org.bolabaden.outrider.fleet.missing;
 
 import java.time.Instant;
 import java.util.Optional;
+import org.bolabaden.outrider.fleet.docker.ContainerState;
 import org.bolabaden.outrider.fleet.docker.UnreadyContainer;
 
 /**
@@ -39,6 +40,10 @@ public record MissingServiceNotice(
 
     public boolean isNotRestored() {
         return why.equals(NOT_RESTORED);
+    }
+
+    public boolean hasNeverStarted() {
+        return ContainerState.saysNeverStarted(why);
     }
 
     public boolean isStarting() {

@@ -18,6 +18,9 @@ final class Database {
     String copies;
     String ports = "5432,9187";
     boolean runs = true;
+    /** Whether {@code docker compose create} has made the container, which has not run yet. */
+    boolean onlyCreated;
+
     boolean oneOff;
     boolean hasSite;
     /** The ports at which the running container does not answer. */
@@ -38,11 +41,19 @@ final class Database {
                 && !closed.contains(PORTS.get(port - published));
     }
 
+    void start() {
+        runs = true;
+        onlyCreated = false;
+    }
+
     /** Adds the container's entry to Docker's list. */
     void listIn(ArrayNode list) {
         ObjectNode entry = list.addObject()
                 .put("State", runs ? "running" : "exited")
                 .put("Status", runs ? "Up 1 hour" : "Exited (1) 1 second ago");
+        if (onlyCreated) {
+            entry.put("State", "created").put("Status", "Created");
+        }
         entry.putArray("Names").add("/" + project + (oneOff ? "-db-run" : "-db-1"));
         ObjectNode labels = entry.putObject("Labels")
                 .put("com.docker.compose.project", project)

@@ -48,6 +48,14 @@ final class DatabaseFleet {
         return container;
     }
 
+    Database create(DatabaseHost host, String project, String copies) {
+        Database container = up(host, project, copies);
+        container.runs = false;
+        container.onlyCreated = true;
+        container.hasSite = true;
+        return container;
+    }
+
     void down(Database container) {
         container.host.containers.remove(container);
         removed.add(container);

@@ -52,6 +52,14 @@ class HoldersTest {
         return container;
     }
 
+    private Database create(int node, String word) {
+        fleet.settle();
+        Database container = fleet.create(node(node), "shop", word);
+        container.ports = "5432";
+        fleet.settle();
+        return container;
+    }
+
     private List<String> writes() {
         return writes(5432);
     }
@@ -194,6 +202,37 @@ class HoldersTest {
 
         node(3).forget("db");
         assertThat(writes()).containsOnly("shop@node2");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"single, 0", "single, 60", "one-at-a-time, 0"})
+    void aDatabaseAndItsSiteMoveThereAndBackByTheManualsSteps(String word, int minutesOfCopying) {
+        Database shop = up(1, "shop", word);
+        shop.hasSite = true;
+
+        for (int target : List.of(2, 1, 2, 3, 1)) {
+            Database created = create(target, word);
+            fleet.down(shop);
+            fleet.pass(Duration.ofMinutes(minutesOfCopying));
+            created.start();
+            shop = created;
+
+            assertThat(writes()).isEqualTo(writes(Database.SITE)).containsOnly("shop@node" + target);
+        }
+    }
+
+    @Test
+    void aRefusedCopyStaysRefusedIfItIsCreatedAnewBeforeTheHolderIsRemoved() {
+        Database shop = up(1, "shop", SINGLE);
+        fleet.down(up(2, "shop", SINGLE));
+        Database created = create(2, SINGLE);
+        fleet.pass(Duration.ofHours(1));
+
+        fleet.down(shop);
+        fleet.settle();
+        created.start();
+
+        assertThat(writes()).containsOnly("");
     }
 
     @Test

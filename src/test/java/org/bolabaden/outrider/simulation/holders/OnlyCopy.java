@@ -123,10 +123,21 @@ final class OnlyCopy {
     /** The other nodes hear of the removal, or the old copy would be a rival. */
     private void move() {
         fleet.mend();
+        DatabaseHost target = any(fleet.hosts);
+        Optional<Database> created = Optional.of(target)
+                .filter(host -> host != only.host && random.nextBoolean())
+                .map(host -> fleet.create(host, only.project, only.copies));
+        fleet.settle();
         fleet.down(only);
         fleet.settle();
         betweenSteps();
-        up(any(fleet.hosts), only.project, only.copies);
+        if (created.isEmpty()) {
+            up(target, only.project, only.copies);
+        } else {
+            only = created.get();
+            only.start();
+            story.add(only + " was created first");
+        }
     }
 
     /** The operator edits services.yaml and watcher.yaml, in either order. */

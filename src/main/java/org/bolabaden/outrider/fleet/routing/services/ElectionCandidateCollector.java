@@ -128,8 +128,11 @@ public record ElectionCandidateCollector(
                 || (ended.isPresent() && gone.hasForgotten(node, name))
                 || own.filter(states -> states.isOfOneOff(name.asker(), name.host()))
                         .isPresent();
-        ElectionCandidate.Presence presence =
-                stopped.isPresent() ? ElectionCandidate.Presence.STOPPED : ElectionCandidate.Presence.RUNS;
+        ElectionCandidate.Presence idle =
+                missing.filter(MissingServiceNotice::hasNeverStarted).isPresent()
+                        ? ElectionCandidate.Presence.CREATED
+                        : ElectionCandidate.Presence.STOPPED;
+        ElectionCandidate.Presence presence = stopped.isPresent() ? idle : ElectionCandidate.Presence.RUNS;
         return new ElectionCandidate(
                 claim,
                 new ApplicationCopyId(node, application),
