@@ -125,6 +125,16 @@ name_lost_addresses() {
     done
 }
 
+# A backup from before Redis has no such files, and bootstrap.sh makes them.
+restores_redis() { has_profile redis && [ -e "$WORK/state/redis/redis.conf" ]; }
+
+# With these files, a Redis that is switched on later would begin with the former fleet's primary.
+leave_out_redis() {
+    if has_profile redis || [[ ${BACKUP[PROFILES]} != *redis* ]]; then return; fi
+    warn "${SETTINGS[NODE]} gets no Redis, so Redis' data stays in the backup"
+    rm -rf "$WORK"/state/{redis,sentinel}
+}
+
 readdress_backup() {
     local file docker=${BACKUP[DOCKER_ADDRESS]:-none}
     if [[ $docker != @(none|"$FORMER"|"${SETTINGS[DOCKER_ADDRESS]}") ]] && has_docker_address; then
@@ -132,7 +142,7 @@ readdress_backup() {
         GIVEN[DOCKER_ADDRESS]=${SETTINGS[DOCKER_ADDRESS]}
     fi
     republish
-    if has_profile redis && { [ "$ADDRESS" != "$FORMER" ] || is_sent_by_fleet; }; then
+    if restores_redis && { [ "$ADDRESS" != "$FORMER" ] || is_sent_by_fleet; }; then
         readdress_redis "$WORK/state" "$FORMER" "$ADDRESS" "${GIVEN[REDIS_PRIMARY]:-$ADDRESS}"
     fi
     if [ "$ADDRESS" = "$FORMER" ]; then return; fi
@@ -161,8 +171,9 @@ mark_as_restored() { # DIRECTORY
 unpack() {
     local part
     tar -C "$WORK" --numeric-owner -xpzf - <"$FILE"
+    leave_out_redis
     if is_sent_by_fleet; then
-        if has_profile redis; then follow_redis_password "$WORK/state" "$WORK/etc/secrets/redis_password" "$ETC/secrets/redis_password"; fi
+        if restores_redis; then follow_redis_password "$WORK/state" "$WORK/etc/secrets/redis_password" "$ETC/secrets/redis_password"; fi
         rm -rf "$WORK/etc/registry" "$WORK"/state/outrider/{registry,distribution}
         (cd "$WORK/etc" && xargs -r -d '\n' rm -f --) <"$ETC/.brought"
     fi

@@ -56,7 +56,9 @@ put_aside() {
         # redis.conf is not kept, because it contains the fleet's Redis password.
         if [ "$name" = redis ]; then rm -f "$STATE/redis/redis.conf"; fi
         if [ -z "$(ls -A "$STATE/$name" 2>/dev/null)" ]; then continue; fi
-        install -d -m 750 -o "${USER_OF[$name]}" -g "${USER_OF[$name]}" "$KEPT/$name"
+        # The install of uutils refuses an owner without an account.
+        install -d -m 750 "$KEPT/$name"
+        chown "${USER_OF[$name]}:${USER_OF[$name]}" "$KEPT/$name"
         find -H "$STATE/$name" -mindepth 1 -maxdepth 1 -exec mv -t "$KEPT/$name" {} +
     done
 }

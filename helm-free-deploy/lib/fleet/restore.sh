@@ -22,13 +22,16 @@ check_node_is_lost() { # TARGET NAME
     fi
 }
 
+# All nodes have Redis or none has, and the fleet may have switched it on or off since the backup.
+restored_profiles() { words "${BACKUP[PROFILES]//redis/} $(if has_profile redis; then echo redis; fi)"; }
+
 settle_restored_node() { # TARGET NAME
     local key address=${WISHED[NODE_ADDRESS]:-${HOST[NODE_ADDRESS]:-${HOST[address]}}}
     if [ -n "$address" ]; then
         check_family "${BACKUP[NODE_ADDRESS]}" "$address"
         MEMBERS=$(with_address "$MEMBERS" "$2" "$address")
     fi
-    WISHED[NODE]=$2 WISHED[PROFILES]=${BACKUP[PROFILES]}
+    WISHED[NODE]=$2 WISHED[PROFILES]=$(restored_profiles)
     settle_new_node "$1"
     for key in DOMAIN ACME_EMAIL; do NEW[$key]=${BACKUP[$key]}; done
     for key in OUTRIDER_BUILD OUTRIDER_IMAGE; do NEW[$key]=${SETTINGS[$key]}; done
@@ -38,14 +41,19 @@ settle_restored_node() { # TARGET NAME
     take_primary
 }
 
+# Runs on the host. The install of uutils cannot overwrite a file from a pipe.
+receive_file() { # PATH
+    mkdir -p "${1%/*}" && (umask 077 && cat >"$1")
+}
+
 # This node also knows the lost one's sites that are newer than the backup.
 start_restored_node() { # TARGET FILE [OPTION OF restore.sh]
     local file
     for file in "${SITE_FILES[@]}"; do
         file=${SETTINGS[BOLABADEN_STATE]}/outrider/$file
-        if [ -f "$file" ] && [ ! -L "$file" ]; then on "$1" install -D -m 600 /dev/stdin "$INCOMING/restored-by/${file##*/}" <"$file" || return; fi
+        if [ -f "$file" ] && [ ! -L "$file" ]; then call_on "$1" receive_file "$INCOMING/restored-by/${file##*/}" <"$file" || return; fi
     done
-    on "$1" install -m 600 /dev/stdin "$INCOMING/backup.tar.gz" <"$2" &&
+    call_on "$1" receive_file "$INCOMING/backup.tar.gz" <"$2" &&
         on "$1" bash "$INCOMING/helm-free-deploy/restore.sh" "$INCOMING/backup.tar.gz" "${NEW_OPTIONS[@]}" "${@:3}" </dev/null
 }
 

@@ -1,7 +1,7 @@
 #!/usr/bin/python3 -S
 """Stands in for the command docker on a host of host.sh, as far as the installer's scripts use it.
 
-The real Compose reads the files. The containers of Outrider and HAProxy run the real programs, as compose.yaml's users and with its
+The real Compose reads the files. The containers of Outrider, HAProxy and Redis run the real programs, as compose.yaml's users and with its
 mounts. Traefik's container answers at port 443 and notes the traefik.yml that it started with. All others run nothing.
 A file /run/docker/hold makes `compose up` wait, after it has made /run/docker/held.
 """
@@ -79,12 +79,26 @@ def as_user(service):
     return ["setpriv", "--reuid", user, "--regid", group, "--groups", ",".join(service.get("group_add", [group]))]
 
 
+def redis_program(service):
+    """Gives the program a root of its own, which has /data."""
+    script = (
+        f"mkdir -p {HOME}/root; mount -t tmpfs -o mode=755 none {HOME}/root; cd {HOME}/root; mkdir data; "
+        "for part in bin dev etc lib lib64 proc usr; do if [ -d /$part ]; then mkdir $part; mount --rbind /$part $part; fi; done; "
+        f"mount --bind {service['volumes'][0]['source']} data; exec chroot . /usr/bin/env PATH=/usr/bin {shlex.join(as_user(service) + service['command'])}"
+    )
+    return ["unshare", "--mount", "sh", "-ec", script]
+
+
 def program(name, service):
+    if name in ("redis", "sentinel") and "command" in service:
+        return redis_program(service)
     if name == "traefik":
         return ["socat", "TCP-LISTEN:443,fork,reuseport,reuseaddr", "EXEC:cat"]
     if name not in ("outrider", "haproxy"):
         return ["sleep", "infinity"]
     mounts = "".join(f"mkdir -p {one['target']}; mount --bind {one['source']} {one['target']}; " for one in service["volumes"])
+    if service.get("secrets"):
+        mounts += "mkdir -p /run/secrets; cp -p /etc/bolabaden/secrets/redis_password /run/secrets; "
     words = as_user(service) + (service.get("command") or [f"{HOME}/outrider", "run"])
     return ["unshare", "--mount", "sh", "-ec", f"cd /; {mounts} exec {shlex.join(words)}"]
 

@@ -2,11 +2,14 @@ package org.bolabaden.outrider.deployment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.awaitility.core.ThrowingRunnable;
 import org.bolabaden.outrider.blackbox.Artefact;
@@ -26,8 +29,8 @@ final class InstallerHosts implements AutoCloseable {
 
     /** Has a node publish a fixed address. Its name server is a closed port. */
     static final String PUBLISH = """
-            echo 'key "outrider" { algorithm hmac-sha256; secret "b3V0cmlkZXIncyBrZXkgZm9yIGEgdGVzdCBvZiBETlM="; };' |
-                install -m 640 -g 65532 /dev/stdin /etc/bolabaden/secrets/dns_key
+            echo 'key "outrider" { algorithm hmac-sha256; secret "b3V0cmlkZXIncyBrZXkgZm9yIGEgdGVzdCBvZiBETlM="; };' >/run/dns_key
+            install -m 640 /run/dns_key /etc/bolabaden/secrets; chgrp 65532 /etc/bolabaden/secrets/dns_key
             echo 'dns: {provider: rfc2136, server: "127.0.0.1:9", zone: example.org, key_file: /etc/bolabaden/secrets/dns_key,
               names: [example.org], address: {static: [198.51.100.11, "2001:db8::11"]}}' >>/etc/bolabaden/watcher.yaml
             """;
@@ -86,6 +89,17 @@ final class InstallerHosts implements AutoCloseable {
             return BOOTSTRAP.replace("/run/checkout", "/run/home");
         }
 
+        /** Gives the host the coreutils of uutils, as Ubuntu has them, in the release of that suite of Debian. */
+        Host withUutils(String suite) {
+            Path programs = Debian.cache().resolve("uutils").resolve(suite).resolve("bin");
+            assumeTrue(
+                    Files.isDirectory(programs) || "true".equals(System.getenv("CI")),
+                    "uutils is absent: run .ci/uutils");
+            sh("ln -sf %s/* /usr/local/bin; rm -f /usr/local/bin/{hostname,kill,more,uptime}".formatted(programs));
+            assertThat(sh("readlink $(command -v install)")).contains("uutils");
+            return this;
+        }
+
         void crash() {
             init.destroyForcibly();
         }
@@ -131,7 +145,9 @@ final class InstallerHosts implements AutoCloseable {
         if (number == 1) {
             host.sh("docker import build-1 example.org/outrider-edge:1");
         }
-        return host;
+        return Optional.ofNullable(System.getProperty("outrider.uutils"))
+                .map(host::withUutils)
+                .orElse(host);
     }
 
     @Override
