@@ -52,6 +52,10 @@ public final class ComponentFailureTracker implements Stage, DiagnosticsProvider
                     new Words(
                             "Traefik's request metrics cannot be read",
                             "Switch on Traefik's metrics for Prometheus, or correct traefik.metrics in watcher.yaml."),
+            "certificate_account",
+                    new Words(
+                            "this node cannot register its account at the CA",
+                            "Check certificates.directory and certificates.external_account in watcher.yaml. Outrider retries by itself."),
             "event_file",
                     new Words(
                             "the event log cannot be written",

@@ -17,6 +17,8 @@ public final class EventNames {
             "backend_released",
             "backend_removed",
             "backend_up",
+            "certificate_account_failed",
+            "certificate_account_recovered",
             "certificate_account_replaced",
             "certificate_challenges_unanswered",
             "certificate_order_failed",

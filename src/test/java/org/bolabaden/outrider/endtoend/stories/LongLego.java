@@ -14,7 +14,7 @@ import org.bolabaden.outrider.endtoend.rig.FleetWithAuthority;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the manual's script for lego against Pebble and BIND. */
+/** Runs the manual's script against Pebble and BIND, with Debian's lego or the one in the directory that {@code -Doutrider.lego} names. */
 class LongLego {
     @TempDir
     Path directory;
@@ -32,7 +32,7 @@ class LongLego {
 
             runScript(site, "");
             assertThat(site.authority.issued()).as("no renewal is due").isOne();
-            runScript(site, "--days 9999 --no-random-sleep");
+            runScript(site, "$(lego run --help | grep -o -m 1 -e --renew-force || echo --days 9999) --no-random-sleep");
 
             site.awaitAllShowAnother(first);
             site.fleet.nodes().forEach(site::awaitTrusted);
@@ -54,9 +54,10 @@ class LongLego {
                 .replace("/etc/bolabaden", directory.toString())
                 .replace("--accept-tos", "--accept-tos --server " + FleetWithAuthority.DIRECTORY);
         String command =
-                "mount --bind %s/resolv.conf /etc/resolv.conf; LEGO_CA_CERTIFICATES=%s RFC2136_SEQUENCE_INTERVAL=1 sh -e %s %s; echo finished"
+                "mount --bind %s/resolv.conf /etc/resolv.conf; PATH=%s:$PATH; LEGO_CA_CERTIFICATES=%s RFC2136_SEQUENCE_INTERVAL=1 sh -e %s %s; echo finished"
                         .formatted(
                                 directory,
+                                System.getProperty("outrider.lego", "/usr/bin"),
                                 site.authority.own(),
                                 Files.writeString(directory.resolve("lego.sh"), script),
                                 options);

@@ -163,6 +163,8 @@ public final class CertificateOrderingStage implements Stage, CertificateOrderSe
         if (rounds.isEmpty()) {
             rounds = Optional.of(new OrderRunner(fleet, challengeTypes.get(), outcomes, follower::wake, orderer::wake));
         }
+        desk.ifPresent(open -> open.account().registerIfDue());
+        outcomes.registration(desk.flatMap(open -> open.account().failure()));
         Duration pause = desk.isPresent() ? rounds.get().round(desk.get(), now.settings(), path(now)) : AT_REST;
         outcomes.failing(desk.map(open ->
                         OrderStatusList.failing(open.book(), open.watch().now()))

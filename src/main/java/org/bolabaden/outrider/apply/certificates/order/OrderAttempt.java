@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.apply.certificates.order;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -76,7 +77,9 @@ record OrderAttempt(
         try {
             answers.prepare();
             desk.book().placing(names, desk.watch().now());
-            AcmeOrder order = desk.authority().order(names, answers, replaced());
+            AcmeOrder order = desk.account()
+                    .registered()
+                    .order(names, answers, replaced(), desk.unfinished().of(names));
             placed = true;
             return new PendingCaValidation(order, answers);
         } finally {
@@ -92,6 +95,11 @@ record OrderAttempt(
             try {
                 issue(ended);
             } catch (OrderException failure) {
+                if (AcmeErrorTranslator.isUndecided(failure)) {
+                    keep(ended);
+                } else {
+                    desk.unfinished().drop(names);
+                }
                 end(explained(failure, answers));
             }
         }
@@ -114,22 +122,61 @@ record OrderAttempt(
     }
 
     private void issue(PendingCaValidation ended) throws OrderException, InterruptedException {
-        AcmeOrder order = ended.validated();
-        Optional<CertificateWithKey> before = held();
+        ended.requirePassed();
+        keep(ended);
         desk.book().asking(names);
         desk.refresh();
-        AcmeOrder.Issued issued = order.finish(desk.book().report().node());
+        take(ended.order().finish(desk.book().report().node()), ended.answers().type(), ended.age());
+    }
+
+    private void keep(PendingCaValidation ended) {
+        desk.unfinished()
+                .keep(new UnfinishedOrder(
+                        ended.order().handle(),
+                        desk.account().id(),
+                        ended.answers().type(),
+                        held().map(one -> one.facts().fingerprint()).orElse(""),
+                        desk.watch().now()));
+    }
+
+    /** Asks once whether the authority has completed an order of an earlier attempt, and records the result if there is one. */
+    void collect(UnfinishedOrder order) {
+        try {
+            Optional<AcmeOrder.Issued> issued = desk.account()
+                    .registered()
+                    .collect(order.handle(), desk.book().report().node());
+            if (issued.isPresent()) {
+                take(
+                        issued.get(),
+                        order.challenge(),
+                        Duration.between(order.since(), desk.watch().now()));
+            } else {
+                desk.unfinished().polled(names, Duration.ZERO);
+            }
+        } catch (OrderException failure) {
+            if (AcmeErrorTranslator.isTemporary(failure)) {
+                desk.unfinished().polled(names, failure.retryAfter());
+            } else {
+                desk.unfinished().drop(names);
+                failed(failure);
+            }
+        }
+    }
+
+    private void take(AcmeOrder.Issued issued, String challenge, Duration took) throws OrderException {
+        Optional<CertificateWithKey> before = held();
         if (!fleet.add(issued.certificate())) {
             throw OrderException.lost(
-                    "the issued certificate was discarded," + " because it is not newer than the fleet's current one");
+                    "the issued certificate was discarded, because it is not newer than the fleet's current one");
         }
+        desk.unfinished().drop(names);
         desk.book()
                 .issued(
                         names,
                         before.map(CertificateWithKey::facts),
                         issued.replaces(),
                         desk.watch().now());
-        events.issued(issued.certificate().facts(), ended.answers(), ended.age());
+        events.issued(issued.certificate().facts(), challenge, took);
     }
 
     /** Records that the attempt has failed. */

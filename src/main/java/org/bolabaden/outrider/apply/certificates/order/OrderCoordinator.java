@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.apply.certificates.order;
 
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,8 +8,6 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.certificates.CertificateWithKey;
 import org.bolabaden.outrider.apply.certificates.FleetCertificateRepository;
-import org.bolabaden.outrider.apply.certificates.order.acme.AcmeClient;
-import org.bolabaden.outrider.apply.certificates.order.acme.AcmeKeyPairs;
 import org.bolabaden.outrider.apply.certificates.order.acme.AcmeServerClock;
 import org.bolabaden.outrider.apply.certificates.order.acme.RenewalInfoPoller;
 import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
@@ -19,16 +16,12 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
 import org.bolabaden.outrider.fleet.certificates.NodeCertificateInventory;
 import org.bolabaden.outrider.fleet.certificates.PeerCertificateStatus;
-import org.bolabaden.outrider.support.time.Deadline;
 
 /**
  * Does the I/O for the {@link OrderPlanner}, which decides on certificate orders at one ACME authority: feeds it the
  * fleet's state, saves its own state, and publishes that to the peers. The class is thread-safe.
  */
 final class OrderCoordinator {
-    // Let's Encrypt allows an address ten new accounts in three hours.
-    private static final Duration BETWEEN_ACCOUNTS = Duration.ofDays(1);
-
     private final CertificateSettings settings;
     private final RenewalInfoPoller watch;
     private final OrderPlanner book;
@@ -39,8 +32,8 @@ final class OrderCoordinator {
     private Map<String, Optional<NodeCertificateOrderStatus>> parsed = Map.of();
     private String published = "";
     // Only the ordering thread uses the next two fields.
-    private AcmeClient authority;
-    private Deadline nextAccount = Deadline.now();
+    private final AcmeAccount account;
+    private final UnfinishedOrders unfinished;
 
     /** Reads the state that an earlier process saved. The settings must have an email address. */
     OrderCoordinator(
@@ -56,35 +49,32 @@ final class OrderCoordinator {
         this.fleet = fleet;
         this.proofs = proofs;
         this.wanted = wanted;
-        this.authority = new AcmeClient(
-                settings.directory(),
-                settings.caFile(),
-                settings.email().orElseThrow(),
-                files.account(),
-                settings.externalAccount());
-        this.watch = new RenewalInfoPoller(authority, clock);
-        this.book = new OrderPlanner(files.read(NodeCertificateOrderStatus.empty(
-                node, settings.directory().toString(), AcmeKeyPairs.thumbprint(authority.account()))));
+        this.account = new AcmeAccount(settings, files);
+        this.unfinished = new UnfinishedOrders(files);
+        this.watch = new RenewalInfoPoller(account.client(), clock);
+        this.book = new OrderPlanner(files.read(
+                NodeCertificateOrderStatus.empty(node, settings.directory().toString(), account.thumbprint())));
     }
 
     boolean isFor(CertificateSettings other) {
         return settings.equals(other);
     }
 
-    AcmeClient authority() {
-        return authority;
+    AcmeAccount account() {
+        return account;
+    }
+
+    UnfinishedOrders unfinished() {
+        return unfinished;
     }
 
     /** Replaces the account that the authority has closed. Returns false if the last replacement was too recent. */
     boolean replaceAccount() {
-        if (!nextAccount.hasPassed()) {
-            return false;
+        boolean replaced = account.replace();
+        if (replaced) {
+            book.useAccount(account.thumbprint());
         }
-        nextAccount = Deadline.after(BETWEEN_ACCOUNTS);
-        authority = new AcmeClient(
-                authority.directory(), authority.caFile(), authority.email(), files.newAccount(), authority.external());
-        book.useAccount(AcmeKeyPairs.thumbprint(authority.account()));
-        return true;
+        return replaced;
     }
 
     OrderStateFiles files() {

@@ -3,11 +3,11 @@ package org.bolabaden.outrider.apply.certificates.order;
 import io.micrometer.core.instrument.Tags;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.certificates.order.acme.ChallengeSolver;
 import org.bolabaden.outrider.apply.certificates.order.acme.OrderException;
 import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
 import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
@@ -19,21 +19,33 @@ final class OrderEvents {
     private final EventSink events;
     private final Map<String, Long> counts = new ConcurrentHashMap<>();
     private final Map<CertificateDomains, String> told = new ConcurrentHashMap<>();
+    private boolean registrationFails;
 
     OrderEvents(EventSink events) {
         this.events = events;
     }
 
-    void issued(CertificateMetadata certificate, ChallengeSolver by, Duration took) {
+    void issued(CertificateMetadata certificate, String challenge, Duration took) {
         counts.merge("issued", 1L, Long::sum);
         events.emit(Event.info("certificate_ordered")
-                .reason(certificate.names() + ": validated by " + by.type() + ", valid until " + certificate.notAfter())
+                .reason(certificate.names() + ": validated by " + challenge + ", valid until " + certificate.notAfter())
                 .took(took));
     }
 
     void accountReplaced(OrderException refusal) {
         events.emit(Event.warn("certificate_account_replaced")
                 .reason(refusal.reason() + "; this node continues with a new account at the CA"));
+    }
+
+    /** Reports when the registration of the account begins to fail, and when it no longer does. */
+    void registration(Optional<OrderException> failure) {
+        Optional<String> reason = failure.map(one -> one.reason() + "; " + one.remedy());
+        if (reason.isPresent() != registrationFails) {
+            events.emit(reason.map(Event.warn("certificate_account_failed")::reason)
+                    .orElseGet(() -> Event.info("certificate_account_recovered")
+                            .reason("the registration of this node's account at the CA is no longer failing")));
+        }
+        registrationFails = reason.isPresent();
     }
 
     /** Reports a failed order. A local failure is retried often, so it is reported again only if its reason changes. */

@@ -3,6 +3,7 @@ package org.bolabaden.outrider.apply.certificates.order;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -82,6 +83,7 @@ final class OrderRunner {
         }
         desk.refresh();
         removeLeftovers(desk, settings);
+        collectOne(desk);
         boolean watching = addresses.follow(desk.book());
         try {
             List<RequiredCertificate> claimed = claim(desk, settings);
@@ -100,7 +102,30 @@ final class OrderRunner {
         }
         return desk.watch().askOneWindow(ordered(desk))
                 ? Duration.ZERO
-                : pause(desk, watching ? FailedDomainDnsWatcher.INTERVAL : LONGEST_PAUSE);
+                : desk.unfinished()
+                        .pause(
+                                collectable(desk),
+                                pause(desk, watching ? FailedDomainDnsWatcher.INTERVAL : LONGEST_PAUSE));
+    }
+
+    private void collectOne(OrderCoordinator desk) {
+        desk.unfinished()
+                .dropOutdated(
+                        desk.account(), desk.book().input().held(), desk.watch().now());
+        desk.unfinished().due(collectable(desk)).ifPresent(order -> {
+            attempt(order.handle().names(), desk).collect(order);
+            publishClaims(desk);
+        });
+    }
+
+    /** Returns the names that are still wanted, and that no attempt works on. */
+    private static Set<CertificateDomains> collectable(OrderCoordinator desk) {
+        if (desk.unfinished().isEmpty()) {
+            return Set.of();
+        }
+        Set<CertificateDomains> names = new HashSet<>(desk.book().report().able());
+        names.removeAll(desk.book().underWay());
+        return names;
     }
 
     /** Gives up the self-tests and the orders, which hold only for one account and one announcement. */

@@ -1,13 +1,16 @@
 package org.bolabaden.outrider.apply.certificates.order;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
+import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import org.bolabaden.outrider.apply.certificates.order.acme.AcmeKeyPairs;
 import org.bolabaden.outrider.apply.dns.update.TxtRecordClient;
 import org.bolabaden.outrider.support.files.AtomicFile;
@@ -18,16 +21,21 @@ import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.jspecify.annotations.Nullable;
 
-/** The files for ordering in the state directory: the key of this node's ACME account, its {@link NodeCertificateOrderStatus}, and its TXT records. */
+/** The files for ordering in the state directory: this node's ACME account, its {@link NodeCertificateOrderStatus}, its unfinished orders, and its TXT records. */
 final class OrderStateFiles {
     private static final StateFile<NodeCertificateOrderStatusJson> ORDERS =
             StateFile.of(NodeCertificateOrderStatusJson.class, "orders");
     private static final StateFile<ChallengeTxtRecordsJson> TEXTS =
             StateFile.of(ChallengeTxtRecordsJson.class, "TXT records");
+    private static final StateFile<AccountUrlJson> ACCOUNT_URL = StateFile.of(AccountUrlJson.class, "an account's URL");
+    private static final StateFile<UnfinishedOrdersJson> UNFINISHED =
+            StateFile.of(UnfinishedOrdersJson.class, "unfinished orders");
 
     private final Path directory;
     private final Path account;
+    private final Path accountUrl;
     private final Path orders;
+    private final Path unfinished;
     private final Path texts;
     private final EventSink events;
     private final FailureReportingStateWriter disk;
@@ -38,6 +46,8 @@ final class OrderStateFiles {
     OrderStateFiles(Path stateDirectory, EventSink events) {
         this.directory = stateDirectory.resolve("certificates").resolve("orders");
         this.account = directory.resolve("account.pem");
+        this.accountUrl = directory.resolve("account.json");
+        this.unfinished = directory.resolve("unfinished.json");
         this.orders = directory.resolve("orders.json");
         this.texts = directory.resolve("texts.json");
         this.events = events;
@@ -67,6 +77,37 @@ final class OrderStateFiles {
         KeyPair key = AcmeKeyPairs.fresh();
         write(() -> AtomicFile.keep(account, AcmeKeyPairs.text(key).getBytes(StandardCharsets.UTF_8)));
         return key;
+    }
+
+    /** Returns the saved URL of the account with that {@link AcmeAccount#id}. */
+    Optional<URI> accountUrl(String id) {
+        return ACCOUNT_URL
+                .readIfIntact(
+                        accountUrl,
+                        known -> Optional.of(URI.create(known.url()))
+                                .filter(url ->
+                                        url.getHost() != null && known.account().equals(id)))
+                .flatMap(url -> url);
+    }
+
+    void saveAccountUrl(String id, URI url) {
+        write(() -> ACCOUNT_URL.write(accountUrl, new AccountUrlJson(id, url.toString())));
+    }
+
+    List<UnfinishedOrder> unfinished() {
+        return UNFINISHED
+                .readIfIntact(unfinished, UnfinishedOrdersJson::toOrders)
+                .orElse(List.of());
+    }
+
+    void saveUnfinished(Collection<UnfinishedOrder> all) {
+        write(() -> {
+            if (all.isEmpty()) {
+                Files.deleteIfExists(unfinished);
+            } else {
+                UNFINISHED.write(unfinished, UnfinishedOrdersJson.of(all));
+            }
+        });
     }
 
     /** Reads the order state that an earlier process saved for the same authority. */

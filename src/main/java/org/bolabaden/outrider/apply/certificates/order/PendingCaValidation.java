@@ -45,8 +45,12 @@ final class PendingCaValidation {
         return task.isDone();
     }
 
-    /** Returns the order once this has ended, or throws the failure of its challenges. */
-    AcmeOrder validated() throws OrderException {
+    AcmeOrder order() {
+        return order;
+    }
+
+    /** Throws the failure of the challenges, once this has ended. */
+    void requirePassed() throws OrderException {
         if (task.state() == Future.State.FAILED) {
             throw new IllegalStateException("the validation failed", task.exceptionNow());
         }
@@ -54,7 +58,6 @@ final class PendingCaValidation {
         if (refusal.isPresent()) {
             throw refusal.get();
         }
-        return order;
     }
 
     ChallengeSolver answers() {

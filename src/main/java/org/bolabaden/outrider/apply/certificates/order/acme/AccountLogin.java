@@ -3,7 +3,10 @@ package org.bolabaden.outrider.apply.certificates.order.acme;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import javax.crypto.SecretKey;
 import javax.crypto.spec.SecretKeySpec;
 import org.bolabaden.outrider.config.registry.settings.CertificateSettings.ExternalAccount;
@@ -19,29 +22,53 @@ final class AccountLogin {
             "give certificates.external_account the key ID and HMAC key from your CA (docs/certificates.md#use-another-public-ca)";
     private static final int MAX_KEY_FILE = 4_096;
     private static final Set<String> BAD_BINDING = Set.of("unauthorized", "malformed");
+    private static final Pattern CLOSED = Pattern.compile("deactivated|revoked");
 
     private AccountLogin() {}
 
     static Login at(AcmeClient authority, AcmeSession open) throws AcmeException, OrderException {
-        AccountBuilder account = new AccountBuilder()
+        if (authority.accountUrl().isPresent()) {
+            return open.session().login(AcmeSession.url(authority.accountUrl().get()), authority.account());
+        }
+        if (authority.external().isEmpty()) {
+            return withContact(authority).createLogin(open.session());
+        }
+        try {
+            return bind(withContact(authority), authority.external().get(), open);
+        } catch (OrderException refusal) {
+            Optional<Login> existing = lookUp(authority, open);
+            if (existing.isEmpty()) {
+                throw refusal;
+            }
+            return existing.get();
+        }
+    }
+
+    private static AccountBuilder withContact(AcmeClient authority) {
+        return new AccountBuilder()
                 .addEmail(authority.email())
                 .agreeToTermsOfService()
                 .useKeyPair(authority.account());
-        if (authority.external().isEmpty()) {
-            return account.createLogin(open.session());
-        }
-        try {
-            // Some CAs accept an external account's key only once.
-            return new AccountBuilder()
-                    .onlyExisting()
-                    .useKeyPair(authority.account())
-                    .createLogin(open.session());
-        } catch (AcmeServerException refusal) {
-            if (!type(refusal).equals("accountDoesNotExist")) {
-                throw refusal;
+    }
+
+    /**
+     * Finds an account whose binding key is spent or gone, and whose URL was not stored. step-ca refuses a look-up with a contact, and
+     * ZeroSSL one without.
+     */
+    private static Optional<Login> lookUp(AcmeClient authority, AcmeSession open) throws AcmeException {
+        for (AccountBuilder form :
+                List.of(new AccountBuilder().useKeyPair(authority.account()), withContact(authority))) {
+            try {
+                return Optional.of(form.onlyExisting().createLogin(open.session()));
+            } catch (AcmeServerException refusal) {
+                if (type(refusal).equals("accountDoesNotExist")) {
+                    break;
+                } else if (CLOSED.matcher(refusal.getProblem().toString()).find()) {
+                    throw refusal;
+                }
             }
-            return bind(account, authority.external().get(), open);
         }
+        return Optional.empty();
     }
 
     private static Login bind(AccountBuilder account, ExternalAccount external, AcmeSession open)
@@ -52,11 +79,10 @@ final class AccountLogin {
                     .withMacAlgorithm("HS256")
                     .createLogin(open.session());
         } catch (AcmeServerException refusal) {
-            if (!BAD_BINDING.contains(type(refusal))) {
-                throw refusal;
-            }
-            throw OrderException.local(
-                    open.failure(refusal, OrderException.Kind.LOCAL).reason(), CHECK_EXTERNAL);
+            OrderException failure = open.failure(refusal, OrderException.Kind.LOCAL);
+            throw BAD_BINDING.contains(type(refusal))
+                    ? OrderException.local(failure.reason(), CHECK_EXTERNAL)
+                    : failure;
         }
     }
 

@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.certificates.order.acme.OrderException.Kind;
 import org.bolabaden.outrider.config.registry.settings.CertificateSettings;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
 import org.shredzone.acme4j.RenewalInfo;
 import org.shredzone.acme4j.connector.Resource;
@@ -19,13 +20,15 @@ import org.shredzone.acme4j.exception.AcmeException;
  * The client of this node's account for the ACME authority (RFC 8555). Every call blocks.
  *
  * @param caFile the CAs that signed the authority's own server certificate
+ * @param accountUrl known only for a {@linkplain #registered registered} account
  */
 public record AcmeClient(
         URI directory,
         Optional<Path> caFile,
         String email,
         KeyPair account,
-        Optional<CertificateSettings.ExternalAccount> external) {
+        Optional<CertificateSettings.ExternalAccount> external,
+        Optional<URI> accountUrl) {
     /** The time limit of an order. It is shorter than the time that other nodes wait for an ordering node. */
     public static final Duration LONGEST_ORDER = Duration.ofMinutes(7);
 
@@ -39,14 +42,43 @@ public record AcmeClient(
      */
     record Suggestion(Optional<RenewalWindow> window, Optional<Duration> askAgain) {}
 
+    /** Returns true if the account needs a binding, and is not known to have it. CAs differ too much to look such an account up each time. */
+    public boolean needsRegistration() {
+        return external.isPresent() && accountUrl.isEmpty();
+    }
+
+    /** Registers the account, unless the authority knows it, and returns the client with the account's URL. */
+    public AcmeClient registered() throws OrderException {
+        AcmeSession open = new AcmeSession(directory, caFile, LONGEST_ORDER);
+        try {
+            URI url = URI.create(
+                    AccountLogin.at(this, open).getAccount().getLocation().toString());
+            return new AcmeClient(directory, caFile, email, account, external, Optional.of(url));
+        } catch (AcmeException | RuntimeException failed) {
+            throw open.failure(failed, Kind.LOCAL);
+        }
+    }
+
     /**
      * Places the order of one certificate, and publishes the answers to its challenges.
      *
      * @param replaces the {@link RenewalInfoCertificateId} of the certificate that this one renews, if this account ordered it
+     * @param earlier an order of these names, which is taken up in place of a new one if the authority still works on it
      */
-    public AcmeOrder order(CertificateDomains names, ChallengeSolver answers, Optional<String> replaces)
+    public AcmeOrder order(
+            CertificateDomains names, ChallengeSolver answers, Optional<String> replaces, Optional<OrderHandle> earlier)
             throws OrderException, InterruptedException {
-        return AcmeOrder.place(new AcmeSession(directory, caFile, LONGEST_ORDER), this, names, replaces, answers);
+        return AcmeOrder.place(
+                new AcmeSession(directory, caFile, LONGEST_ORDER), this, names, replaces, earlier, answers);
+    }
+
+    /**
+     * Asks once for the certificate of an order that took too long. Returns empty while the authority is not done.
+     *
+     * @throws OrderException of the kind {@link Kind#LOCAL} if the order may still succeed
+     */
+    public Optional<AcmeOrder.Issued> collect(OrderHandle order, NodeName node) throws OrderException {
+        return AcmeOrder.collect(new AcmeSession(directory, caFile, LONGEST_ORDER), this, order, node);
     }
 
     /** Returns the authority's current time, if its response has a Date header. */

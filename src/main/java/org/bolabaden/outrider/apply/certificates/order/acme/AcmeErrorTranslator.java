@@ -85,6 +85,16 @@ public final class AcmeErrorTranslator {
         return failure.problem().equals(NO_ACCOUNT);
     }
 
+    /** Returns true if a failed question about an order says nothing of that order. */
+    public static boolean isTemporary(OrderException failure) {
+        return failure.kind() == Kind.LOCAL || Set.of("rateLimited", "badNonce").contains(failure.problem());
+    }
+
+    /** Returns true if an attempt has ended without the authority's refusal, so that its order may still succeed. */
+    public static boolean isUndecided(OrderException failure) {
+        return failure.problem().isEmpty() || failure.problem().equals("serverInternal");
+    }
+
     /** Returns true if the authority looked for the answer to a challenge, and did not get it. */
     public static boolean isUnanswered(OrderException failure) {
         return UNANSWERED.contains(failure.problem());

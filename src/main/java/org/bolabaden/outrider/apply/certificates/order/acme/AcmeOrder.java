@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.apply.certificates.order.acme;
 
+import java.net.URI;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.time.Duration;
@@ -32,13 +33,19 @@ import org.shredzone.acme4j.exception.AcmeServerException;
  * its own, but they must not overlap.
  */
 public final class AcmeOrder {
-    private static final Duration LONGEST_STEP = Duration.ofSeconds(90);
+    // This is what is left of AcmeClient.LONGEST_ORDER after the usual wait for DNS. A later attempt takes a slower
+    // validation up again.
+    private static final Duration LONGEST_VALIDATION = Duration.ofMinutes(5);
+    // No other order goes on meanwhile, so a slower certificate is collected later.
+    private static final Duration LONGEST_ISSUANCE = Duration.ofSeconds(90);
+    private static final String STILL_ASKED = "this node keeps asking the CA for the result of this request";
     private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(10);
 
     private final AcmeSession open;
     private final CertificateDomains names;
     private final Order order;
+    private final KeyPair key;
     private final List<Challenge> challenges = new ArrayList<>();
 
     /**
@@ -48,8 +55,9 @@ public final class AcmeOrder {
      */
     public record Issued(CertificateWithKey certificate, boolean replaces) {}
 
-    private AcmeOrder(AcmeSession open, CertificateDomains names, Order order) {
+    private AcmeOrder(AcmeSession open, CertificateDomains names, Order order, KeyPair key) {
         this.open = open;
+        this.key = key;
         this.names = names;
         this.order = order;
     }
@@ -60,11 +68,16 @@ public final class AcmeOrder {
             AcmeClient authority,
             CertificateDomains names,
             Optional<String> replaces,
+            Optional<OrderHandle> earlier,
             ChallengeSolver answers)
             throws OrderException, InterruptedException {
         try {
             Login login = AccountLogin.at(authority, open);
-            AcmeOrder placed = new AcmeOrder(open, names, create(open, login, names, replaces));
+            Optional<AcmeOrder> resumed =
+                    earlier.isPresent() ? resumed(open, login, earlier.get(), answers) : Optional.empty();
+            AcmeOrder placed = resumed.isPresent()
+                    ? resumed.get()
+                    : new AcmeOrder(open, names, create(open, login, names, replaces), AcmeKeyPairs.fresh());
             placed.publishAnswers(answers);
             return placed;
         } catch (AcmeException | RuntimeException failed) {
@@ -72,25 +85,78 @@ public final class AcmeOrder {
         }
     }
 
+    private static AcmeOrder fetched(AcmeSession open, Login login, OrderHandle handle) throws AcmeException {
+        Order order = login.bindOrder(AcmeSession.url(handle.url()));
+        order.fetch();
+        return new AcmeOrder(open, handle.names(), order, handle.key());
+    }
+
+    /** Returns empty if the order has failed or is gone, or if the authority is validating a challenge that these answers do not solve. */
+    private static Optional<AcmeOrder> resumed(
+            AcmeSession open, Login login, OrderHandle handle, ChallengeSolver answers) throws AcmeException {
+        try {
+            return Optional.of(fetched(open, login, handle))
+                    .filter(one -> one.order.getStatus() != Status.INVALID && !one.awaitsOtherThan(answers.type()));
+        } catch (AcmeServerException refusal) {
+            if (AcmeErrorTranslator.isTemporary(open.failure(refusal, Kind.LOCAL))) {
+                throw refusal;
+            }
+            return Optional.empty();
+        }
+    }
+
+    private boolean awaitsOtherThan(String type) {
+        return order.getStatus() == Status.PENDING
+                && order.getAuthorizations().stream()
+                        .flatMap(authorization -> authorization.getChallenges().stream())
+                        .anyMatch(one -> one.getStatus() == Status.PROCESSING
+                                && !one.getType().equals(type));
+    }
+
+    static Optional<Issued> collect(AcmeSession open, AcmeClient authority, OrderHandle handle, NodeName node)
+            throws OrderException {
+        try {
+            AcmeOrder slow = fetched(open, AccountLogin.at(authority, open), handle);
+            slow.finalizeIfReady();
+            requireNotInvalid(slow.order, slow.order::getError);
+            return slow.order.getStatus() == Status.VALID ? Optional.of(slow.issued(node)) : Optional.empty();
+        } catch (AcmeException | GeneralSecurityException | RuntimeException failed) {
+            throw open.failure(failed, Kind.LOCAL);
+        }
+    }
+
+    public OrderHandle handle() {
+        return new OrderHandle(names, URI.create(order.getLocation().toString()), key);
+    }
+
     /** Asks the authority to validate each challenge, and waits until the order is ready or refused. */
     public void validate() throws OrderException, InterruptedException {
+        if (order.getStatus() != Status.PENDING) {
+            return;
+        }
+        Deadline end = Deadline.after(LONGEST_VALIDATION);
         try {
             for (Challenge challenge : challenges) {
-                challenge.trigger();
-                await(challenge, Status.VALID, challenge::getError, Kind.REFUSED);
+                if (challenge.getStatus() == Status.PENDING) {
+                    challenge.trigger();
+                }
+                await(challenge, Status.VALID, challenge::getError, Kind.REFUSED, end);
             }
-            await(order, Status.READY, order::getError, Kind.REFUSED);
+            await(order, Status.READY, order::getError, Kind.REFUSED, end);
         } catch (AcmeException | RuntimeException failed) {
             throw open.failure(failed, Kind.REFUSED);
         }
     }
 
-    /** Has the certificate issued for a new key. */
+    /** Has the certificate issued. An order that was taken up again may already count as issued, and does not count twice. */
     public Issued finish(NodeName node) throws OrderException, InterruptedException {
+        Kind reached = order.getStatus() == Status.READY ? Kind.LOST : Kind.REFUSED;
         try {
-            return new Issued(certificate(node), order.getJSON().contains("replaces"));
+            finalizeIfReady();
+            await(order, Status.VALID, order::getError, reached, Deadline.after(LONGEST_ISSUANCE));
+            return issued(node);
         } catch (AcmeException | GeneralSecurityException | RuntimeException failed) {
-            throw open.failure(failed, Kind.LOST);
+            throw open.failure(failed, reached);
         }
     }
 
@@ -137,19 +203,20 @@ public final class AcmeOrder {
         return new OrderException(Kind.REFUSED, reason, "check certificates.directory", Duration.ZERO);
     }
 
-    private CertificateWithKey certificate(NodeName node)
-            throws AcmeException, GeneralSecurityException, OrderException, InterruptedException {
-        KeyPair key = AcmeKeyPairs.fresh();
-        byte[] request = SigningRequest.of(names.names(), key);
-        order.execute(request);
-        await(order, Status.VALID, order::getError, Kind.LOST);
+    private void finalizeIfReady() throws AcmeException, GeneralSecurityException {
+        if (order.getStatus() == Status.READY) {
+            order.execute(SigningRequest.of(names.names(), key));
+        }
+    }
+
+    private Issued issued(NodeName node) throws OrderException {
         try {
             CertificateWithKey issued = CertificateWithKey.of(
                     order.getCertificate().getCertificateChain(), key.getPrivate(), CertificateOrigin.orderedBy(node));
             if (!issued.facts().names().equals(names)) {
                 throw OrderException.lost("the CA issued a certificate for other names");
             }
-            return issued;
+            return new Issued(issued, order.getJSON().contains("replaces"));
         } catch (UnusableCertificateException unusable) {
             throw OrderException.lost("the CA issued an unusable certificate: " + unusable.getMessage());
         }
@@ -157,22 +224,27 @@ public final class AcmeOrder {
 
     // This polls by itself, because acme4j's waiting compares the authority's clock with this node's and fails when
     // they differ.
-    private void await(PollableResource resource, Status wanted, Supplier<Optional<Problem>> problem, Kind reached)
+    private void await(
+            PollableResource resource, Status wanted, Supplier<Optional<Problem>> problem, Kind reached, Deadline end)
             throws AcmeException, OrderException, InterruptedException {
-        Deadline end = Deadline.after(LONGEST_STEP);
         Duration pause = FIRST_PAUSE;
         while (resource.getStatus() != wanted) {
-            if (resource.getStatus() == Status.INVALID) {
-                throw problem.get()
-                        .map(found -> AcmeErrorTranslator.refused(found, Kind.REFUSED, Duration.ZERO))
-                        .orElseGet(() -> refusal("the CA refused and gave no reason"));
-            } else if (end.hasPassed()) {
-                String reason = "the CA was still processing the request after " + LONGEST_STEP.toSeconds() + " s";
-                throw new OrderException(reached, reason, AcmeErrorTranslator.TRIED_AGAIN, Duration.ZERO);
+            requireNotInvalid(resource, problem);
+            if (end.hasPassed()) {
+                throw new OrderException(reached, "the CA is still processing the request", STILL_ASKED, Duration.ZERO);
             }
             Thread.sleep(pause);
             resource.fetch();
             pause = TimeMinMax.least(LONGEST_PAUSE, open.retryAfter().orElse(pause.multipliedBy(2)));
+        }
+    }
+
+    private static void requireNotInvalid(PollableResource resource, Supplier<Optional<Problem>> problem)
+            throws OrderException {
+        if (resource.getStatus() == Status.INVALID) {
+            throw problem.get()
+                    .map(found -> AcmeErrorTranslator.refused(found, Kind.REFUSED, Duration.ZERO))
+                    .orElseGet(() -> refusal("the CA refused and gave no reason"));
         }
     }
 }

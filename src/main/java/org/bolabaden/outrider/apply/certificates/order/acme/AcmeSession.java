@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.apply.certificates.order.acme;
 
 import java.io.IOException;
+import java.net.MalformedURLException;
 import java.net.URI;
 import java.net.URL;
 import java.net.http.HttpClient;
@@ -29,7 +30,8 @@ import org.shredzone.acme4j.provider.GenericAcmeProvider;
 
 /** One session with the ACME authority. It holds no connection, and sends nothing after its deadline. */
 final class AcmeSession {
-    private static final Duration REQUEST = Duration.ofSeconds(20);
+    // Traefik gives a whole request as long, of which 30 s for the response to begin.
+    private static final Duration REQUEST = Duration.ofMinutes(2);
 
     private final URI directory;
     private final Session session;
@@ -78,6 +80,14 @@ final class AcmeSession {
             return SystemTrustManager.context(caFile);
         } catch (PemFiles.UnreadableException unusable) {
             throw OrderException.local(String.valueOf(unusable.getMessage()), "correct certificates.ca_file");
+        }
+    }
+
+    static URL url(URI address) {
+        try {
+            return address.toURL();
+        } catch (MalformedURLException unknownScheme) {
+            throw new IllegalArgumentException(unknownScheme);
         }
     }
 

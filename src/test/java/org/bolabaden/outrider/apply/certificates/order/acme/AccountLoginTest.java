@@ -3,16 +3,22 @@ package org.bolabaden.outrider.apply.certificates.order.acme;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import org.bolabaden.outrider.acceptance.Authority;
 import org.bolabaden.outrider.support.process.FreePorts;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 @Tag("slow")
 class AccountLoginTest {
@@ -36,6 +42,38 @@ class AccountLoginTest {
             Files.delete(key);
 
             assertThat(account(authority)).isEqualTo(created);
+        }
+    }
+
+    /** What CAs are known to demand of a request for an account. */
+    private enum Habit {
+        DEMANDS_THE_BINDING(asked -> !asked.has("externalAccountBinding"), "externalAccountRequired"),
+        DEMANDS_A_CONTACT(asked -> !asked.has("contact"), "invalidContact"),
+        REFUSES_A_LOOK_UP_WITH_A_CONTACT(asked -> asked.has("onlyReturnExisting") && asked.has("contact"), "malformed");
+
+        final Function<JsonNode, Optional<String>> policy;
+
+        Habit(Predicate<JsonNode> refused, String problem) {
+            policy = asked -> Optional.of(problem).filter(_ -> refused.test(asked));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void anAccountIsBoundAndFoundAgainWithoutItsUrl(Habit habit, @TempDir Path directory) throws Exception {
+        try (PebbleServer pebble = new PebbleServer(directory, FreePorts.next(), FreePorts.next()).start()) {
+            CaFront front = pebble.behindAFront();
+            front.accountPolicy = habit.policy;
+            AcmeClient authority =
+                    pebble.boundBy(Files.writeString(directory.resolve("eab.key"), Authority.EXTERNAL_KEY));
+            URL created = account(authority);
+
+            if (habit != Habit.DEMANDS_THE_BINDING) {
+                front.accountPolicy = asked ->
+                        asked.has("externalAccountBinding") ? Optional.of("unauthorized") : habit.policy.apply(asked);
+            }
+
+            assertThat(account(authority)).as("after the key is spent").isEqualTo(created);
         }
     }
 

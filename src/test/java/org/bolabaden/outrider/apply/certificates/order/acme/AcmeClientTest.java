@@ -38,9 +38,15 @@ class AcmeClientTest {
         try {
             URI directory = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/directory");
             AcmeClient authority = new AcmeClient(
-                    directory, Optional.empty(), "admin@example.org", AcmeKeyPairs.fresh(), Optional.empty());
+                    directory,
+                    Optional.empty(),
+                    "admin@example.org",
+                    AcmeKeyPairs.fresh(),
+                    Optional.empty(),
+                    Optional.empty());
             return catchThrowableOfType(
-                    OrderException.class, () -> authority.order(OrderingFleet.SHOP, () -> "http-01", Optional.empty()));
+                    OrderException.class,
+                    () -> authority.order(OrderingFleet.SHOP, () -> "http-01", Optional.empty(), Optional.empty()));
         } finally {
             server.stop(0);
         }

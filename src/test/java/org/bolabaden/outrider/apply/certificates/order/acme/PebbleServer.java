@@ -29,14 +29,17 @@ public final class PebbleServer implements AutoCloseable {
     private final int port = FreePorts.next();
     private final int management = FreePorts.next();
     private final int dnsPort;
+    private final Pki.Issued own;
     private RunningServer server;
+    private CaFront front;
+    private String binding = "";
 
     /** @param httpPort at which it asks for challenges of HTTP-01 */
     public PebbleServer(Path parent, int dnsPort, int httpPort) throws IOException {
         this.directory = Files.createDirectories(parent.resolve("pebble"));
         this.dnsPort = dnsPort;
         pki = new Pki(directory);
-        Pki.Issued own = pki.issue("pebble", "IP:127.0.0.1");
+        own = pki.issue("pebble", "IP:127.0.0.1");
         Files.writeString(directory.resolve("pebble.json"), """
                 {"pebble": {"listenAddress": "127.0.0.1:%s", "managementListenAddress": "127.0.0.1:%s", "httpPort": %s, "tlsPort": %3$s,
                   "certificate": "%4$s", "privateKey": "%5$s", "externalAccountMACKeys": {"customer": "%6$s"}, "retryAfter": {"authz": 1, "order": 1}}}
@@ -68,14 +71,25 @@ public final class PebbleServer implements AutoCloseable {
         return this;
     }
 
+    /** Puts a proxy before it, at which all clients ask from now on. */
+    public CaFront behindAFront() throws IOException, GeneralSecurityException {
+        front = new CaFront(own, pki.authority(), port);
+        return front;
+    }
+
+    /** Has the nodes bind their accounts by the key in that file. */
+    public void bindBy(Path keyFile) {
+        binding = ", external_account: {key_id: customer, key_file: %s}".formatted(keyFile);
+    }
+
     /** The line of watcher.yaml for it. */
     public String settings() {
-        return "certificates: {email: admin@example.org, directory: '%s', ca_file: %s}"
-                .formatted(url(), pki.authority());
+        return "certificates: {email: admin@example.org, directory: '%s', ca_file: %s%s}"
+                .formatted(url(), pki.authority(), binding);
     }
 
     URI url() {
-        return URI.create("https://127.0.0.1:" + port + "/dir");
+        return URI.create("https://127.0.0.1:" + (front == null ? port : front.port()) + "/dir");
     }
 
     /** Returns a client with a new account key, which binds its account by the key in that file. */
@@ -85,7 +99,8 @@ public final class PebbleServer implements AutoCloseable {
                 Optional.of(pki.authority()),
                 "admin@example.org",
                 AcmeKeyPairs.fresh(),
-                Optional.of(new CertificateSettings.ExternalAccount("customer", keyFile)));
+                Optional.of(new CertificateSettings.ExternalAccount("customer", keyFile)),
+                Optional.empty());
     }
 
     /** Deactivates an account, as its owner does after its key has leaked. */
@@ -133,6 +148,9 @@ public final class PebbleServer implements AutoCloseable {
 
     @Override
     public void close() {
+        if (front != null) {
+            front.close();
+        }
         if (server != null) {
             server.close();
         }
