@@ -100,6 +100,7 @@ public class DrainsResource {
                 find(target, kind, "backend".equals(kind) ? stages.drains().inForce() : Drains.NONE);
         try {
             List<String> warnings = new ArrayList<>();
+            stages.traefikSessions().uncounted().ifPresent(warnings::add);
             return DrainsJson.drain(operator.drain(found, options, warnings::add), stages, stages.busy())
                     .warning(warnings);
         } catch (DrainRefusedException refused) {

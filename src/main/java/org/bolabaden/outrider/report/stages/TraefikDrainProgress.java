@@ -118,6 +118,20 @@ public final class TraefikDrainProgress {
         return poller.budget();
     }
 
+    /** Returns a warning if this host does not tell of Traefik's connections, so that a drain seems to have no running request. */
+    public Optional<String> uncounted() {
+        try {
+            if (poller.running().isPresent()) {
+                var _ = TcpInfoReader.acceptedAt(Set.of());
+            }
+            return Optional.empty();
+        } catch (IOException untold) {
+            return Optional.of(
+                    "this node cannot count the requests that run through Traefik, so --wait does not wait for them: "
+                            + untold.getMessage());
+        }
+    }
+
     /** Returns the URLs of this node's containers behind the route. */
     public List<URI> containers(SidecarComponents stages, DiscoveredRoute route) {
         return poller.running().stream()

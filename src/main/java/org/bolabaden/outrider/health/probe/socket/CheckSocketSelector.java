@@ -8,10 +8,11 @@ import java.util.Optional;
 /** Creates the check sockets of one thread, and waits until they are ready. */
 public interface CheckSocketSelector extends Closeable {
 
-    /** Uses Linux's system calls where available; else, and with {@code -Doutrider.sockets=jdk}, the JDK's channels. */
+    /** Uses Linux's system calls on x86-64; else, and with {@code -Doutrider.sockets=jdk}, the JDK's channels. */
     static CheckSocketSelector open() throws IOException {
-        Optional<SystemCalls> calls =
-                "jdk".equals(System.getProperty("outrider.sockets")) ? Optional.empty() : SystemCalls.ofThisMachine();
+        boolean direct = !"jdk".equals(System.getProperty("outrider.sockets"))
+                && SystemCallNumbers.ofThisMachine().equals(Optional.of(SystemCallNumbers.X86_64));
+        Optional<SystemCalls> calls = direct ? SystemCalls.ofThisMachine() : Optional.empty();
         return calls.isPresent() ? new EpollSocketSelector(calls.get()) : new NioSocketSelector();
     }
 

@@ -4,18 +4,19 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 import org.bolabaden.outrider.support.process.NativeImageDetector;
 
-/** Linux's {@code syscall(2)} on x86-64, and a piece of memory that the calls' arguments can point into. */
+/** Linux's {@code syscall(2)}, and a piece of memory that the calls' arguments can point into. */
 interface SystemCalls {
 
     /** The size of the memory for arguments, which holds the largest datagram. */
     int MEMORY_BYTES = 65 * 1024;
 
     /**
-     * Returns the system calls on Linux x86-64, and else empty.
+     * Returns the system calls on Linux for a processor that has {@link SystemCallNumbers}, and else empty.
      * A JVM also needs {@code --enable-native-access}, which our jar's manifest sets.
      */
     static Optional<SystemCalls> ofThisMachine() {
-        if (!"Linux".equals(System.getProperty("os.name")) || !"amd64".equals(System.getProperty("os.arch"))) {
+        if (!"Linux".equals(System.getProperty("os.name"))
+                || SystemCallNumbers.ofThisMachine().isEmpty()) {
             return Optional.empty();
         }
         if (NativeImageDetector.IS_NATIVE) {

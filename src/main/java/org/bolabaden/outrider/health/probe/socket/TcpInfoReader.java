@@ -21,9 +21,6 @@ import java.util.stream.Stream;
  * layouts are those of sock_diag(7) and of {@code struct tcp_info}.
  */
 public final class TcpInfoReader {
-    private static final int SYS_READ = 0;
-    private static final int SYS_WRITE = 1;
-    private static final int SYS_SOCKET = 41;
     private static final int AF_INET = 2;
     private static final int AF_INET6 = 10;
     private static final int AF_NETLINK = 16;
@@ -56,6 +53,7 @@ public final class TcpInfoReader {
     private static final int DATA_SEGMENTS_OUT = 156;
 
     private final SystemCalls calls;
+    private final SystemCallNumbers numbers = SystemCallNumbers.ofThisMachine().orElseThrow();
     private final BiPredicate<Integer, InetSocketAddress> wanted;
     private final Set<Long> leftOut;
     private final List<TcpConnectionIdleTimes> found = new ArrayList<>();
@@ -83,7 +81,8 @@ public final class TcpInfoReader {
     private static List<TcpConnectionIdleTimes> matching(
             BiPredicate<Integer, InetSocketAddress> wanted, Set<Long> leftOut) throws IOException {
         SystemCalls calls = SystemCalls.ofThisMachine()
-                .orElseThrow(() -> new IOException("TCP connection statistics are available only on x86-64 Linux"));
+                .orElseThrow(() ->
+                        new IOException("TCP connection statistics are available only on Linux for x86-64 and arm64"));
         try {
             return new TcpInfoReader(calls, wanted, leftOut).read();
         } finally {
@@ -115,24 +114,30 @@ public final class TcpInfoReader {
 
     private List<TcpConnectionIdleTimes> read() throws IOException {
         int socket = Errno.checked(calls.call(
-                SYS_SOCKET, AF_NETLINK, SOCK_DGRAM | EpollSocketSelector.NONBLOCK_CLOEXEC, NETLINK_SOCK_DIAG, 0, 0));
+                numbers.socket(),
+                AF_NETLINK,
+                SOCK_DGRAM | EpollSocketSelector.NONBLOCK_CLOEXEC,
+                NETLINK_SOCK_DIAG,
+                0,
+                0));
         try {
             dump(socket, AF_INET);
             // A socket of IPv6 may also be connected to an address of IPv4.
             dump(socket, AF_INET6);
             return found;
         } finally {
-            calls.call(EpollSocketSelector.SYS_CLOSE, socket, 0, 0, 0, 0);
+            calls.call(numbers.close(), socket, 0, 0, 0, 0);
         }
     }
 
     // The kernel makes each part of its answer during the call that reads it, so no read has to wait.
     private void dump(int socket, int family) throws IOException {
         calls.memory().put(0, request(family));
-        Errno.checked(calls.await(SYS_WRITE, socket, calls.address(), HEADER + REQUEST, 0));
+        Errno.checked(calls.await(numbers.write(), socket, calls.address(), HEADER + REQUEST, 0));
         boolean more = true;
         while (more) {
-            more = take(Errno.checked(calls.await(SYS_READ, socket, calls.address(), SystemCalls.MEMORY_BYTES, 0)));
+            more = take(
+                    Errno.checked(calls.await(numbers.read(), socket, calls.address(), SystemCalls.MEMORY_BYTES, 0)));
         }
     }
 

@@ -34,7 +34,7 @@ public final class DrainsJson {
      * @param serving the target's backends that still get new sessions, because no other can serve or a proxy was not
      *     updated yet; absent if the sessions are
      * @param peers the drain's state on the other nodes, if there are any
-     * @param warnings why moving a primary for the drain may have lost writes; only in the response to that request
+     * @param warnings why moving a primary may have lost writes, or why sessions are not counted; only in the response to that request
      * @param closes the maintenance page that visitors get; absent unless a site is drained by its name
      * @param dryRun present if this node is in a dry run, so that the drain moves no client in its HAProxy
      */
