@@ -19,6 +19,7 @@ import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 record HostPatternAdvertisingRules(LocalOnlyRouterReasons local, Optional<TraefikVersion> version) {
 
     private static final TraefikVersion WITH_WILDCARDS = new TraefikVersion(3, 7, 0);
+    private static final TraefikVersion WITH_DOUBLE_WILDCARDS = new TraefikVersion(3, 8, 0);
 
     static List<HostNameOrWildcard> of(Router router) {
         return router.rule().map(HostPatterns::in).orElse(List.of());
@@ -26,6 +27,10 @@ record HostPatternAdvertisingRules(LocalOnlyRouterReasons local, Optional<Traefi
 
     /** Returns why a router's pattern could not be shared even with an entry in services.yaml; empty if it could. */
     Optional<String> obstacle(Router router, HostNameOrWildcard pattern, EntryPoint visitors) {
+        if (router.rule().filter(HostPatterns::hasDoubleWildcard).isPresent()
+                && version.filter(own -> own.isAtLeast(WITH_DOUBLE_WILDCARDS)).isEmpty()) {
+            return Optional.of("Traefik supports ** in Host only from 3.8 on; write it with HostRegexp");
+        }
         if (router.rule().filter(HostPatterns::hasWildcard).isPresent()
                 && version.filter(own -> !own.isAtLeast(WITH_WILDCARDS)).isPresent()) {
             return Optional.of("Traefik supports a wildcard in Host only from 3.7 on; write it with HostRegexp");

@@ -28,8 +28,9 @@ record HostPatternDomainSuffix(HostNameOrWildcard pattern, List<String> names) {
     /** Returns the domain of a matcher; empty if it has none, or names one host. */
     static Optional<HostPatternDomainSuffix> of(Rule.Matcher matcher) {
         String argument = matcher.argument();
-        if (matcher.name().equals("host") && argument.startsWith("*.")) {
-            return of(argument.substring(2).replaceFirst("\\.$", ""), List.of());
+        if (matcher.name().equals("host")
+                && (argument.startsWith("*.") || RuleMatcherEvaluator.isOfAnyDepth(matcher))) {
+            return of(argument.substring(argument.indexOf('.') + 1).replaceFirst("\\.$", ""), List.of());
         }
         return matcher.name().equals("hostregexp") && matcher.pattern().isPresent() && argument.length() <= LONGEST
                 ? ofRegex(argument.replace("[.]", DOT).replace("\\-", "-"))

@@ -121,6 +121,12 @@ public final class HostPatterns {
                     ? regex(named.get().replace(".", "[.]"))
                     : NEVER;
         }
+        if (matcher.name().equals("host") && RuleMatcherEvaluator.isOfAnyDepth(matcher)) {
+            return ofAnyDepth(
+                    new HostNameOrWildcard(
+                            RuleMatcherEvaluator.canonical(matcher.argument().substring(1))),
+                    pattern);
+        }
         Optional<HostNameOrWildcard> own = HostPatternDomainSuffix.of(matcher).map(HostPatternDomainSuffix::pattern);
         if (matcher.name().equals("host")) {
             return own.filter(one -> pattern.covers(one.text()))
@@ -130,6 +136,18 @@ public final class HostPatterns {
         boolean apart = own.filter(one -> !pattern.covers(one.text()) && !one.covers(pattern.text()))
                 .isPresent();
         return apart ? NEVER : matcher;
+    }
+
+    private static Rule ofAnyDepth(HostNameOrWildcard own, HostNameOrWildcard pattern) {
+        if (own.covers(pattern.text())) {
+            return ALWAYS;
+        }
+        return own.isFull() && pattern.covers(own.text()) ? matcher(own) : NEVER;
+    }
+
+    /** Returns true if the rule takes names by a double wildcard, such as {@code Host(`**.example.org`)}. */
+    public static boolean hasDoubleWildcard(Rule rule) {
+        return rule.matchers().anyMatch(RuleMatcherEvaluator::isOfAnyDepth);
     }
 
     /** Returns true if the rule takes names by a wildcard in {@code Host}. */

@@ -57,7 +57,19 @@ public record Router(
     /** The priority that is set, or else the length of the rule. Clamped, so that adding to it does not overflow. */
     public int priority() {
         long set = definition.at("priority").node().asLong();
-        return set == 0 ? ruleText().length() : Math.clamp(set, Integer.MIN_VALUE / 2, Integer.MAX_VALUE / 2);
+        return set == 0 ? defaultPriority() : Math.clamp(set, Integer.MIN_VALUE / 2, Integer.MAX_VALUE / 2);
+    }
+
+    /** Traefik 3.8 does not count the two stars of a double wildcard. */
+    private int defaultPriority() {
+        String text = ruleText();
+        long doubleWildcards = text.contains("**.")
+                ? rule().stream()
+                        .flatMap(Rule::matchers)
+                        .filter(RuleMatcherEvaluator::isOfAnyDepth)
+                        .count()
+                : 0;
+        return text.length() - 2 * (int) doubleWildcards;
     }
 
     /**

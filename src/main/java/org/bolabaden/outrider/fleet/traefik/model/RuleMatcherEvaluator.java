@@ -24,6 +24,11 @@ final class RuleMatcherEvaluator {
         return OF_NAMES.contains(matcher.name()) || OF_HOST_PATTERNS.contains(matcher.name());
     }
 
+    /** Returns true for a name such as {@code **.example.org}, by which Traefik 3.8 takes all names below that domain. */
+    static boolean isOfAnyDepth(Matcher matcher) {
+        return OF_NAMES.contains(matcher.name()) && matcher.argument().startsWith("**.");
+    }
+
     static boolean isOfPath(Matcher matcher) {
         return OF_PATHS.contains(matcher.name());
     }
@@ -87,7 +92,7 @@ final class RuleMatcherEvaluator {
 
     /**
      * Since Traefik 3.7, {@code *.example.org} takes names with exactly one more label. Traefik 3.7.1 accepts other names that begin
-     * with a star and matches nothing by them; a later release may, so they perhaps take every name with that ending.
+     * with a star and matches nothing by them, while 3.8 knows {@code **.example.org}. So they perhaps take every name with that ending.
      */
     private static Answer ofName(String name, String host) {
         if (name.startsWith("*.")) {

@@ -15,7 +15,7 @@ final class RuleParser {
     private static final int DEEPEST = 100;
     private static final String GO_ESCAPES = "abfnrtvxuU01234567";
     private static final Pattern NAME_LIKE =
-            Pattern.compile("(?:\\*|(?<![A-Za-z0-9_-])[A-Za-z0-9_-]++)(?:\\.[A-Za-z0-9_-]++)++");
+            Pattern.compile("(?:\\*\\*?|(?<![A-Za-z0-9_-])[A-Za-z0-9_-]++)(?:\\.[A-Za-z0-9_-]++)++");
 
     private final String text;
     private final Optional<Protocol> strictFor;

@@ -18,6 +18,7 @@ import org.bolabaden.outrider.config.registry.DiscoveryRules;
 import org.bolabaden.outrider.config.registry.routes.AuthMiddlewarePresence;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.advertised.LocalOnlyRouter;
@@ -67,6 +68,23 @@ class RouterAdvertisingRulesTest {
                 NodePublicEntryPoints.find(
                         URI.create("https://10.8.0.1"), NodeSettings.Traefik.DEFAULT, traefik.entryPoints()),
                 NOW);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3.7.20, only from 3.8 on", "3.8.0, only if services.yaml names it"})
+    void aDoubleWildcardIsAPatternFromTraefik38OnAndItsStarsAddNoPriority(String version, String why) {
+        TraefikConfig traefik = Configs.api(
+                ENTRY_POINTS,
+                "[{name: app@docker, %s}]".formatted(router("Host(`**.example.org`)", "websecure")),
+                SERVICES,
+                MIDDLEWARES);
+        NodePublicEntryPoints edge = NodePublicEntryPoints.find(
+                URI.create("https://10.8.0.1"), NodeSettings.Traefik.DEFAULT, traefik.entryPoints());
+
+        Judged judged = RULES.judge(traefik, TraefikVersion.parse(version), edge, NOW);
+
+        assertThat(judged.home()).singleElement().asString().contains(why, "*.example.org");
+        assertThat(traefik.http().routers().get("app@docker").priority()).isLessThan("Host(`*.example.org`)".length());
     }
 
     @Test

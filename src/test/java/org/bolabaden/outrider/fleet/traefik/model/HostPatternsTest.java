@@ -18,6 +18,7 @@ class HostPatternsTest {
     @ParameterizedTest
     @CsvSource(delimiter = ';', quoteCharacter = '"', textBlock = """
             Host(`*.apps.example.org`)                                     ; wildcard.apps.example.org
+            Host(`**.apps.example.org`)                                    ; wildcard.apps.example.org
             Host(`*.Apps.Example.org.`)                                    ; wildcard.apps.example.org
             HostRegexp(`^.+\\.apps\\.example\\.org$`)                      ; wildcard.apps.example.org
             HostRegexp(`.*\\.apps\\.example\\.org`)                        ; wildcard.apps.example.org
@@ -72,6 +73,29 @@ class HostPatternsTest {
                 .containsExactly("apps.example.org");
         assertThat(HostPatterns.apexes(Rule.asWritten("Host(`*.apps.example.org`)"), List.of(APPS)))
                 .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "**.apps.example.org, a.b.apps.example.org, YES",
+        "**.example.org, a.b.apps.example.org, YES",
+        "**.org, a.apps.example.org, YES",
+        "**.x.apps.example.org, a.b.x.apps.example.org, YES",
+        "**.x.apps.example.org, x.apps.example.org, NO",
+        "**.apps.example.org, apps.example.org, NO",
+        "**.example.net, a.apps.example.org, NO"
+    })
+    void aDoubleWildcardTakesNamesAtAnyDepthBelowAPattern(String host, String name, Rule.Answer taken) {
+        Optional<Rule> restricted = HostPatterns.restricted(Rule.asWritten("Host(`" + host + "`)"), APPS);
+
+        assertThat(restricted.map(rule -> rule.answer(name, "/")).orElse(Rule.Answer.NO))
+                .isEqualTo(taken);
+    }
+
+    @Test
+    void anUnreadableRuleKeepsBothStarsOfItsWildcard() {
+        assertThat(Rule.readOrGuess("Host(`**.example.org`) && (").mayTake("a.b.example.org"))
+                .isTrue();
     }
 
     @Test
