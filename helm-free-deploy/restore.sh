@@ -182,8 +182,10 @@ unpack() {
     node_env_with_options "$WORK/etc/node.env" >"$WORK/node.env"
     rm "$WORK/etc/node.env"
     mkdir -p "$ETC" "$STATE"
+    # The cp -a of an older uutils loses the owner and mode of inner directories.
     for part in etc state; do
-        find "$WORK/$part" -mindepth 1 -maxdepth 1 -exec cp -a -t "${SETTINGS[BOLABADEN_${part^^}]}" {} +
+        find "$WORK/$part" -mindepth 1 -maxdepth 1 -printf '%P\0' | tar -C "$WORK/$part" --numeric-owner --null -T - -cf - |
+            tar -C "${SETTINGS[BOLABADEN_${part^^}]}" --numeric-owner --keep-directory-symlink -xpf -
     done
     sha256sum <"$FILE" >"$STATE/.restored"
     install -m 644 "$WORK/node.env" "$ETC/node.env"

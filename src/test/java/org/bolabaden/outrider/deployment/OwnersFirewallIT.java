@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 class OwnersFirewallIT {
     private static final String BUNDLE = "/var/lib/bolabaden/bundle/helm-free-deploy";
     private static final String MISSING = "the firewall rules against forged client addresses are not loaded";
-    private static final String CAUSES = "curl -sSf http://10.99.0.11:9180/api/v1/status";
+    private static final String CAUSES = "outrider status --json 2>/dev/null || true";
 
     @Test
     void aReceiverIsToldOfFlushedRulesAndTheDropInBringsThemBack(@TempDir Path directory) {
@@ -27,7 +27,7 @@ class OwnersFirewallIT {
                     printf 'HTTP/1.0 200 OK\\r\\n\\r\\n' >/run/response
                     socat -v TCP-LISTEN:8099,bind=127.0.0.1,fork,reuseaddr SYSTEM:'timeout 0.5 cat >/dev/null; cat /run/response' &>/run/received &
                     """ + BUNDLE + "/bootstrap.sh --no-input");
-            assertThat(host.sh(CAUSES)).doesNotContain(MISSING);
+            assertThat(host.sh(CAUSES)).contains("node1.example.org").doesNotContain(MISSING);
             assertThat(host.sh("systemd-analyze verify --man=no nftables.service outrider-guard.service"))
                     .doesNotContain("outrider-guard");
 
