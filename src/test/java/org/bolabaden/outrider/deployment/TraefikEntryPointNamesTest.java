@@ -62,7 +62,7 @@ class TraefikEntryPointNamesTest {
                 .hasSize(6)
                 .allSatisfy(
                         one -> assertThat(((Map<?, ?>) one).get("reusePort")).isEqualTo(true));
-        assertThat(node.etc().resolve("address-guard.nft")).content().contains("{80,443,2222,8883}");
+        assertThat(node.etc().resolve("address-guard.nft")).content().contains("{ 80,443,2222,8883 }");
         assertThat(install(0)).contains("nothing to do");
     }
 
