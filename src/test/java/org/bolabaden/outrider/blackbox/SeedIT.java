@@ -179,6 +179,34 @@ class SeedIT {
                 .until(() -> !session.isAlive());
     }
 
+    @Test
+    void onDebiansHostsFileHisNodeFindsItsOwnPrimaryAndSaysWhatItsFilesLack() throws IOException {
+        all.forEach(SeedNode::useDebiansHostsFile);
+        SeedNode node = node(1);
+        assertThat(lint(node))
+                .contains(
+                        "'nodes: {node1.bolabaden.org: {address: PRIVATE_ADDRESS}, node2.bolabaden.org: ",
+                        "'api: {listen: ",
+                        "'traefik: {metrics: ",
+                        "'sentinel: {master: redis-main, sentinels: [",
+                        "/etc/hosts gives node1.bolabaden.org the address 127.0.1.1");
+        startRedisWithASentinelOn(node(3));
+        node.sidecar().services("""
+                tcp:
+                  redis-main:
+                    port: 6390
+                    sentinel: {master: main, sentinels: [node3.bolabaden.org:26379]}
+                    backends: [node1.bolabaden.org:6379, node2.bolabaden.org:6379]
+                """).launch();
+        eventually(() -> assertThat(node.hasRenderedFiles()).isTrue());
+        node.startHaproxy();
+
+        eventually(() -> assertThat(node.output("timeout", "5", "redis-cli", "-p", "6390", "set", "key", "value"))
+                .isEqualTo("OK"));
+        assertThat(node.outrider("drain", "node2.bolabaden.org").err())
+                .contains("The drain holds only on this node", "'nodes: {");
+    }
+
     private void startRedisWithASentinelOn(SeedNode node) throws IOException {
         node(1).startRedis();
         node(2).startRedis();

@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.blackbox;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +19,10 @@ final class SeedNode {
     private final Sidecar sidecar;
 
     SeedNode(NodesInNamespaces nodes, int number) throws IOException {
+        this(nodes, number, "127.0.0.1:" + nodes.sidecar(number).port());
+    }
+
+    SeedNode(NodesInNamespaces nodes, int number, String api) throws IOException {
         this.nodes = nodes;
         name = NodesInNamespaces.name(number);
         home = nodes.home(number);
@@ -25,12 +30,7 @@ final class SeedNode {
         // A Docker host has such an interface. Without one, a test in a container would look like Outrider in a bridge
         // network.
         nodes.network().ip(name, "link add docker0 type bridge");
-        host = new SeedHost(
-                home,
-                name,
-                sidecar.directory(),
-                nodes.each("%2$s %1$s.bolabaden.org\n", ""),
-                "127.0.0.1:" + sidecar.port());
+        host = new SeedHost(home, name, sidecar.directory(), nodes.each("%2$s %1$s.bolabaden.org\n", ""), api);
         sidecar.through(host.inside());
     }
 
@@ -44,6 +44,17 @@ final class SeedNode {
 
     Artefact.Ended outrider(String... arguments) {
         return Artefact.through(nodes.network().on(name, List.of(host.inside())), Path.of("/etc/bolabaden"), arguments);
+    }
+
+    /** Gives this node's own name the address 127.0.1.1. */
+    void useDebiansHostsFile() {
+        try {
+            Path hosts = host.etc("hosts");
+            Files.writeString(
+                    hosts, Files.readString(hosts).replaceFirst("(?m)^\\S+(?= " + name + "\\.)", "127.0.1.1"));
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
     }
 
     boolean hasRenderedFiles() {

@@ -54,6 +54,7 @@ public enum ManualSection {
     OWN_TRAEFIK_LINES("docs/own-proxies.md", "Configure each Traefik", "sh console"),
     LEGO("docs/certificates.md", "Wildcards at any DNS provider", "sh"),
     WITHOUT_DOCKER("docs/own-proxies.md", "Without Docker", "sh yaml sh"),
+    ONE_SERVICES_YAML("docs/own-proxies.md", "Several nodes from one services.yaml", "yaml yaml yaml sh"),
     CLOUDFLARE("docs/recipes.md", "Behind Cloudflare", "yaml yaml"),
     FLOATING_ADDRESS("docs/recipes.md", "A floating IP", "text"),
     ERROR_PAGES("docs/recipes.md", "Custom error pages", "yaml yaml yaml text"),

@@ -39,6 +39,7 @@ import org.bolabaden.outrider.config.registry.load.warnings.ApiListenAddressWarn
 import org.bolabaden.outrider.config.registry.load.warnings.ConfigurationWarnings;
 import org.bolabaden.outrider.config.registry.load.warnings.IgnoredServicesFileWarning;
 import org.bolabaden.outrider.config.registry.load.warnings.MissingHaproxySocketWarning;
+import org.bolabaden.outrider.config.registry.load.warnings.MissingKeyWarnings;
 import org.bolabaden.outrider.config.registry.load.warnings.NodeNameWarnings;
 import org.bolabaden.outrider.config.registry.running.RegistryHistory;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
@@ -51,6 +52,7 @@ import org.bolabaden.outrider.health.replicas.LikelyRedisPoolDetector;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.sidecar.ProxyConfigUpdaterFactory;
 import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.names.HostResolver;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -151,6 +153,8 @@ public final class LintCommand extends JsonOutputBaseCommand {
                         .toList());
         warn(ConfigurationWarnings.of(settings, registry));
         warn(MissingHaproxySocketWarning.of(settings, registry).stream().toList());
+        warn(new MissingKeyWarnings(settings, registry).lines());
+        warn(OwnNameAtLoopbackCheck.lines(settings, registry, HostResolver.Lookup.ofTheMachine()));
         warn(NodeNameWarnings.of(settings, registry));
         warn(LikelyRedisPoolDetector.warnings(registry));
         warn(IgnoredServicesFileWarning.of(settings).stream().toList());

@@ -4,12 +4,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
+import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
  * Tells from the files alone which tcp services may be pools of Redis servers. Pure.
@@ -19,6 +21,7 @@ import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
  */
 public final class LikelyRedisPoolDetector {
     private static final int REDIS_PORT = 6379;
+    private static final int SENTINEL_PORT = 26379;
     private static final Pattern NAME = Pattern.compile("(?<![a-z])(redis|valkey|keydb)(?![a-z])");
 
     private LikelyRedisPoolDetector() {}
@@ -32,8 +35,16 @@ public final class LikelyRedisPoolDetector {
                 .map(service -> "tcp." + service.name() + ": looks like Redis, but all its backends get"
                         + " sessions, so writes fail if one is a replica; expected 'primary: "
                         + nameOf(service.backends().getFirst(), service) + "' with your primary's name, or"
-                        + " a 'sentinel:' section; if the servers are independent, set 'check: {type: redis}'")
+                        + " '" + sentinelLine(service)
+                        + "' with all your Sentinels; if the servers are independent, set 'check: {type: redis}'")
                 .toList();
+    }
+
+    private static String sentinelLine(Service service) {
+        return service.backends().stream()
+                .map(backend -> "\"" + new Endpoint(backend.id().endpoint().host(), SENTINEL_PORT) + "\"")
+                .distinct()
+                .collect(Collectors.joining(", ", "sentinel: {master: " + service.name() + ", sentinels: [", "]}"));
     }
 
     /** Returns the backends of a pool that may be asked for their role, each with the check that asks; none of any other service. */

@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.bolabaden.outrider.apply.render.RenderedFileStatus;
 import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.load.warnings.MissingKeyWarnings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughReplicas;
@@ -116,6 +117,7 @@ public record OperatorCommandExecutor(SidecarComponents stages, Consumer<Boolean
         Drain drain = site.isPresent()
                 ? site.get().close(request, world(), unsafe)
                 : stages.drains().add(target, request, world());
+        new MissingKeyWarnings(stages.settings(), stages.services()).ofDrain().ifPresent(unsafe);
         awaitNewPlan();
         return drain;
     }

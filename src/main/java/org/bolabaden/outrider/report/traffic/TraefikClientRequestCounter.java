@@ -92,9 +92,9 @@ final class TraefikClientRequestCounter {
 
     private Optional<TraefikMetricToServiceMapper.Counted> counted(
             TraefikMetricKey series, TraefikMetricToServiceMapper routers) {
-        return routers.ofContainer(series)
+        return routers.ofUsersRouter(series)
                 .or(() -> routers.ofOwnRouter(series))
-                .or(() -> earlier.flatMap(before -> before.ofContainer(series)));
+                .or(() -> earlier.flatMap(before -> before.ofUsersRouter(series)));
     }
 
     /** Returns the WebSockets and event streams among the requests. No check is one. */

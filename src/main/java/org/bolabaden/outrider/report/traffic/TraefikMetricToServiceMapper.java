@@ -1,12 +1,15 @@
 package org.bolabaden.outrider.report.traffic;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
+import org.bolabaden.outrider.config.registry.HostPathRoute;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
@@ -15,17 +18,21 @@ import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 
 /** Tells for which service, and in which role, Traefik has counted a series of requests. Pure. */
 final class TraefikMetricToServiceMapper {
     private static final String PROVIDER = "@file";
+    private static final Set<Integer> PROXY_PORTS = Set.of(80, 443);
 
     private final DiscoveryRules rules;
     private final Map<String, Service> services = new HashMap<>();
-    private final Map<String, ServiceName> byRouter = new HashMap<>();
-    private final Map<String, ServiceName> byTraefikService = new HashMap<>();
+    private final Map<String, Counted> byRouter = new HashMap<>();
+    private final Map<String, Counted> byTraefikService = new HashMap<>();
     private final Map<ServiceName, ServiceName> countedWith = new HashMap<>();
+    private final List<HostPathRoute> written = new ArrayList<>();
 
     /** What this node's Traefik does with the requests. */
     enum Role {
@@ -40,7 +47,7 @@ final class TraefikMetricToServiceMapper {
     record Counted(ServiceName service, Role role) {}
 
     /**
-     * Finds the routers of this node's containers.
+     * Finds the routers of this node's containers, and the user's own routers for the sites of services.yaml.
      *
      * @param traefik Traefik's configuration apart from Outrider's
      */
@@ -51,6 +58,9 @@ final class TraefikMetricToServiceMapper {
             services.put(service.name().value(), service);
             if (service.hasLocal()) {
                 service.route().ifPresent(route -> byRule.put(route.rule(), service.name()));
+            }
+            if (service.route().isEmpty() && !endsAtOwnProxy(service)) {
+                written.addAll(HostPathRoute.of(service));
             }
         }
         traefik.ifPresent(config -> {
@@ -71,11 +81,40 @@ final class TraefikMetricToServiceMapper {
                 .flatMap(rule -> Stream.ofNullable(byRule.get(rule)))
                 .toList();
         if (!served.isEmpty()) {
-            ServiceName first = served.getFirst();
-            byRouter.put(router.name(), first);
-            traefikServices.forEach(name -> byTraefikService.putIfAbsent(name, first));
-            served.forEach(service -> countedWith.putIfAbsent(service, first));
+            count(router, traefikServices, new Counted(served.getFirst(), Role.CONTAINER));
+            served.forEach(service -> countedWith.putIfAbsent(service, served.getFirst()));
+        } else if (!written.isEmpty()) {
+            router.rule()
+                    .flatMap(this::writtenSite)
+                    .ifPresent(site -> count(router, traefikServices, new Counted(site, Role.BACKENDS)));
         }
+    }
+
+    private void count(Router router, List<String> traefikServices, Counted counted) {
+        byRouter.put(router.name(), counted);
+        traefikServices.forEach(name -> byTraefikService.putIfAbsent(name, counted));
+    }
+
+    /** The other nodes have counted the requests that they send to such a backend, and its routers would count them again. */
+    private static boolean endsAtOwnProxy(Service service) {
+        return service.backends().stream()
+                .anyMatch(backend -> backend.local()
+                        && PROXY_PORTS.contains(backend.address().port())
+                        && backend.url()
+                                .map(url -> HostName.isAddress(Endpoint.of(url).host()))
+                                .orElse(true));
+    }
+
+    private Optional<ServiceName> writtenSite(Rule rule) {
+        return hosts(rule)
+                .map(HostNameOrWildcard::text)
+                .flatMap(host -> written.stream()
+                        .filter(site -> site.host().takes(host)
+                                && site.covers(rule.examplePath(host).orElse("/")))
+                        .min(HostPathRoute.CLOSEST_FIRST)
+                        .stream())
+                .map(site -> site.service().name())
+                .findFirst();
     }
 
     /** A router that also takes hosts which are no services counts for none. */
@@ -95,13 +134,10 @@ final class TraefikMetricToServiceMapper {
         return countedWith.getOrDefault(service, service);
     }
 
-    /** Returns the service of a series that a label's router has counted. */
-    Optional<Counted> ofContainer(TraefikMetricKey series) {
+    /** Returns the service of a series that a router of the user's has counted. */
+    Optional<Counted> ofUsersRouter(TraefikMetricKey series) {
         return Optional.ofNullable(
-                        series.router().isEmpty()
-                                ? byTraefikService.get(series.service())
-                                : byRouter.get(series.router()))
-                .map(service -> new Counted(service, Role.CONTAINER));
+                series.router().isEmpty() ? byTraefikService.get(series.service()) : byRouter.get(series.router()));
     }
 
     /**

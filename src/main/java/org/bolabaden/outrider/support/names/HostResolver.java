@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Resolves and caches host names. Lookups run on worker threads, one for each name at a time: Vert.x' clients would ask
@@ -44,9 +45,11 @@ public final class HostResolver {
     private final WorkerExecutor workers;
     private final Lookup lookup;
     private final InstantSource clock;
+    private final Supplier<Set<InetAddress>> interfaces;
     private final Map<String, CacheEntry> known = new HashMap<>();
     private final Map<String, Future<List<InetAddress>>> asked = new HashMap<>();
     private final Map<String, InetAddress> lastGood = new HashMap<>();
+    private volatile Set<InetAddress> ownAddresses = Set.of();
 
     /** Looks a name up; may block. */
     @FunctionalInterface
@@ -74,6 +77,17 @@ public final class HostResolver {
      * @param workers run the lookups; the resolver does not close them
      */
     public HostResolver(WorkerExecutor workers, Lookup lookup, InstantSource clock) {
+        this(workers, lookup, clock, Set::of);
+    }
+
+    /**
+     * Creates a resolver whose {@link #canonical} knows this machine by its own name.
+     *
+     * @param interfaces reads this machine's addresses; a worker calls it when a name has a loopback address
+     */
+    public HostResolver(
+            WorkerExecutor workers, Lookup lookup, InstantSource clock, Supplier<Set<InetAddress>> interfaces) {
+        this.interfaces = interfaces;
         this.workers = workers;
         this.lookup = lookup;
         this.clock = clock;
@@ -184,10 +198,18 @@ public final class HostResolver {
             known.clear();
             lastGood.clear();
         }
-        Future<List<InetAddress>> answer = workers.executeBlocking(() -> lookup.of(host), false);
+        Future<List<InetAddress>> answer = workers.executeBlocking(() -> lookUp(host), false);
         asked.put(host, answer);
         answer.onComplete(done -> found(host, done));
         return answer;
+    }
+
+    private List<InetAddress> lookUp(String host) throws IOException, InterruptedException {
+        List<InetAddress> addresses = lookup.of(host);
+        if (addresses.stream().anyMatch(InetAddress::isLoopbackAddress)) {
+            ownAddresses = interfaces.get();
+        }
+        return addresses;
     }
 
     private synchronized void found(String host, AsyncResult<List<InetAddress>> answer) {
@@ -217,7 +239,24 @@ public final class HostResolver {
                 .filter(own -> own.port() == named.port())
                 .filter(own -> now(own.host()).stream().anyMatch(there::contains))
                 .findFirst()
+                .or(() -> onThisMachine(named, ours))
                 .orElse(named);
+    }
+
+    /** Debian's /etc/hosts gives a machine's own name the address 127.0.1.1, while other machines know its private address. */
+    private Optional<Endpoint> onThisMachine(Endpoint named, Collection<Endpoint> ours) {
+        List<Endpoint> same = ours.stream()
+                .filter(own -> own.port() == named.port())
+                .filter(own -> areThisMachine(own.host(), named.host()) || areThisMachine(named.host(), own.host()))
+                .toList();
+        return same.size() == 1 ? Optional.of(same.getFirst()) : Optional.empty();
+    }
+
+    private boolean areThisMachine(String name, String other) {
+        return !HostName.isAddress(name)
+                && now(name).stream().anyMatch(InetAddress::isLoopbackAddress)
+                && now(other).stream()
+                        .anyMatch(address -> !address.isLoopbackAddress() && ownAddresses.contains(address));
     }
 
     /** Returns the host's cached addresses without waiting, and starts a lookup if they are missing or old. */

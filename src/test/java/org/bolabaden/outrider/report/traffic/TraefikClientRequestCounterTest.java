@@ -3,6 +3,8 @@ package org.bolabaden.outrider.report.traffic;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -10,6 +12,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.config.registry.DiscoveredServices;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.TestBackends;
+import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.peers.ProbeRequestCountExchange.Checked;
 import org.bolabaden.outrider.fleet.traefik.TraefikMetricKey;
@@ -17,6 +20,7 @@ import org.bolabaden.outrider.fleet.traefik.model.FileConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.observe.RequestCounts;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Which of the requests that one node's Traefik has counted are visitors that count at this node. */
 class TraefikClientRequestCounterTest {
@@ -24,7 +28,7 @@ class TraefikClientRequestCounterTest {
     private static final String THERE = "https://10.8.0.2:443";
     private static final TraefikMetricKey SHOP = new TraefikMetricKey("shop@file", "shop@file", false);
 
-    private final Registry registry = TestBackends.registry(
+    private Registry registry = TestBackends.registry(
             DiscoveredServices.of("shop.test")
                     .here("alder", HERE)
                     .at("birch", THERE)
@@ -103,6 +107,38 @@ class TraefikClientRequestCounterTest {
         counts("blog.test:direct@file", "blog.test:local@file", false, 50);
 
         assertThat(atRest()).isEqualTo(Map.of("blog.test", 34L));
+    }
+
+    @Test
+    void theUsersOwnRouterCountsForAWrittenSiteUnlessOtherNodesSendToIt(@TempDir Path directory) throws Exception {
+        Files.writeString(directory.resolve("watcher.yaml"), "node: alder\n");
+        Files.writeString(directory.resolve("services.yaml"), """
+                version: 1
+                http:
+                  logs.test: {aliases: [www.logs.test], backends: ["birch:8080"]}
+                  api: {hosts: [logs.test], paths: [/api], backends: ["birch:8081"]}
+                  edge.test: {backends: ["alder:80"]}
+                """);
+        assertThat(new ConfigurationDirectory(directory, Map.of()).lint(read -> registry = read))
+                .isEmpty();
+        traefik = Optional.of(FileConfigParser.read("own.yaml", """
+                http:
+                  routers:
+                    own: {rule: 'Host(`www.logs.test`)', service: own}
+                    own-api: {rule: 'Host(`logs.test`) && PathPrefix(`/api`)', service: other}
+                    edge: {rule: 'Host(`edge.test`)', service: other}
+                    rest: {rule: 'Host(`logs.test`) || HostRegexp(`.+`)', service: other}
+                  services:
+                    own: {loadBalancer: {servers: [{url: 'http://birch:8080'}]}}
+                """));
+
+        counts("own@file", "own@file", false, 20);
+        counts("", "own@file", false, 1);
+        counts("own-api@file", "other@file", false, 5);
+        counts("edge@file", "other@file", false, 7);
+        counts("rest@file", "other@file", false, 100);
+
+        assertThat(atRest()).isEqualTo(Map.of("logs.test", 21L, "api", 5L));
     }
 
     @Test

@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -164,5 +165,24 @@ class HostResolverTest {
                     .hasRootCauseInstanceOf(UnknownHostException.class)
                     .hasRootCauseMessage("nobody");
         }
+    }
+
+    @Test
+    void theOwnNameAtALoopbackAddressIsTheMachinesPrivateAddressAndNoOther() {
+        Map<String, String> hosts = Map.of("node1", "127.0.1.1", "node2", "10.8.0.2");
+        HostResolver debian = new HostResolver(
+                workers,
+                host -> List.of(InetAddress.ofLiteral(hosts.get(host))),
+                now::get,
+                () -> Set.of(InetAddress.ofLiteral("127.0.0.1"), InetAddress.ofLiteral("10.8.0.1")));
+        List<Endpoint> listed = List.of(OURS, new Endpoint("node2", 6_379));
+
+        Awaitility.await().until(() -> debian.canonical(NAMED, listed).equals(OURS));
+
+        assertThat(debian.canonical(OURS, List.of(NAMED))).isEqualTo(NAMED);
+        assertThat(List.of(new Endpoint("10.8.0.3", 6_379), new Endpoint("10.8.0.1", 6_380)))
+                .allMatch(other -> debian.canonical(other, listed).equals(other));
+        assertThat(debian.canonical(NAMED, List.of(new Endpoint("127.0.0.1", 6_379))))
+                .isEqualTo(NAMED);
     }
 }

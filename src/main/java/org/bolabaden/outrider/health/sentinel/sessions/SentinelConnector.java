@@ -20,6 +20,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.bolabaden.outrider.config.registry.LocalInterfaceAddresses;
 import org.bolabaden.outrider.config.registry.OutboundAddressPolicy;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.sentinel.decision.SentinelObservationMessage;
@@ -88,7 +89,8 @@ public class SentinelConnector implements InboundConnector {
                 nameWorkers,
                 host -> addresses.require(
                         host, HostResolver.Lookup.ofTheMachine().of(host)),
-                clock);
+                clock,
+                () -> LocalInterfaceAddresses.read().all());
         RedisConnector dialer = new RedisConnector(
                 loop.owner(), fileWorkers, names, LARGEST_ANSWER, new PasswordlessServerReporter(events));
         sessions = new Sessions(

@@ -72,7 +72,8 @@ public final class ConfigurationWarnings {
             advice.warn(
                     "haproxy.master_socket",
                     "is not set, so after a failover Outrider cannot close sessions to the former primary in old"
-                            + " HAProxy workers (left by a reload); expected the socket of haproxy -W -S");
+                            + " HAProxy workers (left by a reload); start HAProxy with '-W -S /run/haproxy/master.sock,mode,660',"
+                            + " and write 'master_socket: /run/haproxy/master.sock' below 'haproxy:' in watcher.yaml");
         }
         return List.copyOf(advice.lines);
     }
@@ -88,8 +89,8 @@ public final class ConfigurationWarnings {
             warn(
                     "traefik.api",
                     "is not set, so routers from labels are not seen, and Outrider may bypass their authentication"
-                            + " or an entry point's mTLS; expected the address of Traefik's API, such as"
-                            + " http://127.0.0.1:8080");
+                            + " or an entry point's mTLS; write 'traefik: {api: \"http://127.0.0.1:8080\"}'"
+                            + " in watcher.yaml, with the address of Traefik's API");
         }
         if (inputs.contains("builtin:haproxy-http")) {
             services.stream()

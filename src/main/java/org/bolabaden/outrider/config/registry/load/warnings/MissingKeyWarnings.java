@@ -1,0 +1,107 @@
+package org.bolabaden.outrider.config.registry.load.warnings;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.NodeLookup;
+import org.bolabaden.outrider.config.registry.PeerList;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.settings.ProxyKind;
+import org.bolabaden.outrider.config.registry.values.LoopbackHostMatcher;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.support.names.HostName;
+
+/** Names the keys that hand-written files lack for shared drains and request rates, each with the line to add. Pure. */
+public final class MissingKeyWarnings {
+    private static final int MAX_NODES = 9;
+    private static final String ADDRESS = "PRIVATE_ADDRESS";
+
+    private final NodeSettings settings;
+    private final Registry registry;
+    private final NodeName self;
+
+    public MissingKeyWarnings(NodeSettings settings, Registry registry) {
+        this.settings = settings;
+        this.registry = registry;
+        this.self = registry.nameOf(settings.node());
+    }
+
+    /** Returns one line for each warning. Each line begins with its key. */
+    public List<String> lines() {
+        return Stream.of(nodes(), metrics()).flatMap(Optional::stream).toList();
+    }
+
+    /** Returns why a drain that is made here reaches no other node, if the files show that. */
+    public Optional<String> ofDrain() {
+        return nodes().or(() -> ApiListenAddressWarning.of(settings, registry))
+                .map(why -> "The drain holds only on this node. " + why);
+    }
+
+    private Optional<String> nodes() {
+        if (settings.templates().isEmpty()
+                || settings.peers().store().isPresent()
+                || !PeerList.of(settings, registry).isEmpty()) {
+            return Optional.empty();
+        }
+        List<String> others = likelyNodes();
+        if (others.isEmpty()) {
+            return Optional.empty();
+        }
+        String entries = Stream.concat(Stream.of(self.value()), others.stream().limit(MAX_NODES - 1L))
+                .sorted()
+                .map(node -> node + ": {address: " + ADDRESS + "}")
+                .collect(Collectors.joining(", "));
+        boolean unreachable = LoopbackHostMatcher.has(settings.api().listen().host());
+        return Optional.of("nodes: lists no other node, so drains are not shared, and several nodes send the same"
+                + " alert. If Outrider runs on the other hosts too, write 'nodes: {" + entries + "}' in services.yaml"
+                + (unreachable
+                        ? ", and 'api: {listen: \"" + ADDRESS + ":" + PeerList.PORT + "\"}' in each watcher.yaml"
+                        : ""));
+    }
+
+    /** The servers behind a lone load balancer are no nodes. Hosts may be if this node is one of them, or is named like them. */
+    private List<String> likelyNodes() {
+        List<Backend> listed = registry.services().values().stream()
+                .filter(service -> service.route().isEmpty() && !service.isFollowed())
+                .flatMap(service -> service.backends().stream())
+                .filter(backend -> backend.url().isEmpty())
+                .toList();
+        boolean amongThem = listed.stream()
+                .anyMatch(backend -> backend.local()
+                        && !LoopbackHostMatcher.has(backend.address().host()));
+        return listed.stream()
+                .filter(backend -> !backend.local())
+                .map(backend -> backend.node().value())
+                .filter(host -> !LoopbackHostMatcher.has(host))
+                .filter(host ->
+                        amongThem || (!HostName.isAddress(host) && stem(host).equals(stem(self.value()))))
+                .distinct()
+                .toList();
+    }
+
+    private static String stem(String host) {
+        return NodeLookup.lower(host).replaceFirst("[0-9]*(\\..*)?$", "");
+    }
+
+    private Optional<String> metrics() {
+        boolean byTraefik = settings.templates().stream().anyMatch(one -> ProxyKind.of(one) == ProxyKind.TRAEFIK)
+                && settings.templates().stream().noneMatch(one -> one.kind().equals("builtin:haproxy-http"));
+        boolean sites = registry.services().values().stream()
+                .anyMatch(service -> service.section() == ServicesYamlSection.HTTP);
+        if (!byTraefik || !sites || settings.traefik().metrics().isPresent()) {
+            return Optional.empty();
+        }
+        String origin = settings.traefik()
+                .api()
+                .map(api -> "http://" + api.getRawAuthority())
+                .orElse("http://127.0.0.1:8080");
+        return Optional.of("traefik.metrics: is not set, so the sites have no request rates, response times or outlier"
+                + " detection. Write 'traefik: {metrics: \"" + origin + "/metrics\"}' in watcher.yaml, with the address"
+                + " of Traefik's entry point 'traefik', and 'metrics: {prometheus: {addRoutersLabels: true}}' in"
+                + " Traefik's static configuration");
+    }
+}
