@@ -50,6 +50,7 @@ import org.bolabaden.outrider.plan.PlannerThread;
 import org.bolabaden.outrider.plan.ReplanRequest;
 import org.bolabaden.outrider.report.history.HistoryRecordingStage;
 import org.bolabaden.outrider.report.notify.send.DeliveryCounts;
+import org.bolabaden.outrider.report.notify.send.HeartbeatSender;
 import org.bolabaden.outrider.report.notify.send.NotificationDispatcher;
 import org.bolabaden.outrider.report.notify.send.NotificationSender;
 import org.bolabaden.outrider.report.notify.send.PeerNotificationExchange;
@@ -296,8 +297,17 @@ class SidecarWiring {
         all.add(new SecretFileWarnings(context.stateDirectory(), context.events()));
         all.addAll(List.of(
                 registryWatcher(), stages.history(), stages.verdict(), PeriodicTask.releasePages(context.vertx())));
+        all.add(new HeartbeatSender(context.vertx(), this::serves, context.events(), HeartbeatSender.PERIOD));
         all.add(new PublicStatusServer(context.readers(), stages.history(), context.events()));
         return all;
+    }
+
+    private boolean serves() {
+        return stages.deadEdge().isEmpty()
+                && stages.verdict()
+                        .latest()
+                        .filter(HeartbeatSender::showsService)
+                        .isPresent();
     }
 
     /** In a file of the built-in templates, HAProxy's checks know nothing that Outrider's do not. */

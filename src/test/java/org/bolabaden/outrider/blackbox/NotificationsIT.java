@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -138,6 +139,20 @@ class NotificationsIT {
             sidecar.start();
             await().atMost(Sidecar.PATIENCE).until(() -> messages().toString().contains("unclean_stop"));
         }
+    }
+
+    @Test
+    void theHeartbeatIsCalledAtItsSecretUrl() throws IOException {
+        Files.writeString(directory.resolve("ping-url"), receiver.url("/ping/sEcReT") + "\n");
+        sidecar.watcher("heartbeat: {url_file: ping-url}\n").start();
+
+        await().atMost(Sidecar.PATIENCE).until(() -> !receiver.posted().isEmpty());
+
+        assertThat(receiver.posted()).extracting(ReceivingServer.Posted::path).containsExactly("/ping/sEcReT");
+        assertThat(sidecar.events().toString()
+                        + sidecar.errors()
+                        + sidecar.get("/api/v1/status").body())
+                .doesNotContain("sEcReT");
     }
 
     private void awaitTitle(String beginning) {

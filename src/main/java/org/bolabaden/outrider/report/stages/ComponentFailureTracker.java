@@ -60,6 +60,10 @@ public final class ComponentFailureTracker implements Stage, DiagnosticsProvider
                     new Words(
                             "the event log cannot be written",
                             "Check that its directory has free space, and is writable by Outrider's user."),
+            "heartbeat",
+                    new Words(
+                            "the outside monitor gets no heartbeat from this node",
+                            "Correct 'heartbeat:' in watcher.yaml, or let this node reach the monitor."),
             "peer_store",
                     new Words(
                             "the nodes' shared store (Redis or etcd) does not answer",

@@ -76,6 +76,8 @@ public final class EventNames {
             "haproxy_traffic_fault",
             "haproxy_up",
             "haproxy_worker_changed",
+            "heartbeat_failed",
+            "heartbeat_recovered",
             "hold_ended",
             "hold_started",
             "holder_changed",

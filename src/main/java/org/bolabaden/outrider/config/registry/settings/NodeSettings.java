@@ -34,6 +34,7 @@ import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
  * @param discovery how the local Traefik's routes are shared with other nodes; empty if discovery is off
  * @param statusPage the public status page; empty if there is none
  * @param certificates where the fleet's certificates come from; empty if this node does not share certificates
+ * @param heartbeat the outside monitor that this node calls; empty if there is none
  */
 public record NodeSettings(
         NodeName node,
@@ -53,7 +54,8 @@ public record NodeSettings(
         Optional<ServicesYamlSandboxPolicy> registryMay,
         Optional<DiscoverySettings> discovery,
         Optional<StatusPageSettings> statusPage,
-        Optional<CertificateSettings> certificates) {
+        Optional<CertificateSettings> certificates,
+        Optional<HeartbeatSettings> heartbeat) {
     public static final Path USUAL_STATE_DIR = Path.of("/var/lib/outrider");
 
     public NodeSettings {

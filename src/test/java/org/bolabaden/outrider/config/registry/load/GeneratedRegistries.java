@@ -81,6 +81,7 @@ public final class GeneratedRegistries {
                     Optional.empty(),
                     Optional.empty(),
                     Optional.empty(),
+                    Optional.empty(),
                     Optional.empty());
             return Optional.of(files.registry(here));
         } catch (ConfigurationException refused) {

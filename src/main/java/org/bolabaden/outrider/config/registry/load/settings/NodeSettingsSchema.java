@@ -9,6 +9,7 @@ import org.bolabaden.outrider.config.registry.load.services.DiscoverySchema;
 import org.bolabaden.outrider.config.registry.settings.CertificateSettings;
 import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings;
+import org.bolabaden.outrider.config.registry.settings.HeartbeatSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Api;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Events;
@@ -58,6 +59,10 @@ public final class NodeSettingsSchema {
             Key.optional("otlp", OtlpSchema.FORM, "Send metrics, traces and logs to a collector over OTLP.");
     private static final Key<List<NotificationReceiver>> NOTIFY =
             Key.optional("notify", NotifySchema.FORM, "The receivers of alerts and recoveries.");
+    private static final Key<HeartbeatSettings> HEARTBEAT = Key.optional(
+            "heartbeat",
+            NotifyTargetSchemas.HEARTBEAT,
+            "An outside monitor, such as Healthchecks, that this node calls once a minute while it serves.");
     private static final Key<DnsSettings> DNS =
             Key.optional("dns", DnsSchema.FORM, "This node's own public DNS records.");
     private static final Key<DiscoverySettings> DISCOVERY = Key.optional(
@@ -92,6 +97,7 @@ public final class NodeSettingsSchema {
                     OTLP,
                     EVENTS,
                     NOTIFY,
+                    HEARTBEAT,
                     DNS,
                     DISCOVERY,
                     CERTIFICATES,
@@ -115,7 +121,8 @@ public final class NodeSettingsSchema {
                     fields.get(REGISTRY_MAY),
                     fields.get(DISCOVERY),
                     fields.get(STATUS_PAGE),
-                    fields.get(CERTIFICATES)));
+                    fields.get(CERTIFICATES),
+                    fields.get(HEARTBEAT)));
 
     private NodeSettingsSchema() {}
 

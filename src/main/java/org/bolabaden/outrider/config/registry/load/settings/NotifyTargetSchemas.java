@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.load.common.FilePathSchemas;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.load.common.UrlSchemas;
+import org.bolabaden.outrider.config.registry.settings.HeartbeatSettings;
 import org.bolabaden.outrider.config.registry.settings.NotificationReceiver;
 import org.bolabaden.outrider.config.registry.settings.NotificationReceiver.Address;
 import org.bolabaden.outrider.config.registry.settings.NotificationReceiver.Discord;
@@ -31,21 +32,20 @@ import org.bolabaden.outrider.config.registry.yaml.YamlNode.Scalar;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.secret.LoginCredentials;
 
-/** Describes the targets of {@code notify:}, with one schema for each kind. */
+/** Describes the targets of {@code notify:}, with one schema for each kind, and that of {@code heartbeat:}. */
 final class NotifyTargetSchemas {
     private static final int IMPLICIT_TLS_PORT = 465;
     private static final Set<String> OURS =
             Set.of("host", "connection", "content-length", "transfer-encoding", "content-type");
-    private static final Key<URI> URL = Key.optional(
-            "url",
-            ScalarSchema.text(
-                            "the URL of a receiver",
-                            "http:// or https:// with a host and a path, without user and fragment",
-                            text -> UrlSchemas.parse(text).filter(NotifyTargetSchemas::isWeb),
-                            schema -> schema.put("pattern", "^[hH][tT][tT][pP][sS]?://[^/@#]+(/[^#]*)?$")
-                                    .put("maxLength", UrlSchemas.LONGEST))
-                    .neverShown(),
-            "The URL to post to. Never shown.");
+    private static final Schema<URI> SECRET_URL = ScalarSchema.text(
+                    "the URL of a receiver",
+                    "http:// or https:// with a host and a path, without user and fragment",
+                    text -> UrlSchemas.parse(text).filter(NotifyTargetSchemas::isWeb),
+                    schema -> schema.put("pattern", "^[hH][tT][tT][pP][sS]?://[^/@#]+(/[^#]*)?$")
+                            .put("maxLength", UrlSchemas.LONGEST))
+            .neverShown();
+    private static final Key<URI> URL = Key.optional("url", SECRET_URL, "The URL to post to. Never shown.");
+    private static final Key<URI> PING_URL = Key.optional("url", SECRET_URL, "The URL to call by GET. Never shown.");
     private static final Key<Path> URL_FILE =
             FilePathSchemas.key("url_file", "File with the URL in its first line, instead of url.");
     private static final List<List<Key<?>>> ONE_URL = List.of(List.of(URL), List.of(URL_FILE));
@@ -116,6 +116,13 @@ final class NotifyTargetSchemas {
             ScalarSchemas.matching("the ID of a room", "one such as \"!abc:example.org\", in quotes", "![!-~]{1,254}"),
             "The room's ID. The user must have joined it.");
 
+    private static final Key<Path> CA =
+            FilePathSchemas.key("ca", "PEM file with the monitor's CA. Default: the system's.");
+    static final Schema<HeartbeatSettings> HEARTBEAT = FixedKeyMappingSchema.<HeartbeatSettings>checked(
+                    "a mapping with url or url_file",
+                    List.of(PING_URL, URL_FILE, CA),
+                    fields -> address(fields, PING_URL).map(url -> new HeartbeatSettings(url, fields.get(CA))))
+            .eitherOf(List.of(List.of(PING_URL), List.of(URL_FILE)));
     static final Schema<Target> WEBHOOK = FixedKeyMappingSchema.checked(
                     "a mapping with url or url_file",
                     List.of(URL, URL_FILE, TOKEN_FILE, TOKEN_HEADER, SIGNATURE_FILE),
@@ -180,7 +187,11 @@ final class NotifyTargetSchemas {
     }
 
     private static Optional<Address> address(DecodedMapping fields) {
-        return fields.get(URL)
+        return address(fields, URL);
+    }
+
+    private static Optional<Address> address(DecodedMapping fields, Key<URI> url) {
+        return fields.get(url)
                 .<Address>map(Address.Written::new)
                 .or(() -> fields.get(URL_FILE).map(Address.InFile::new));
     }

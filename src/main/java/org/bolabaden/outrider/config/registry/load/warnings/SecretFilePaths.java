@@ -39,6 +39,7 @@ public final class SecretFilePaths {
                         .map(CertificateSettings.ExternalAccount::keyFile));
         settings.dns().ifPresent(dns -> found.look(dns.provider()));
         settings.receivers().forEach(receiver -> found.look("notify." + receiver.name(), receiver.target()));
+        settings.heartbeat().ifPresent(heartbeat -> found.add("heartbeat.url_file", heartbeat.url()));
         registry.services().values().forEach(found::look);
         return Collections.unmodifiableMap(found.paths);
     }

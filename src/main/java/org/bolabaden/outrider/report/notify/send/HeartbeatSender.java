@@ -1,0 +1,145 @@
+package org.bolabaden.outrider.report.notify.send;
+
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpClientOptions;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.RequestOptions;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.config.registry.settings.HeartbeatSettings;
+import org.bolabaden.outrider.report.verdict.Verdict;
+import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.cause.Condition;
+import org.bolabaden.outrider.support.http.VertxHttpClient;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.observe.PeriodicWorker;
+import org.bolabaden.outrider.support.time.Deadline;
+import org.bolabaden.outrider.support.tls.SystemTrustManager;
+
+/**
+ * Calls an outside monitor once a minute while this node serves. The monitor alerts when the calls stop, which no node can do once all are
+ * dead. Without {@code heartbeat:} it has no thread.
+ */
+public final class HeartbeatSender implements Stage {
+    public static final Duration PERIOD = Duration.ofMinutes(1);
+
+    private static final Duration DEADLINE = Duration.ofSeconds(10);
+    private static final Duration WHILE_NOT_SERVING = Duration.ofSeconds(5);
+    private static final int REPORTED_AT = 3;
+    private static final int LONGEST_READ = 512;
+    // Healthchecks answers so, with the status 200, for a check that does not exist.
+    private static final String UNKNOWN_CHECK = "OK (not found)";
+
+    private final VertxHttpClient http;
+    private final BooleanSupplier serves;
+    private final EventSink events;
+    private final Duration period;
+    private final PeriodicWorker worker;
+    private volatile Optional<HeartbeatSettings> settings = Optional.empty();
+    private boolean working;
+    // Only the worker's thread uses this field.
+    private int failures;
+
+    public HeartbeatSender(Vertx vertx, BooleanSupplier serves, EventSink events, Duration period) {
+        this.http = new VertxHttpClient(vertx, DEADLINE, LONGEST_READ);
+        this.serves = serves;
+        this.events = events;
+        this.period = period;
+        this.worker = new PeriodicWorker(
+                "heartbeat",
+                Duration.ofMinutes(5),
+                period,
+                Duration.ZERO,
+                this::turn,
+                bug -> events.emit(Event.warn("internal_fault").reason("heartbeat: " + bug.getClass())));
+    }
+
+    /** Returns true if a node with that verdict is a member of its fleet, and not all its services are down. */
+    public static boolean showsService(Verdict verdict) {
+        Collection<Condition> services = verdict.services().values();
+        return verdict.causes().stream().noneMatch(cause -> cause.kind() == CauseKind.REMOVED)
+                && (services.isEmpty() || services.stream().anyMatch(one -> one != Condition.DOWN));
+    }
+
+    @Override
+    public void start() {}
+
+    @Override
+    public void configure(Configuration running) {
+        follow(running.settings().heartbeat());
+    }
+
+    synchronized void follow(Optional<HeartbeatSettings> wanted) {
+        if (wanted.equals(settings)) {
+            return;
+        }
+        settings = wanted;
+        if (working) {
+            worker.wake();
+        } else {
+            working = true;
+            worker.start();
+        }
+    }
+
+    private Duration turn() throws InterruptedException {
+        Deadline next = Deadline.after(period);
+        Optional<HeartbeatSettings> wanted = settings;
+        if (wanted.isEmpty()) {
+            recover("watcher.yaml no longer has a heartbeat");
+        } else if (!serves.getAsBoolean()) {
+            return Collections.min(List.of(period, WHILE_NOT_SERVING));
+        } else {
+            call(wanted.get()).ifPresentOrElse(this::fail, () -> recover("the monitor takes the heartbeat"));
+        }
+        return next.remaining();
+    }
+
+    private void fail(String why) {
+        if (++failures == REPORTED_AT) {
+            events.emit(
+                    Event.warn("heartbeat_failed").reason(REPORTED_AT + " calls in a row failed, the last: " + why));
+        }
+    }
+
+    private void recover(String why) {
+        if (failures >= REPORTED_AT) {
+            events.emit(Event.info("heartbeat_recovered").reason(why));
+        }
+        failures = 0;
+    }
+
+    /** Returns why the call has failed. It quotes no answer, since a monitor may repeat any part of the secret URL. */
+    private Optional<String> call(HeartbeatSettings monitor) throws InterruptedException {
+        ReceiverSecretReader secrets = new ReceiverSecretReader();
+        try {
+            RequestOptions request = VertxHttpClient.request(HttpMethod.GET, secrets.url(monitor.url()));
+            HttpClientOptions tls = new HttpClientOptions().setTrustOptions(SystemTrustManager.options(monitor.ca()));
+            return refusal(VertxHttpClient.await(http.send(request, "", tls), DEADLINE));
+        } catch (IOException | IllegalArgumentException failed) {
+            return Optional.of(NotificationSender.told(VertxHttpClient.words(failed), secrets));
+        }
+    }
+
+    private static Optional<String> refusal(VertxHttpClient.Answer answer) {
+        if (answer.status() / 100 != 2) {
+            return Optional.of("HTTP " + answer.status() + (answer.status() / 100 == 3 ? ", a redirect" : ""));
+        }
+        return answer.body().startsWith(UNKNOWN_CHECK)
+                ? Optional.of("the monitor has no check with that URL")
+                : Optional.empty();
+    }
+
+    @Override
+    public void close() {
+        worker.close();
+    }
+}
