@@ -17,11 +17,16 @@ export function paint(bar, hours) {
 /** Formats a percentage, rounded down to two decimals. Returns "" if it is unknown. */
 export const percent = (share) => (share === undefined ? "" : `${Math.floor(share * 100 + 1e-6) / 100} %`);
 
-/** An incident as an item of a list. */
+const PAST = { is: "was", are: "were", has: "had", have: "had", does: "did", do: "did", fails: "failed", fail: "failed", get: "got", refuses: "refused", keeps: "kept" };
+const inThePast = (text) => text.replace(/(?<= )[a-z]+(?= |$)/g, (word) => (Object.hasOwn(PAST, word) ? PAST[word] : word));
+
+/** An incident as an item of a list. Only an open one has a sign and a colour. */
 export function incident(one) {
   const { sign, kind } = CONDITIONS[one.condition];
-  return el("li", { title: one.why }, time(one.began), " ", el("span", { "data-kind": kind }, `${sign} ${labelled(one.text)}`), " ",
-    el("span", { class: "quiet" }, one.ended ? `for ${lasting(new Date(one.ended) - new Date(one.began))}` : "ongoing"));
+  const said = one.ended
+    ? [el("span", { class: "quiet" }, `Ended after ${lasting(new Date(one.ended) - new Date(one.began))}: ${inThePast(labelled(one.text))}`)]
+    : [el("span", { "data-kind": kind }, `${sign} ${labelled(one.text)}`), " ", el("span", { class: "quiet" }, "ongoing")];
+  return el("li", { title: one.why }, time(one.began), " ", ...said);
 }
 
 /** Shows the last incidents. */

@@ -140,7 +140,7 @@ class RedisRunbooksIT {
                             .json()
                             .path("headline")
                             .asText()
-                            .endsWith("is down: redis-main"));
+                            .endsWith("is down: redis-main, because it refuses writes"));
             RedisRunbook.run(ManualSection.NOREPLICAS, site);
             site.awaitWriteTo(site.redis(1));
         }

@@ -147,16 +147,16 @@ class SituationsIT {
 
         hosts.get(2).kill();
 
-        reader.findsOnTop("down", "1 site is down: shop.example.org")
+        reader.findsOnTop("down", "1 site is down: shop.example.org (no healthy backend)")
                 .reads("#troubles", "shop.example.org is down: no healthy backend");
         assertThat(outrider("status", "--failed").out())
-                .startsWith("✕ 1 site is down: shop.example.org\n")
+                .startsWith("✕ 1 site is down: shop.example.org (no healthy backend)\n")
                 .contains("HEALTH", "refused", "→ Look at")
                 .doesNotContain("www");
         assertThat(outrider("status", "www.example.org").exit()).isZero();
         assertThat(outrider("status", "shpo").err()).contains("did you mean 'shop.example.org'?");
         new PageReader(chromium.withoutScripts(reader.page().url()).page())
-                .awaits("1 site is down: shop.example.org")
+                .awaits("1 site is down: shop.example.org (no healthy backend)")
                 .reads("#summary li:first-child", "shop.example.org is down");
         await().atMost(Sidecar.PATIENCE)
                 .until(() -> !api("incidents?about=shop.example.org").isEmpty());
@@ -167,7 +167,7 @@ class SituationsIT {
         reader.findsOnTop("unknown", "node1 does not answer").reads("#away", "if its host is down, so are they");
         nodes.getFirst().start();
 
-        reader.findsOnTop("down", "1 site is down: shop.example.org");
+        reader.findsOnTop("down", "1 site is down: shop.example.org (no healthy backend)");
         assertThat(api("overview").at("/causes/0/since")).isEqualTo(began);
         assertThat(api("services/shop.example.org").at("/backends/0/since")).isEqualTo(since);
         assertThat(api("events").findValuesAsText("event")).containsSubsequence("backend_down", "stopping", "started");
@@ -177,11 +177,13 @@ class SituationsIT {
 
         hosts.get(2).start();
 
-        reader.awaits("All checks pass; 2 sites are not verified");
+        reader.awaits("All checks pass; 2 sites are not verified")
+                .reads("#incidents", "shop.example.org was down")
+                .reads("#incidents", "Ended after");
         await().atMost(Sidecar.PATIENCE)
                 .untilAsserted(() -> assertThat(
                                 outrider("incidents", "shop.example.org").out())
-                        .containsOnlyOnce("shop.example.org is down")
+                        .containsOnlyOnce("ended: shop.example.org is down")
                         .doesNotContain("so far"));
     }
 
@@ -200,10 +202,12 @@ class SituationsIT {
 
         secondNodeDies();
 
-        reader.reads("#troubles", "node2 is down: 11 backends, 2 sites affected")
-                .findsOnTop("down", "2 sites are down: docs.example.org and forum.example.org");
+        reader.reads("#troubles", "node2 does not answer: docs.example.org and forum.example.org are down")
+                .findsOnTop(
+                        "down",
+                        "2 sites are down: docs.example.org and forum.example.org, because node2 does not answer");
         assertThat(reader.page().locator("#troubles li").count()).isOne();
-        reader.reads("#incidents", "node2 is down");
+        reader.reads("#incidents", "node2 does not answer");
         reader.page().getByLabel("Filter").fill("forum");
         reader.page().locator("#troubles .link").press("Enter");
         reader.reads("#details", "0 of 11 up");
@@ -246,7 +250,7 @@ class SituationsIT {
 
         secondNodeDies();
 
-        reader.reads("#incidents", "node2 is down")
+        reader.reads("#incidents", "node2 does not answer")
                 .reads(shop + " [aria-label*='on node2']", "refused")
                 .reads(shop + " [aria-label*='on node3']", " ms · weight ");
         reader.page().locator("#nodes li[title^=node2] button").click();

@@ -154,7 +154,7 @@ class TerminalIT {
         try (OnTerminal brief = new OnTerminal("NO_COLOR=1", "status");
                 OnTerminal all = new OnTerminal("NO_COLOR=1", "status", "--all")) {
             assertThat(brief.allLines())
-                    .startsWith("✕ 1 site is down: zz-gone.example.org")
+                    .startsWith("✕ 1 site is down: zz-gone.example.org (no healthy backend)")
                     .hasSizeLessThan(14)
                     .anyMatch(line -> line.contains("services are not verified"))
                     .allMatch(line -> line.length() <= 70);

@@ -95,6 +95,8 @@ public final class OverallStatusText {
                 .formatted(
                         one.began().truncatedTo(ChronoUnit.SECONDS),
                         lasting(one.lasted(Instant.now())) + (one.ended().isEmpty() ? " so far" : ""),
-                        marked(terminal, one.condition(), one.text()))));
+                        one.ended().isEmpty()
+                                ? marked(terminal, one.condition(), one.text())
+                                : terminal.faint("ended: " + one.text()))));
     }
 }

@@ -105,6 +105,11 @@ public record DiscoveryRules(
                         || names.stream().anyMatch(name -> matches(name, host)));
     }
 
+    /** Returns true if a label on this node keeps the host to it. {@link #takes} is then false, whatever services.yaml says. */
+    public boolean isKeptByLabel(String host) {
+        return labelled.getOrDefault(host, ReplicaTrafficPolicy.UNSAID).staysAtHome();
+    }
+
     /** Returns whether the user has listed the host, by its name or by a pattern other than a lone {@code *}. */
     public boolean lists(String host) {
         return names.stream().anyMatch(name -> !name.equals("*") && matches(name, host));

@@ -71,8 +71,11 @@ public record HostNameOwnershipRules(Registry files, DeadAndRenamedNodes nodes) 
             return Optional.of(RejectedHostNameClaim.of(
                     claim,
                     Kind.WRITTEN,
-                    "services.yaml does not allow container labels to define " + host
-                            + ": the name is already under http:, or discovery.names excludes it"));
+                    files.discovery().isKeptByLabel(host)
+                            ? "a container on this node keeps " + host
+                                    + " to itself, by outrider.copies=this-node-only or outrider.enable=false"
+                            : "services.yaml does not allow container labels to define " + host
+                                    + ": the name is already under http:, or discovery.names excludes it"));
         }
         NodeName node = nodes.present(claim.node());
         List<NodeName> listed = listed(host);

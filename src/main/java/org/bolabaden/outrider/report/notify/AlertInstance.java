@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.report.notify;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -18,8 +19,10 @@ import org.bolabaden.outrider.support.observe.PrintableText;
  *
  * @param subject the node, the service, or the key of the cause
  * @param cause what the verdict says about it
+ * @param reported the cause with which the receiver was told of it; the present one until then
+ * @param onlyHere whether it is a site that fails only for the clients of the cause's node
  */
-public record AlertInstance(AlertType type, String subject, Cause cause) {
+public record AlertInstance(AlertType type, String subject, Cause cause, Cause reported, boolean onlyHere) {
     // The backends of a dying node fall one after the other, and a container that is replaced is away for a moment.
     static final Duration PATIENCE = Duration.ofSeconds(5);
     private static final Duration FOR_A_RESTART = Duration.ofSeconds(20);
@@ -29,6 +32,16 @@ public record AlertInstance(AlertType type, String subject, Cause cause) {
     // A dead host without backends shows only by its silent Outrider.
     private static final Set<CauseKind> OF_A_NODE =
             Set.of(CauseKind.NODE, CauseKind.PROXY, CauseKind.ISOLATION, CauseKind.SIDECAR);
+    private static final Set<CauseKind> SAID_BY_THE_TITLE = Set.of(CauseKind.VISIT, CauseKind.UPDATING);
+
+    AlertInstance(AlertType type, String subject, Cause cause, boolean onlyHere) {
+        this(type, subject, cause, cause, onlyHere);
+    }
+
+    /** Returns this alarm as the continuation of one that the receiver was told of. */
+    AlertInstance continuing(AlertInstance told) {
+        return new AlertInstance(type, subject, cause, told.reported, onlyHere);
+    }
 
     /** Returns the level of a cause in messages and metrics: {@code error} if clients fail or a node is down. */
     static Event.Level level(Cause cause) {
@@ -94,7 +107,9 @@ public record AlertInstance(AlertType type, String subject, Cause cause) {
     }
 
     String title() {
-        return PrintableText.line(type == AlertType.SITE_DOWN ? subject + " is down" : cause.title(), LONGEST_TEXT);
+        return PrintableText.line(
+                type == AlertType.SITE_DOWN ? AlertTitles.ofSites(this, List.of(subject)) : cause.title(),
+                LONGEST_TEXT);
     }
 
     String remedy() {
@@ -103,7 +118,9 @@ public record AlertInstance(AlertType type, String subject, Cause cause) {
 
     /** Returns it with the fields by which receivers select, and which a webhook gets. */
     Event asEvent() {
-        String reason = Stream.of(cause.title().equals(title()) ? cause.effect() : cause.title(), cause.why())
+        boolean repeats = cause.title().equals(title())
+                || (type == AlertType.SITE_DOWN && SAID_BY_THE_TITLE.contains(cause.kind()));
+        String reason = Stream.of(repeats ? cause.effect() : cause.title(), cause.why())
                 .filter(part -> !part.isEmpty())
                 .collect(Collectors.joining(": "));
         return new Event(

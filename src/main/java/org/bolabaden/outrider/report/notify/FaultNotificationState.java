@@ -31,7 +31,9 @@ record FaultNotificationState(
 
     /** Returns the fault as that part of the verdict. */
     FaultNotificationState of(AlertInstance latest) {
-        return new FaultNotificationState(event, since, told, end, worse, Optional.of(latest));
+        AlertInstance next =
+                alarm.filter(_ -> told.isPresent()).map(latest::continuing).orElse(latest);
+        return new FaultNotificationState(event, since, told, end, worse, Optional.of(next));
     }
 
     /** Returns true for a site or node that is down, or for the cause of that, if the receiver does not know of it. */

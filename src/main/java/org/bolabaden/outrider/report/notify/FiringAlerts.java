@@ -88,7 +88,9 @@ public final class FiringAlerts {
 
     private void raiseSite(String service, Cause cause) {
         downServices.add(service);
-        raise(new AlertInstance(AlertType.SITE_DOWN, service, cause));
+        boolean onlyHere =
+                cause.kind() == CauseKind.PROXY && verdict.servedElsewhere().contains(service);
+        raise(new AlertInstance(AlertType.SITE_DOWN, service, cause, onlyHere));
     }
 
     /** Raises the cause's own alarm, unless it concerns one service whose outage is reported. */
@@ -96,9 +98,9 @@ public final class FiringAlerts {
         Optional<String> node = AlertInstance.downNode(cause);
         if (node.isPresent()) {
             downNodes.add(node.get());
-            raise(new AlertInstance(AlertType.NODE_DOWN, node.get(), cause));
+            raise(new AlertInstance(AlertType.NODE_DOWN, node.get(), cause, false));
         } else if (cause.about().service().filter(downServices::contains).isEmpty()) {
-            raise(new AlertInstance(AlertType.FAULT, cause.key(), cause));
+            raise(new AlertInstance(AlertType.FAULT, cause.key(), cause, false));
         }
     }
 

@@ -74,18 +74,17 @@ final class NotificationTextFormatter {
             return subject(first) + summary(first);
         }
         AlertInstance alarm = first.alarm().get();
-        List<String> names = alike.stream()
-                .flatMap(item -> item.alarm().stream())
-                .map(one -> oneLine(one.subject()))
-                .toList();
-        String what = alike.size() == 1 ? alarm.title() : NameListFormatter.are(names) + " down";
+        List<AlertInstance> alarms =
+                alike.stream().flatMap(item -> item.alarm().stream()).toList();
+        List<String> names = AlertTitles.subjects(alarms);
+        String what = AlertTitles.ofOutages(alarms);
         String lasted = first.lasted().map(NotificationTextFormatter::duration).orElse("");
         return switch (first.kind()) {
             case BAD, NEWS -> what;
             case STILL -> "still: " + what;
             case OVER ->
                 alarm.isOutage()
-                        ? NameListFormatter.are(names) + " back, after " + lasted
+                        ? AlertTitles.ofRecoveries(alarms) + ", after " + lasted
                         : "resolved after " + lasted + ": " + what;
             case FORGOTTEN ->
                 alarm.isOutage()
@@ -93,7 +92,7 @@ final class NotificationTextFormatter {
                                 + " removed or in maintenance (not recovered); alert closed after " + lasted
                         : "alert closed without recovery after " + lasted + ": " + what;
             case BRIEF ->
-                NameListFormatter.are(names) + " back from a short outage"
+                AlertTitles.ofRecoveries(alarms) + " from a short outage"
                         + (first.times() > 1 ? " (" + first.times() + " times)" : "");
         };
     }
@@ -116,9 +115,16 @@ final class NotificationTextFormatter {
 
     /** Returns one line for each item that is {@link #shown}, in the message's order. */
     static List<String> lines(NotificationMessage message) {
-        return message.test()
-                ? List.of("This is a test by 'outrider notify --test'. Nothing is wrong.")
-                : shown(message).stream().map(NotificationTextFormatter::line).toList();
+        if (message.test()) {
+            return List.of("This is a test by 'outrider notify --test'. Nothing is wrong.");
+        }
+        List<NotificationLine> shown = shown(message);
+        Set<String> roots = shown.stream()
+                .filter(item -> NotificationMessage.isTrouble(item.kind()) && !item.is(AlertType.SITE_DOWN))
+                .flatMap(item -> item.alarm().stream())
+                .map(alarm -> alarm.cause().key())
+                .collect(Collectors.toSet());
+        return shown.stream().map(item -> line(item, roots)).toList();
     }
 
     /** Returns as many lines as fit into that many UTF-16 units, and after them all remarks. */
@@ -146,8 +152,14 @@ final class NotificationTextFormatter {
         return remarks;
     }
 
-    private static String line(NotificationLine item) {
-        // A cause of several sites has a line of its own, which has the remedy once.
+    /** @param roots the keys of the causes that have a line of their own, which has the reason and the remedy once */
+    private static String line(NotificationLine item, Set<String> roots) {
+        if (item.is(AlertType.SITE_DOWN)
+                && item.alarm()
+                        .filter(alarm -> roots.contains(alarm.cause().key()))
+                        .isPresent()) {
+            return symbol(item) + " " + sentence(List.of(item));
+        }
         String remedy = item.alarm()
                 .filter(alarm -> NotificationMessage.isTrouble(item.kind())
                         && alarm.service().equals(alarm.cause().about().service()))

@@ -20,6 +20,15 @@ final class FailedProbeAdvice {
                 + way.proxy() + "'s network.";
     }
 
+    static RouteHealthObservation ofMiddleware(ProxyRoute way, RouteHealthObservation failure) {
+        return failure.with(
+                failure.result(),
+                failure.step(),
+                RouteHealthObservation.ofMiddlewares(way.application().guards().deciding()) + ": " + failure.seen()
+                        + ", although the container answers",
+                "Read the logs of Traefik, and of the bouncer or auth server that the middleware asks.");
+    }
+
     static RouteHealthObservation ofLostVisitors(ProxyRoute way) {
         return way.known()
                 .with(

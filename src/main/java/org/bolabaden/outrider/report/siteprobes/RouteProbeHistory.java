@@ -1,10 +1,14 @@
 package org.bolabaden.outrider.report.siteprobes;
 
+import static java.net.HttpURLConnection.HTTP_FORBIDDEN;
+import static java.net.HttpURLConnection.HTTP_INTERNAL_ERROR;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.bolabaden.outrider.health.outliers.SiteWideErrorRate;
 import org.bolabaden.outrider.report.siteprobes.ProxyRoute.Trait;
 import org.bolabaden.outrider.report.siteprobes.SiteProbeResult.Kind;
@@ -334,7 +338,18 @@ final class RouteProbeHistory {
         if (failure == null) {
             return pageless ? judge.servedVisitors() : judge.ofAnswer(good);
         }
-        return judge.ofFailure(failure);
+        RouteHealthObservation seen = judge.ofFailure(failure);
+        return isOfMiddleware(failure) ? FailedProbeAdvice.ofMiddleware(way, seen) : seen;
+    }
+
+    /** Traefik answers 502 to 504 if it cannot reach the container, so these say nothing of a middleware. */
+    private boolean isOfMiddleware(ProbeFailureStreak failing) {
+        return failing.real()
+                && reached
+                && !way.reachesApplication(failing.visit())
+                && !way.application().guards().deciding().isEmpty()
+                && Set.of(HTTP_FORBIDDEN, HTTP_INTERNAL_ERROR)
+                        .contains(failing.answer().status());
     }
 
     /** The visitors are the evidence until they fail or the route changes. */

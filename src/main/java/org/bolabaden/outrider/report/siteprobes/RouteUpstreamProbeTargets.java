@@ -13,11 +13,21 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * @param frontPage the request for a second opinion, where a health path may pass while visitors fail
  */
 record RouteUpstreamProbeTargets(
-        String name, List<SiteProbe> containers, List<Endpoint> logins, Optional<SiteProbe> frontPage) {
+        String name,
+        List<SiteProbe> containers,
+        List<Endpoint> logins,
+        Optional<SiteProbe> frontPage,
+        RouteGuards guards) {
     static final RouteUpstreamProbeTargets UNKNOWN =
             new RouteUpstreamProbeTargets("", List.of(), List.of(), Optional.empty());
 
+    /** Creates an application without guards before it. */
+    RouteUpstreamProbeTargets(
+            String name, List<SiteProbe> containers, List<Endpoint> logins, Optional<SiteProbe> frontPage) {
+        this(name, containers, logins, frontPage, RouteGuards.NONE);
+    }
+
     RouteUpstreamProbeTargets with(List<SiteProbe> others) {
-        return new RouteUpstreamProbeTargets(name, others, logins, frontPage);
+        return new RouteUpstreamProbeTargets(name, others, logins, frontPage, guards);
     }
 }

@@ -74,7 +74,8 @@ record RouterMiddlewareChain(
                         servers.isEmpty() || (checked && !shielded) ? "" : router.service(),
                         containers,
                         logins(),
-                        way.application().frontPage()))
+                        way.application().frontPage(),
+                        RouteGuards.of(middlewares)))
                 .dependingOn(
                         router.definition(),
                         settingsOf(middlewares),

@@ -60,7 +60,7 @@ final class CheckFailureGrouper {
                 subject(place.node(), place.fault()),
                 down.isEmpty() ? Condition.TROUBLE : Condition.DOWN,
                 place.fault().title(words.node(place.node())),
-                VerdictPhrases.count(backends.size(), "backend") + ", " + words.affected(down),
+                words.outage(down),
                 backends.getFirst().name() + ": " + backends.getFirst().why(),
                 place.fault().next(),
                 backends.stream()

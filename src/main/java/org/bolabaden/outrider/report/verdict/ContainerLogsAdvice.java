@@ -46,7 +46,7 @@ public record ContainerLogsAdvice(Map<NodeName, OfNode> nodes) {
 
     public Cause addedTo(Cause cause) {
         List<Named> named = OF_A_CONTAINER.contains(cause.kind()) ? containers(cause.about()) : List.of();
-        if (named.isEmpty()) {
+        if (named.isEmpty() || RouteHealthObservation.blamesMiddleware(cause.why())) {
             return cause;
         }
         // Messages cut long texts at their end, so the container comes first.

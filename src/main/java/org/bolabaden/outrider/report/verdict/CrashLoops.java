@@ -126,7 +126,8 @@ public final class CrashLoops {
                 verdict.nodes(),
                 verdict.unverified(),
                 verdict.pending(),
-                verdict.grace());
+                verdict.grace(),
+                verdict.servedElsewhere());
     }
 
     private static Condition atBestTrouble(Condition condition) {

@@ -35,6 +35,9 @@ final class NodeFaultDiagnoser {
     /** By node, the services that are down and have a backend there. */
     private final Map<String, Set<String>> down = new HashMap<>();
 
+    /** The nodes that have a backend of a service which is not down on several nodes at once. */
+    private final Set<String> withOwnServices = new HashSet<>();
+
     private final List<Cause> causes = new ArrayList<>();
     private final Set<String> failed = new HashSet<>();
     private final Map<String, Condition> conditions = new LinkedHashMap<>();
@@ -48,7 +51,16 @@ final class NodeFaultDiagnoser {
         for (OfService service : facts.services()) {
             boolean isDown = judged.conditions().get(service.name()) == Condition.DOWN
                     && service.deadProxy().isEmpty();
+            boolean everywhere = service.backends().stream().allMatch(OfBackend::isDown)
+                    && service.backends().stream()
+                                    .map(OfBackend::node)
+                                    .distinct()
+                                    .count()
+                            > 1;
             for (OfBackend backend : service.backends()) {
+                if (!everywhere) {
+                    withOwnServices.add(backend.node());
+                }
                 backends.computeIfAbsent(backend.node(), any -> new ArrayList<>())
                         .add(backend);
                 if (isDown) {
@@ -94,6 +106,7 @@ final class NodeFaultDiagnoser {
                 own.stream().allMatch(OfBackend::isDown) && own.stream().anyMatch(OfBackend::isTrouble);
         // A single failed backend does not show that its host has failed.
         boolean hostFailed = allDown
+                && !areApplicationsToBlame(node, own)
                 && own.stream().noneMatch(backend -> backend.hasCheckFault() || names.replaces(backend))
                 && (own.size() > FEW
                         || own.stream()
@@ -102,17 +115,35 @@ final class NodeFaultDiagnoser {
         if (hostFailed) {
             failed.add(node.name());
             causes.add(failure(node, own));
-            return Condition.DOWN;
+            return isGone(node, own) || !node.deadProxies().isEmpty() ? Condition.DOWN : Condition.TROUBLE;
         }
         if (node.contact() == Contact.SILENT) {
             causes.add(silent(node));
         }
-        if (allDown || !node.deadProxies().isEmpty() || facts.isolation().isPresent()) {
+        if ((allDown && isGone(node, own))
+                || !node.deadProxies().isEmpty()
+                || facts.isolation().isPresent()) {
             return Condition.DOWN;
         }
         return node.contact() == Contact.SILENT || node.slow() || own.stream().anyMatch(OfBackend::isTrouble)
                 ? Condition.TROUBLE
                 : Condition.WELL;
+    }
+
+    /** An application that answers has a host and a container, and one that fails on all its nodes says nothing of any. */
+    private boolean areApplicationsToBlame(OfNode node, List<OfBackend> own) {
+        return own.stream().anyMatch(backend -> backend.answer().isPresent())
+                || (!isGone(node, own) && !withOwnServices.contains(node.name()));
+    }
+
+    /** Returns true if nothing on a host whose backends are down shows that it runs. */
+    private static boolean isGone(OfNode node, List<OfBackend> own) {
+        return switch (node.contact()) {
+            case ANSWERS -> false;
+            case NONE -> own.stream().allMatch(OfBackend::silent);
+            case SILENT, DOUBTFUL ->
+                own.stream().allMatch(backend -> backend.answer().isEmpty());
+        };
     }
 
     /**
@@ -135,15 +166,17 @@ final class NodeFaultDiagnoser {
     private Cause failure(OfNode node, List<OfBackend> own) {
         String name = words.node(node.name());
         boolean silent = node.contact() != Contact.ANSWERS && own.stream().allMatch(OfBackend::silent);
-        boolean host = silent || node.contact() == Contact.SILENT || node.contact() == Contact.DOUBTFUL;
+        boolean host = isGone(node, own);
         List<String> services = judged.withDependents(down.getOrDefault(node.name(), Set.of()));
         return new Cause(
                 CauseKind.NODE,
                 node.name(),
                 services.isEmpty() ? Condition.TROUBLE : Condition.DOWN,
-                host ? name + " is down" : "all backends on " + name + " are down",
-                VerdictPhrases.count(own.size(), "backend") + ", " + words.affected(services),
-                own.getFirst().name() + ": " + own.getFirst().why(),
+                host ? name + " does not answer" : "all backends on " + name + " are down",
+                words.outage(services),
+                silent
+                        ? "connections to it time out or find no route"
+                        : own.getFirst().name() + ": " + own.getFirst().why(),
                 withDns(
                         node,
                         silent

@@ -9,7 +9,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
@@ -99,8 +101,30 @@ final class OverallStatusEvaluator {
                 nodes,
                 unverified.names(),
                 unverified.pending(),
-                RedeployAlertSuppression.NONE);
+                RedeployAlertSuppression.NONE,
+                servedElsewhere());
         return verdict.allowing(RedeployAlertSuppression.of(facts, verdict, names.containers(), names.updating()));
+    }
+
+    /** A container with Traefik's labels is reached only through its own node's Traefik. */
+    private Set<String> servedElsewhere() {
+        String self = facts.self().name();
+        if (facts.self().deadProxies().isEmpty()
+                || facts.nodes().stream()
+                        .noneMatch(node -> node.contact() == VerdictInput.Contact.ANSWERS
+                                && node.deadProxies().isEmpty())) {
+            return Set.of();
+        }
+        boolean traefikRuns = !facts.self().deadProxies().containsKey(VerdictInput.TRAEFIK);
+        return facts.services().stream()
+                .filter(service -> service.deadProxy().isPresent())
+                .filter(service -> service.backends().stream()
+                        .filter(backend -> backend.status() == BackendVerdict.Status.UP && !backend.planned())
+                        .anyMatch(backend -> traefikRuns
+                                || !backend.node().equals(self)
+                                || !names.containers().contains(service.name())))
+                .map(VerdictInput.OfService::name)
+                .collect(Collectors.toSet());
     }
 
     private void judgeNames() {

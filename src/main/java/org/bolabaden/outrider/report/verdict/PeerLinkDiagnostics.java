@@ -23,7 +23,7 @@ final class PeerLinkDiagnostics {
                 node.name(),
                 down.isEmpty() ? Condition.TROUBLE : Condition.DOWN,
                 "no direct link to " + name,
-                down.isEmpty() ? served : words.affected(down),
+                down.isEmpty() ? served : words.outage(down),
                 via + " can reach " + name + ", but this node cannot"
                         + (node.why().isEmpty() ? "" : ": " + node.why()),
                 "Check the private network and the firewalls between the two nodes. With WireGuard: 'wg show'.",

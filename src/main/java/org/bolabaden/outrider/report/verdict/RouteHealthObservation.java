@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.report.verdict;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
 
@@ -32,6 +33,8 @@ public record RouteHealthObservation(
 
     /** How long probes must fail before that counts. Meanwhile the health checks and the finders can give the better cause. */
     public static final Duration CONFIRMATION = Duration.ofSeconds(5);
+
+    private static final String MIDDLEWARE = "its middleware ";
 
     /** What the evidence shows, from the worst to the best. */
     public enum Result {
@@ -66,6 +69,16 @@ public record RouteHealthObservation(
     /** Returns true if the words tell of an error that a running application gives. Many answer 404 while they start. */
     static boolean tellsOfOwnError(String words) {
         return Stream.of(400, 500).map(RouteHealthObservation::answeredWith).anyMatch(words::contains);
+    }
+
+    /** Words the failure of a site's middlewares, which are all that lies between a failing request and a container that answers. */
+    public static String ofMiddlewares(List<String> names) {
+        return MIDDLEWARE + String.join(" or ", names) + " fails";
+    }
+
+    /** Returns true if the words tell of such a failure. */
+    static boolean blamesMiddleware(String words) {
+        return words.contains(MIDDLEWARE);
     }
 
     /** Creates evidence that has no answer to show. */

@@ -10,6 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
@@ -122,9 +123,11 @@ final class ServiceFaultDiagnoser {
         List<String> down = withDependents(Set.of(service.name()));
         List<String> others = down.stream().skip(1).toList();
         boolean dead = all.stream().allMatch(OfBackend::isDown);
+        Optional<String> answer = commonAnswer(all);
         String effect = all.isEmpty()
                 ? "no node runs a container for it"
-                : dead ? "no healthy backend" : "no backend takes new sessions";
+                : dead ? answer.orElse("no healthy backend") : "no backend takes new sessions";
+        String look = answer.isPresent() ? "Read the application's log. " : "Look at its backends and their logs. ";
         return new Cause(
                 CauseKind.SERVICE,
                 service.name(),
@@ -136,11 +139,19 @@ final class ServiceFaultDiagnoser {
                         .flatMap(backend -> names.ofContainer(backend).stream())
                         .map(RequestPathStepFault::next)
                         .findFirst()
-                        .orElse((dead ? "Look at its backends and their logs. " : "") + "'outrider explain "
-                                + service.name() + "' says more."),
+                        .orElse((dead ? look : "") + "'outrider explain " + service.name() + "' says more."),
                 dead ? lastChange(all) : facts.now(),
                 Cause.About.ofService(service.name()),
                 down);
+    }
+
+    private static Optional<String> commonAnswer(List<OfBackend> backends) {
+        List<OptionalInt> answers =
+                backends.stream().map(OfBackend::answer).distinct().toList();
+        return answers.size() == 1 && answers.getFirst().isPresent()
+                ? Optional.of((backends.size() == 1 ? "its backend answers " : "all its backends answer ")
+                        + answers.getFirst().getAsInt())
+                : Optional.empty();
     }
 
     private String why(OfBackend backend) {

@@ -9,6 +9,7 @@ import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.ExistingHaproxyServerRef;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingHeaders;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
@@ -24,6 +25,7 @@ record ServiceStateAssembler(NodeState state) {
 
     private static final Set<FailureReason.Kind> NO_HOST =
             Set.of(FailureReason.Kind.CONNECT_TIMEOUT, FailureReason.Kind.UNREACHABLE);
+    private static final Set<Integer> OF_A_PROXY = Set.of(404, 502, 503, 504, NodeForwardingHeaders.ABSENT);
 
     List<VerdictInput.OfService> all() {
         return Stream.concat(
@@ -110,7 +112,13 @@ record ServiceStateAssembler(NodeState state) {
                 out.map(BackendsReceivingTraffic.Out::reason)
                         .orElse(verdict.up() ? served.reason(server) : verdict.reason()),
                 failure.map(_ -> state.findings().checks().get(backend.id())),
-                backend.followed().map(ExistingHaproxyServerRef::fullName));
+                backend.followed().map(ExistingHaproxyServerRef::fullName),
+                failure.stream()
+                        .filter(why -> why.kind().equals(FailureReason.Kind.STATUS)
+                                && why.detail().matches("[0-9]{3}"))
+                        .mapToInt(why -> Integer.parseInt(why.detail()))
+                        .filter(status -> backend.url().isEmpty() || !OF_A_PROXY.contains(status))
+                        .findFirst());
     }
 
     private static BackendVerdict.Status status(

@@ -9,9 +9,12 @@ import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.observe.NameListFormatter;
+import org.bolabaden.outrider.support.observe.PrintableText;
 
 /** The one sentence at the top of the overview. It says first of all what visitors experience. */
 record StatusHeadline(Condition condition, String text) {
+    private static final int LONGEST_DETAIL = 120;
+
     static StatusHeadline of(
             VerdictInput facts,
             VerdictPhrases words,
@@ -67,16 +70,30 @@ record StatusHeadline(Condition condition, String text) {
                                 : worst.get().title()));
     }
 
-    /**
-     * Names a certificate or DNS fault that explains all services that are down. Without it the reader would look at
-     * the containers.
-     */
+    /** Names the cause that explains all services that are down, if there is one. */
     private static String because(List<Cause> causes, List<String> down) {
         return causes.stream()
-                .filter(cause -> cause.kind() == CauseKind.CHECK && cause.down().size() == down.size())
+                .filter(cause -> cause.down().size() == down.size())
                 .findFirst()
-                .map(cause -> ", because " + cause.title())
+                .map(cause -> because(cause, down))
                 .orElse("");
+    }
+
+    private static String because(Cause cause, List<String> down) {
+        String name = cause.about().service().orElse(down.getFirst());
+        if (!cause.title().startsWith(name + " ")) {
+            return ", because " + cause.title();
+        }
+        String predicate = cause.title().substring(name.length() + 1);
+        String subject = down.size() == 1 ? "it" : name;
+        if (predicate.startsWith("is down: ")) {
+            return ", because " + predicate.substring("is down: ".length());
+        }
+        if (down.size() > 1 || (!predicate.equals("is down") && cause.kind() != CauseKind.VISIT)) {
+            return ", because " + subject + " " + predicate;
+        }
+        String detail = cause.effect().isEmpty() ? cause.why().split("[:;.] ", 2)[0] : cause.effect();
+        return detail.isEmpty() ? "" : " (" + PrintableText.line(detail, LONGEST_DETAIL) + ")";
     }
 
     private static StatusHeadline served(

@@ -16,6 +16,7 @@ import org.bolabaden.outrider.support.cause.Condition;
  * @param causes the worst first
  * @param unverified the names whose checks pass, and that the proxy was not seen to serve
  * @param pending those of them whose answer is awaited, so that an outage of theirs is not over yet
+ * @param servedElsewhere the services that are down only because this node's proxy is, and that other nodes serve
  */
 public record Verdict(
         Condition condition,
@@ -25,7 +26,8 @@ public record Verdict(
         Map<String, Condition> nodes,
         List<String> unverified,
         Set<String> pending,
-        RedeployAlertSuppression grace) {
+        RedeployAlertSuppression grace,
+        Set<String> servedElsewhere) {
 
     /** Creates an overview in which no name lacks evidence. */
     public Verdict(
@@ -34,7 +36,16 @@ public record Verdict(
             List<Cause> causes,
             Map<String, Condition> services,
             Map<String, Condition> nodes) {
-        this(condition, headline, causes, services, nodes, List.of(), Set.of(), RedeployAlertSuppression.NONE);
+        this(
+                condition,
+                headline,
+                causes,
+                services,
+                nodes,
+                List.of(),
+                Set.of(),
+                RedeployAlertSuppression.NONE,
+                Set.of());
     }
 
     /** Returns the verdict on every name that anything asks for, of which those are being updated. Pure. */
@@ -60,15 +71,23 @@ public record Verdict(
     /** Returns the overview with the change applied to each cause. */
     public Verdict with(UnaryOperator<Cause> change) {
         return new Verdict(
-                condition, headline, causes.stream().map(change).toList(), services, nodes, unverified, pending, grace);
+                condition,
+                headline,
+                causes.stream().map(change).toList(),
+                services,
+                nodes,
+                unverified,
+                pending,
+                grace,
+                servedElsewhere);
     }
 
     Verdict headed(String other) {
-        return new Verdict(condition, other, causes, services, nodes, unverified, pending, grace);
+        return new Verdict(condition, other, causes, services, nodes, unverified, pending, grace, servedElsewhere);
     }
 
     public Verdict allowing(RedeployAlertSuppression other) {
-        return new Verdict(condition, headline, causes, services, nodes, unverified, pending, other);
+        return new Verdict(condition, headline, causes, services, nodes, unverified, pending, other, servedElsewhere);
     }
 
     /** Returns the overview without its notes, and with the services as well that only lack evidence. */
@@ -85,6 +104,7 @@ public record Verdict(
                 nodes,
                 List.of(),
                 pending,
-                grace);
+                grace,
+                servedElsewhere);
     }
 }

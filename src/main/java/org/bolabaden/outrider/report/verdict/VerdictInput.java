@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.health.verdicts.SuspectedPartition;
@@ -122,6 +123,7 @@ public record VerdictInput(
      * @param planned whether it is drained or in a maintenance window
      * @param fault why its checks fail, if that is no fault of the backend
      * @param server its name in a followed HAProxy, as {@code backend/server}
+     * @param answer the status with which the application itself has failed its last check
      */
     public record OfBackend(
             String name,
@@ -133,7 +135,8 @@ public record VerdictInput(
             Instant since,
             String why,
             Optional<NonBackendCheckFailure> fault,
-            Optional<String> server) {
+            Optional<String> server,
+            OptionalInt answer) {
         /** Creates the facts of a backend that is no server of a followed HAProxy. */
         public OfBackend(
                 String name,
@@ -145,7 +148,18 @@ public record VerdictInput(
                 Instant since,
                 String why,
                 Optional<NonBackendCheckFailure> fault) {
-            this(name, node, status, serving, silent, planned, since, why, fault, Optional.empty());
+            this(
+                    name,
+                    node,
+                    status,
+                    serving,
+                    silent,
+                    planned,
+                    since,
+                    why,
+                    fault,
+                    Optional.empty(),
+                    OptionalInt.empty());
         }
 
         /** Creates the facts of a backend whose checks have no {@link NonBackendCheckFailure}. */

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.support.observe.NameListFormatter;
 
 /** Words the names of nodes and the numbers of services for the overview's sentences. */
 final class VerdictPhrases {
@@ -39,8 +40,12 @@ final class VerdictPhrases {
         return count(names.size(), sites.containsAll(names) ? "site" : "service");
     }
 
-    String affected(List<String> down) {
-        return (down.isEmpty() ? "no " + noun() : services(down)) + " affected";
+    /** {@code blog and wiki are down}, or {@code no site is down}. */
+    String outage(List<String> down) {
+        return (down.isEmpty()
+                        ? "no " + noun() + " is"
+                        : NameListFormatter.are(down.stream().sorted().toList()))
+                + " down";
     }
 
     /** Returns the noun for services in general: {@code site} if any speaks HTTP, and else {@code service}. */

@@ -38,7 +38,7 @@ class LongIncidents {
             FleetNode cedar = fleet.node(2);
             incident(fleet, "Traefik on cedar is down", 1, cedar.traefik()::kill, cedar.traefik()::start);
             incident(fleet, "HAProxy on alder is down", 1, alder.haproxy()::kill, alder.haproxy()::start);
-            incident(fleet, "alder is down", 1, () -> fleet.switchOff(alder), () -> fleet.switchOn(alder));
+            incident(fleet, "alder does not answer", 1, () -> fleet.switchOff(alder), () -> fleet.switchOn(alder));
 
             // The earlier release has no delay, and does not know its key.
             alder.outrider().set("notify", "[%s]".formatted(fleet.phone.receiver("error", "")));

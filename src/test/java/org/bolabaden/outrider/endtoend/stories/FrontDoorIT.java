@@ -133,7 +133,8 @@ class FrontDoorIT {
         node.label("tls", "tls: {certificates: [{certFile: %s, keyFile: %s}]}".formatted(old.certificate(), old.key()));
 
         awaitCause("shop.example.org has an expired certificate", "Traefik presents expired at 2024-02-01", "Renew");
-        assertThat(Reports.headline(node)).isEqualTo("1 site is down: shop.example.org");
+        assertThat(Reports.headline(node))
+                .isEqualTo("1 site is down: shop.example.org, because it has an expired certificate");
         assertThat(APPLICATION.requests())
                 .as("at most the request of each proxy that the last test's change has left due")
                 .isLessThanOrEqualTo(requests + 2);

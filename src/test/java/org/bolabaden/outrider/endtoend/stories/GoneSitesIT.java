@@ -125,7 +125,7 @@ class GoneSitesIT {
             eventually(() -> {
                 assertThat(Reports.headline(node))
                         .as(() -> node + ": " + Reports.overview(node).path("causes"))
-                        .isEqualTo("1 site is down: shop.example.org");
+                        .startsWith("1 site is down: shop.example.org (on alder, Docker says that shop exited");
                 assertThat(Reports.overview(node).at("/causes/0/why").asText())
                         .contains("Docker says that shop exited with code 137, killed for lack of memory");
                 assertThat(metrics(node))

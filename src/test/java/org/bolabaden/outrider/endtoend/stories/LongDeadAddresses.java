@@ -83,7 +83,7 @@ class LongDeadAddresses {
             whole.setRecords(
                     "home", List.of(fleet.node(1).publicAddress(), fleet.node(2).publicAddress()));
             eventually(() -> assertThat(Reports.overview(fleet.node(1)).toString())
-                    .contains("cedar is down")
+                    .contains("\"cedar does not answer")
                     .doesNotContain("DNS"));
         }
     }

@@ -87,7 +87,7 @@ class MissingLinkIT {
         assertNoStrangerPassesAGuardAtAlder();
         assertThat(Reports.awaitOutput(alder, "status", "sites are up; no direct link to cedar"))
                 .contains("birch")
-                .doesNotContain("is down");
+                .doesNotContain("is down", "cedar does not answer");
 
         try (SteadyVisitors visitors = new SteadyVisitors(fleet).at(alder, Sites.url("shop"))) {
             visitors.awaitRounds(2);
@@ -121,6 +121,7 @@ class MissingLinkIT {
         fleet.network().linkDown(cedar.name());
 
         awaitDetour("");
-        assertThat(Reports.awaitOutput(alder, "status", "cedar is down")).doesNotContain("no direct link");
+        assertThat(Reports.awaitOutput(alder, "status", "'outrider drain cedar'"))
+                .doesNotContain("no direct link");
     }
 }

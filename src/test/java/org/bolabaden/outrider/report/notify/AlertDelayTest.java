@@ -72,12 +72,12 @@ class AlertDelayTest {
             fleet.allSee(25);
         }
         fleet.pass(90);
-        assertThat(fleet.titles()).containsExactly("alder: wiki is down");
+        assertThat(fleet.titles()).containsExactly("alder: wiki is still down after its update");
 
         fleet.pass(30);
         assertThat(fleet.messages)
                 .map(NotificationTextFormatter::title)
-                .containsExactly("alder: wiki is down", "alder: wiki is back, after 5 min");
+                .containsExactly("alder: wiki is still down after its update", "alder: wiki is back, after 5 min");
     }
 
     @Test

@@ -42,7 +42,7 @@ class OneIncidentTest {
     }
 
     private static Cause deadCedar(String... sites) {
-        return ofCedar(CauseKind.NODE, "cedar is down", sites);
+        return ofCedar(CauseKind.NODE, "cedar does not answer", sites);
     }
 
     private static Cause deadTraefik(String... sites) {
@@ -202,7 +202,8 @@ class OneIncidentTest {
 
         assertThat(fleet.titles())
                 .containsExactly(
-                        "alder: cedar is down; wiki and shop are down", "alder: cedar is back; wiki and shop are back");
+                        "alder: cedar does not answer; wiki and shop are down",
+                        "alder: cedar is back; wiki and shop are back");
     }
 
     @Test
@@ -210,7 +211,8 @@ class OneIncidentTest {
         fleet.allSee(30, deadCedar("wiki"));
         fleet.allSee(140, WIKI);
 
-        assertThat(fleet.titles()).containsExactly("alder: cedar is down; wiki is down", "alder: cedar is back");
+        assertThat(fleet.titles())
+                .containsExactly("alder: cedar does not answer; wiki is down", "alder: cedar is back");
     }
 
     @ParameterizedTest

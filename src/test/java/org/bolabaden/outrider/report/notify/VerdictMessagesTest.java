@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.report.verdict.CrashLoops;
 import org.bolabaden.outrider.report.verdict.RedeployAlertSuppression;
@@ -113,7 +115,8 @@ class VerdictMessagesTest {
                 well.nodes(),
                 List.of("wiki"),
                 Set.of(),
-                RedeployAlertSuppression.NONE);
+                RedeployAlertSuppression.NONE,
+                Set.of());
     }
 
     @Test
@@ -154,8 +157,119 @@ class VerdictMessagesTest {
 
         assertThat(titles())
                 .containsExactly(
-                        "birch is down; shop and wiki are down",
+                        "birch does not answer; shop and wiki are down",
                         "birch is back, after 30 s; shop and wiki are back, after 30 s");
+    }
+
+    @Test
+    void theCauseOfSeveralSitesIsSaidOnce() {
+        lasts(
+                30,
+                verdict(
+                        VerdictInput.Contact.SILENT,
+                        List.of(),
+                        site("shop", "birch", false),
+                        site("wiki", "birch", false)));
+
+        assertThat(NotificationTextFormatter.lines(sent.getFirst()))
+                .hasSize(3)
+                .endsWith("✖ shop is down", "✖ wiki is down");
+    }
+
+    @Test
+    void anApplicationThatFailsOnAllNodesBlamesNoNode() {
+        lasts(
+                30,
+                verdict(
+                        VerdictInput.Contact.ANSWERS,
+                        List.of(),
+                        twin("api", false, false),
+                        twin("admin", false, false)));
+
+        assertThat(titles()).containsExactly("admin and api are down");
+        assertThat(NotificationTextFormatter.body(sent.getFirst(), 2_000)).doesNotContain("Docker");
+    }
+
+    @Test
+    void nodesThatAnswerAreNotCalledDownTogether() {
+        lasts(
+                30,
+                verdict(
+                        VerdictInput.Contact.ANSWERS,
+                        List.of(),
+                        site("a", "alder", false),
+                        site("b", "alder", false),
+                        site("c", "birch", false),
+                        site("d", "birch", false)));
+
+        assertThat(titles())
+                .singleElement()
+                .asString()
+                .startsWith("all backends on alder are down; all backends on birch are down; ");
+    }
+
+    @Test
+    void aRecoveryNamesWhatWasReported() {
+        Verdict hung = verdict(VerdictInput.Contact.SILENT, List.of(), site("wiki", "alder", true));
+        lasts(40, hung);
+        lasts(30, wiki(true));
+        lasts(30, verdict(VerdictInput.Contact.SILENT, List.of(), twin("wiki", true, false)));
+        lasts(10, hung);
+        lasts(30, wiki(true));
+
+        assertThat(titles())
+                .containsExactly(
+                        "Outrider on birch does not answer",
+                        "Outrider on birch answers again, after 40 s",
+                        "birch does not answer",
+                        "birch is back, after 40 s");
+    }
+
+    @Test
+    void aSiteThatOtherNodesServeFailsOnlyForTheClientsOfADeadProxy() {
+        Function<VerdictInput.OfService, VerdictInput.OfService> behindIt = site -> new VerdictInput.OfService(
+                site.name(), true, site.backends(), List.of(), Optional.empty(), Optional.of(VerdictInput.TRAEFIK));
+        VerdictInput usual = facts(VerdictInput.Contact.ANSWERS, List.of());
+        VerdictInput.OfNode alder = new VerdictInput.OfNode(
+                "alder", VerdictInput.Contact.ANSWERS, Heard.START, "", Map.of(VerdictInput.TRAEFIK, "refused"), false);
+
+        lasts(
+                30,
+                Verdict.of(new VerdictInput(
+                        Heard.START,
+                        List.of(alder, usual.nodes().getLast()),
+                        Stream.of(site("wiki", "alder", false), site("shop", "birch", true))
+                                .map(behindIt)
+                                .toList(),
+                        List.of(),
+                        Optional.empty(),
+                        List.of())));
+
+        assertThat(titles())
+                .containsExactly("Traefik on alder is down; shop fails only for the clients of alder; wiki is down");
+    }
+
+    @Test
+    void anUpdateThatOutlastsTheDelayIsCalledDownOnce() {
+        Cause updating = new Cause(
+                CauseKind.UPDATING,
+                "wiki",
+                Condition.PLANNED,
+                "wiki is updating",
+                "",
+                "it is not healthy",
+                "",
+                Heard.START,
+                Cause.About.ofService("wiki"),
+                List.of());
+
+        assertThat(new FiringAlerts(wiki(true, updating), _ -> false)
+                        .withUpdates()
+                        .raised()
+                        .values())
+                .extracting(
+                        alarm -> alarm.title() + ": " + alarm.asEvent().reason().orElseThrow())
+                .containsExactly("wiki is still down after its update: it is not healthy");
     }
 
     @Test
@@ -377,6 +491,6 @@ class VerdictMessagesTest {
     void aDeadNodeDoesNotWaitAlthoughTwinsServe() {
         lasts(11, twins(true, false, false, VerdictInput.Contact.SILENT));
 
-        assertThat(titles()).containsExactly("birch is down");
+        assertThat(titles()).containsExactly("birch does not answer");
     }
 }

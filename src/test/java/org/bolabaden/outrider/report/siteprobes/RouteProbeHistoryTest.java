@@ -573,4 +573,26 @@ class RouteProbeHistoryTest {
 
         assertThat(record.evidence(now).result()).isEqualTo(Result.ANSWERED);
     }
+
+    private static final ProxyRoute BOUNCED = SHOP.asking(PAGE.ifOpen(List.of(AT_CONTAINER.address())))
+            .with(Trait.SHIELDED, true)
+            .endingAt(new RouteUpstreamProbeTargets(
+                    "shop@docker",
+                    List.of(AT_CONTAINER),
+                    List.of(),
+                    Optional.empty(),
+                    new RouteGuards(List.of("bouncer@file"))));
+
+    @ParameterizedTest
+    @CsvSource({"500,200,true", "502,200,false", "500,500,false"})
+    void aMiddlewareIsBlamedOnlyForItsOwnErrorBeforeAContainerThatAnswers(
+            int ofProxy, int ofContainer, boolean blamed) {
+        record = new RouteProbeHistory(BOUNCED, now);
+        run(10, SERVED);
+        record.count(new ClientRequestCounts(0, 1), now);
+
+        assertThat(run(20, answer(ofProxy, ""), answer(ofContainer, ""))).endsWith(Result.FAILED);
+        assertThat(record.evidence(now).seen().startsWith("its middleware bouncer@file fails: GET "))
+                .isEqualTo(blamed);
+    }
 }

@@ -265,7 +265,9 @@ class OverallStatusEvaluatorTest {
                 said = verdict.headline();
             }
         }
-        assertThat(said).as(story).isEqualTo(headline);
+        assertThat(said)
+                .as(story)
+                .isEqualTo(headline.endsWith("updating") ? headline : headline + " (GET / is answered with 502)");
     }
 
     @ParameterizedTest

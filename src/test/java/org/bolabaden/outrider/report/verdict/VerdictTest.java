@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -86,7 +87,7 @@ class VerdictTest {
         Verdict verdict =
                 of(List.of(fails("blog", RequestPathStep.OWNER_ROUTER, true)), site("www", on("a", Status.UP)));
 
-        assertThat(verdict.headline()).isEqualTo("1 site is down: blog");
+        assertThat(verdict.headline()).isEqualTo("1 site is down: blog, because it has no owner_router");
         assertThat(verdict.isOk()).isFalse();
         assertThat(verdict.causes()).extracting(Cause::title).containsExactly("blog has no owner_router");
     }
@@ -167,7 +168,7 @@ class VerdictTest {
 
         Verdict verdict = of(Contact.ANSWERS, List.of(outage), site("www", on("a", Status.UP)));
 
-        assertThat(verdict.headline()).isEqualTo("1 site is down: www");
+        assertThat(verdict.headline()).isEqualTo("1 site is down: www, because it answers 404");
         assertThat(verdict.services()).containsEntry("www", Condition.DOWN);
         assertThat(verdict.causes()).containsExactly(outage);
     }
@@ -180,7 +181,30 @@ class VerdictTest {
                 site("shop", on("a", Status.UP), on("b", Status.DOWN)));
 
         assertThat(verdict.headline()).isEqualTo("All sites are up; all backends on b are down");
-        assertThat(verdict.causes()).extracting(Cause::effect).containsExactly("2 backends, no site affected");
+        assertThat(verdict.causes()).extracting(Cause::effect).containsExactly("no site is down");
+        assertThat(verdict.nodes()).containsEntry("b", Condition.TROUBLE);
+    }
+
+    @Test
+    void applicationsThatAnswerWithAnErrorAreNotBlamedOnTheirNode() {
+        var failing = new VerdictInput.OfBackend(
+                "b:80",
+                "b",
+                Status.DOWN,
+                false,
+                false,
+                false,
+                NOW,
+                "status:500",
+                Optional.empty(),
+                Optional.empty(),
+                OptionalInt.of(500));
+
+        Verdict verdict = of(Contact.ANSWERS, site("api", failing), site("www", on("a", Status.UP), failing));
+
+        assertThat(verdict.headline()).isEqualTo("1 site is down: api (its backend answers 500)");
+        assertThat(verdict.causes().getFirst().next()).startsWith("Read the application's log.");
+        assertThat(verdict.nodes()).doesNotContainValue(Condition.DOWN);
     }
 
     @Test
@@ -195,7 +219,7 @@ class VerdictTest {
         assertThat(verdict.causes())
                 .extracting(Cause::sentence)
                 .containsExactly(
-                        "the certificate of b is not trusted here: 2 backends, 2 sites affected",
+                        "the certificate of b is not trusted here: wiki and www are down",
                         "shop is down: no healthy backend");
     }
 
@@ -212,7 +236,7 @@ class VerdictTest {
                         Optional.empty(),
                         Optional.empty()));
 
-        assertThat(verdict.headline()).isEqualTo("2 sites are down: db and shop");
+        assertThat(verdict.headline()).isEqualTo("2 sites are down: db and shop, because db is down");
         assertThat(verdict.causes())
                 .extracting(Cause::sentence)
                 .containsExactly("db is down: no healthy backend, which also affects 1 site");
@@ -382,7 +406,7 @@ class VerdictTest {
                 .extracting(Cause::sentence)
                 .containsExactly("Traefik on b is slow: its clients wait");
         assertThat(takenOut.causes()).singleElement().satisfies(cause -> {
-            assertThat(cause.sentence()).isEqualTo("Traefik on b is slow: 2 backends, no site affected");
+            assertThat(cause.sentence()).isEqualTo("Traefik on b is slow: no site is down");
             assertThat(cause.key()).isEqualTo(serving.causes().getFirst().key());
             assertThat(cause.next()).startsWith("Give it more CPU");
         });

@@ -109,7 +109,10 @@ public record LocalOnlyRouterReasons(
         }
         Optional<String> byCopies = copies.whyAtHome(host);
         if (byCopies.isEmpty() && !names.takes(host)) {
-            return Optional.of("discovery.names in services.yaml excludes " + host + " from sharing between nodes");
+            return Optional.of(
+                    names.isKeptByLabel(host)
+                            ? ReplicaModeLabels.KEPT_BY_LABEL
+                            : "discovery.names in services.yaml excludes " + host + " from sharing between nodes");
         }
         return byCopies;
     }

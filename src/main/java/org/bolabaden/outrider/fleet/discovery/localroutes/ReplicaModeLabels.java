@@ -24,7 +24,7 @@ import org.bolabaden.outrider.support.names.HostNameOrWildcard;
  * @param kept why a host is not shared with other nodes
  */
 record ReplicaModeLabels(Map<String, ReplicaTrafficPolicy> said, Map<String, String> kept) {
-    private static final String KEPT_BY_LABEL =
+    static final String KEPT_BY_LABEL =
             "its container has outrider.enable=false or outrider.copies=this-node-only, or a label that Outrider does not understand";
 
     static ReplicaModeLabels of(TraefikConfig config, DiscoveryRules rules) {

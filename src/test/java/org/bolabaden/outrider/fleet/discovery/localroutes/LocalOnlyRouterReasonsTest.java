@@ -4,9 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.HERE;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.WHOLE;
 
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
+import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.traefik.model.Configs;
+import org.bolabaden.outrider.fleet.traefik.model.FileConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -99,5 +104,23 @@ class LocalOnlyRouterReasonsTest {
     void tlsOptionsThatNoFileShowsKeepTheRouterAtHome() {
         assertThat(whyAtHome("service: app, tls: {options: mtls@file}").orElseThrow())
                 .startsWith("its TLS options mtls@file are not defined in");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"printer.example.org,outrider.copies=this-node-only", "nas.example.org,discovery.names"})
+    void aHostThatStaysOnItsNodeNamesWhatKeepsIt(String host, String blamed) {
+        DiscoveryRules rules = new DiscoveryRules(
+                List.of("!nas.example.org", "!printer.example.org"),
+                List.of(),
+                DiscoveryRules.ALL.schedule(),
+                Map.of(),
+                Map.of("printer.example.org", ReplicaTrafficPolicy.THIS_NODE_ONLY));
+
+        assertThat(new LocalOnlyRouterReasons(
+                                new NodeName("alder"), rules, FileConfigParser.read("none.yaml", "http: {}"))
+                        .ofHost(host))
+                .get()
+                .asString()
+                .contains(blamed);
     }
 }

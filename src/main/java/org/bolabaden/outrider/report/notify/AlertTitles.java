@@ -1,0 +1,93 @@
+package org.bolabaden.outrider.report.notify;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.observe.AlertType;
+import org.bolabaden.outrider.support.observe.NameListFormatter;
+import org.bolabaden.outrider.support.observe.PrintableText;
+
+/** Words the beginning and the end of outages, so that each names the thing that failed. Pure. */
+final class AlertTitles {
+    private static final String SILENT = " does not answer";
+
+    private AlertTitles() {}
+
+    /** Says that these sites or nodes are down. Those that fail alike share a clause. */
+    static String ofOutages(List<AlertInstance> alarms) {
+        return clauses(alarms, AlertTitles::kindOfOutage, alike -> {
+            AlertInstance first = alike.getFirst();
+            if (alike.size() == 1) {
+                return first.title();
+            }
+            return first.type() == AlertType.SITE_DOWN
+                    ? ofSites(first, subjects(alike))
+                    : NameListFormatter.of(subjects(alike)) + " do not answer";
+        });
+    }
+
+    private static String kindOfOutage(AlertInstance alarm) {
+        if (alarm.type() == AlertType.SITE_DOWN) {
+            return ofSites(alarm, List.of(""));
+        }
+        return isOfHost(alarm.cause()) ? "" : alarm.title();
+    }
+
+    /** Says that these sites fail as the alarm's does. */
+    static String ofSites(AlertInstance alarm, List<String> sites) {
+        boolean one = sites.size() == 1;
+        if (alarm.onlyHere()) {
+            return NameListFormatter.of(sites) + (one ? " fails" : " fail") + " only for the clients of "
+                    + alarm.cause().about().node().orElse("this node");
+        }
+        return NameListFormatter.are(sites)
+                + (alarm.cause().kind() == CauseKind.UPDATING
+                        ? " still down after " + (one ? "its" : "their") + " update"
+                        : " down");
+    }
+
+    /** Says that these outages are over, each in the terms in which it was reported. */
+    static String ofRecoveries(List<AlertInstance> alarms) {
+        return clauses(
+                alarms,
+                alarm -> ofPart(alarm).orElse(""),
+                alike -> ofPart(alike.getFirst()).orElseGet(() -> NameListFormatter.are(subjects(alike)) + " back"));
+    }
+
+    /** Returns the recovery of the part of a node that had failed; empty if a whole host or a site had. */
+    private static Optional<String> ofPart(AlertInstance alarm) {
+        String title = alarm.reported().title();
+        String back = title.replaceFirst(" (is|are) down$", " $1 back").replaceFirst(SILENT + "$", " answers again");
+        return alarm.type() == AlertType.SITE_DOWN || isOfHost(alarm.reported()) || back.equals(title)
+                ? Optional.empty()
+                : Optional.of(oneLine(back));
+    }
+
+    private static boolean isOfHost(Cause cause) {
+        return cause.kind() == CauseKind.NODE && cause.title().endsWith(SILENT);
+    }
+
+    private static String clauses(
+            List<AlertInstance> alarms,
+            Function<AlertInstance, String> kind,
+            Function<List<AlertInstance>, String> words) {
+        return alarms.stream()
+                .collect(Collectors.groupingBy(kind, LinkedHashMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .map(words)
+                .collect(Collectors.joining("; "));
+    }
+
+    static List<String> subjects(List<AlertInstance> alarms) {
+        return alarms.stream().map(alarm -> oneLine(alarm.subject())).toList();
+    }
+
+    private static String oneLine(String text) {
+        return PrintableText.line(text, Integer.MAX_VALUE);
+    }
+}
