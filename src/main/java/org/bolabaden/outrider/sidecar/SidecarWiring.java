@@ -63,6 +63,7 @@ import org.bolabaden.outrider.report.siteprobes.RouteMonitor;
 import org.bolabaden.outrider.report.stages.AddressGuardCheck;
 import org.bolabaden.outrider.report.stages.ComponentFailureTracker;
 import org.bolabaden.outrider.report.stages.OperatorCommandExecutor;
+import org.bolabaden.outrider.report.stages.OwnAddressWatch;
 import org.bolabaden.outrider.report.stages.ServicesMissingFromProxies;
 import org.bolabaden.outrider.report.stages.SidecarComponents;
 import org.bolabaden.outrider.report.stages.StatusEvaluationStage;
@@ -297,6 +298,7 @@ class SidecarWiring {
         all.add(new SecretFileWarnings(context.stateDirectory(), context.events()));
         all.addAll(List.of(
                 registryWatcher(), stages.history(), stages.verdict(), PeriodicTask.releasePages(context.vertx())));
+        all.add(OwnAddressWatch.of(stages));
         all.add(new HeartbeatSender(context.vertx(), this::serves, context.events(), HeartbeatSender.PERIOD));
         all.add(new PublicStatusServer(context.readers(), stages.history(), context.events()));
         return all;

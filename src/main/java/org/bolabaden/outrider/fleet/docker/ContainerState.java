@@ -12,6 +12,9 @@ import org.bolabaden.outrider.support.observe.PrintableText;
  */
 public record ContainerState(Kind kind, String container, String words) {
 
+    /** How the words end for a container that a clean-up has removed. */
+    public static final String PRUNED = " was removed by a prune";
+
     private static final Set<String> LISTED_AS_RUNNING = Set.of("", "running", "paused", "restarting", "stopping");
     private static final Pattern EXIT_CODE = Pattern.compile("\\((-?[0-9]{1,10})\\)");
     /** A clean end, and the ends by SIGINT, SIGKILL and SIGTERM that {@code docker stop} and {@code docker kill} cause. */

@@ -10,7 +10,7 @@ import org.bolabaden.outrider.config.registry.HealthCheckLabels;
  * What is known of this node's containers beyond their states in Docker's list.
  *
  * @param updates the {@link ContainerUpdateAnnouncement#entry} of each request whose container is being replaced, and the {@link PauseAndCrashDetector}
- * @param removedCrashes by request, the containers that have crashed and were removed at once
+ * @param removedCrashes by request, the containers that have crashed and were removed at once, and the {@link PrunedContainers}
  * @param vanished by request, the names of the {@link RemovedComposeContainerDetector}
  */
 public record ContainerUpdatesCrashesAndChecks(

@@ -34,7 +34,7 @@ public record DockerApi(Path socket) {
     private static final int OK = 200;
     private static final int LONGEST_FAULT = 300;
     private static final String WANTED = "{\"type\":[\"container\"],"
-            + "\"event\":[\"start\",\"kill\",\"die\",\"rename\",\"pause\",\"unpause\",\"destroy\",\"health_status\"]}";
+            + "\"event\":[\"start\",\"kill\",\"die\",\"rename\",\"pause\",\"unpause\",\"destroy\",\"prune\",\"health_status\"]}";
 
     /** An action that runs once the event stream is subscribed. */
     interface Step {

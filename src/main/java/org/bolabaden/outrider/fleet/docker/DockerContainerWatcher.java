@@ -7,6 +7,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +52,7 @@ public final class DockerContainerWatcher implements Stage {
     private final ContainerUpdateTracker updates = new ContainerUpdateTracker();
     private final AutoRemovedContainerCrashes crashes = new AutoRemovedContainerCrashes();
     private final RemovedComposeContainerDetector vanishing = new RemovedComposeContainerDetector();
+    private final PrunedContainers pruned = new PrunedContainers();
     private final PauseAndCrashDetector troubles = new PauseAndCrashDetector();
     private Map<String, String> vanished = Map.of();
     private Set<String> troubled = Set.of();
@@ -142,6 +145,7 @@ public final class DockerContainerWatcher implements Stage {
         states = ContainerStates.read(all, exits::of, changes::wasStopped);
         updates.listed(all, running, now);
         removed = crashes.listed(all, running, states.byRequest().keySet(), now);
+        pruned.listed(all, states.byRequest().keySet(), now);
         vanished = vanishing.listed(all, running, now);
         troubled = troubles.listed(all, now);
         listedAt = now;
@@ -171,6 +175,13 @@ public final class DockerContainerWatcher implements Stage {
                 crashes.signalled(container, clock.instant());
                 take();
             }
+            return;
+        }
+        if (action.equals("prune")) {
+            Instant ended = Collections.min(List.of(time(event), clock.instant()));
+            list(api, version);
+            pruned.pruned(ended);
+            take();
             return;
         }
         boolean outdated =
@@ -205,8 +216,9 @@ public final class DockerContainerWatcher implements Stage {
     private ContainerUpdatesCrashesAndChecks news() {
         Set<String> entries = new HashSet<>(updates.entries());
         entries.addAll(troubled);
-        return new ContainerUpdatesCrashesAndChecks(
-                entries, removed, vanished, OutriderLabels.checks(running.stream()));
+        Map<String, ContainerState> lost = new HashMap<>(pruned.byRequest());
+        lost.putAll(removed);
+        return new ContainerUpdatesCrashesAndChecks(entries, lost, vanished, OutriderLabels.checks(running.stream()));
     }
 
     private void take() {

@@ -51,6 +51,7 @@ public record LocalMissingServiceFinder(
     private static boolean outlastsItsOffer(MissingServiceNotice one) {
         return one.name().kind() == StoredRouteClaimKey.Kind.PASSED
                 || one.isNotRestored()
+                || one.isPruned()
                 || one.absence() == MissingServiceReason.CRASHED
                 || one.absence().isOnPurpose();
     }
@@ -72,7 +73,7 @@ public record LocalMissingServiceFinder(
         Optional<ContainerState> state = name.kind() == StoredRouteClaimKey.Kind.OWN_LABEL
                 ? states.ofRequest(name.asker())
                 : states.ofRouter(name.asker(), name.host());
-        if (state.isEmpty() && (known.isNotRestored() || known.isRemovedCrash())) {
+        if (state.isEmpty() && (known.isNotRestored() || known.isRemovedCrash() || known.isPruned())) {
             return known;
         }
         // The removal of a container that has long been stopped is told for ten minutes too, so that every node hears

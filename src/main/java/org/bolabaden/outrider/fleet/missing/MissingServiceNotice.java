@@ -50,6 +50,10 @@ public record MissingServiceNotice(
         return why.endsWith(UnreadyContainer.STARTING);
     }
 
+    boolean isPruned() {
+        return why.endsWith(ContainerState.PRUNED);
+    }
+
     /** Returns true if the container has crashed, and Docker has removed it at once. */
     boolean isRemovedCrash() {
         return absence == MissingServiceReason.CRASHED && container.isEmpty();

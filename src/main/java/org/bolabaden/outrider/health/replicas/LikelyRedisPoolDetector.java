@@ -40,6 +40,12 @@ public final class LikelyRedisPoolDetector {
                 .toList();
     }
 
+    /** Returns true if anything suggests that a tcp service is a Redis, be it a pool or not. */
+    public static boolean mayBeRedis(Service service) {
+        return service.section() == ServicesYamlSection.TCP
+                && (hasName(service) || hasPort(service) || service.primary().isPresent());
+    }
+
     private static String sentinelLine(Service service) {
         return service.backends().stream()
                 .map(backend -> "\"" + new Endpoint(backend.id().endpoint().host(), SENTINEL_PORT) + "\"")

@@ -10,13 +10,14 @@ import org.bolabaden.outrider.support.observe.RequestCounts;
  * How many requests of one route a proxy has served and failed since it began to count. Redirects and refusals are neither.
  *
  * @param refused the responses with 403 or 404, which only Traefik counts
+ * @param forbidden those of them with 403
  */
-record ClientRequestCounts(long served, long failed, long refused) {
+record ClientRequestCounts(long served, long failed, long refused, long forbidden) {
 
     static final ClientRequestCounts NONE = new ClientRequestCounts(0, 0);
 
     ClientRequestCounts(long served, long failed) {
-        this(served, failed, 0);
+        this(served, failed, 0, 0);
     }
 
     /** Sums Traefik's results by the name of each router, and by the {@link #ofService} of each service. */
@@ -35,7 +36,10 @@ record ClientRequestCounts(long served, long failed, long refused) {
         boolean failed = status == 400
                 || (status >= RouterHttpStatusCounts.ABANDONED && status != SiteProbeResult.NOT_IMPLEMENTED);
         return new ClientRequestCounts(
-                status / 100 == 2 ? count : 0, failed ? count : 0, status == 403 || status == 404 ? count : 0);
+                status / 100 == 2 ? count : 0,
+                failed ? count : 0,
+                status == 403 || status == 404 ? count : 0,
+                status == 403 ? count : 0);
     }
 
     /** Returns what that proxy has counted for a request of Outrider's, with its redirects. */
@@ -67,11 +71,13 @@ record ClientRequestCounts(long served, long failed, long refused) {
         return new ClientRequestCounts(
                 Math.max(0, served - other.served),
                 Math.max(0, failed - other.failed),
-                Math.max(0, refused - other.refused));
+                Math.max(0, refused - other.refused),
+                Math.max(0, forbidden - other.forbidden));
     }
 
     ClientRequestCounts plus(ClientRequestCounts other) {
-        return new ClientRequestCounts(served + other.served, failed + other.failed, refused + other.refused);
+        return new ClientRequestCounts(
+                served + other.served, failed + other.failed, refused + other.refused, forbidden + other.forbidden);
     }
 
     /** Returns the growth. Failures that have become fewer show that the proxy has begun anew. */

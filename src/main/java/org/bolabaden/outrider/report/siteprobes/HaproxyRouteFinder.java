@@ -13,6 +13,7 @@ import org.bolabaden.outrider.config.registry.Site;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
+import org.bolabaden.outrider.health.replicas.LikelyRedisPoolDetector;
 import org.bolabaden.outrider.report.verdict.RouteHealthObservation.Result;
 import org.bolabaden.outrider.report.verdict.VerdictInput;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -81,7 +82,16 @@ record HaproxyRouteFinder(NodeSettings settings, BackendListenAddressesAndTraffi
                         ? connection(visited.service())
                         : request(host, visited.path()))
                 .map(visit -> asking(visited, visit).dependingOn(edited ? haproxy.worker() : 0))
+                .map(way -> isProbedAtRest(visited.service())
+                        ? way.endingAt(
+                                new RouteUpstreamProbeTargets(visited.name(), List.of(), List.of(), Optional.empty()))
+                        : way)
                 .orElseGet(() -> ProxyRoute.spared(VerdictInput.HAPROXY, visited.name(), host));
+    }
+
+    /** A Redis at its limit of clients passes a check of its port. With Sentinels, the primary's {@code INFO} shows that. */
+    private static boolean isProbedAtRest(Service service) {
+        return LikelyRedisPoolDetector.mayBeRedis(service) && service.sentinel().isEmpty();
     }
 
     /** HAProxy would close a bare connection to a port that is for certain clients, or that chooses its service by TLS. */

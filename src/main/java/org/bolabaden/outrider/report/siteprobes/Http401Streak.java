@@ -22,7 +22,7 @@ record Http401Streak(int count) {
     boolean allows(ProbeTrigger reason) {
         return switch (reason) {
             case REST -> count == 0;
-            case EXPLAIN, DOUBT, SECOND_OPINION -> count < MAX_IN_DOUBT;
+            case EXPLAIN, GUARD, DOUBT, SECOND_OPINION -> count < MAX_IN_DOUBT;
             case CHANGE -> true;
         };
     }

@@ -3,18 +3,25 @@ package org.bolabaden.outrider.report.siteprobes;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
@@ -25,8 +32,8 @@ import org.bolabaden.outrider.support.time.Backoff;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**
- * Knows whether the names that this node serves are in DNS. A name is looked up once when it is new, and again only while it has no
- * address, while a node is dead, or when an operator asks about it. Safe for use by several threads.
+ * Knows whether the names that this node serves are in DNS. A name is looked up when it is new and then once a minute, and more
+ * often while it has no address, while a node is dead, or when an operator asks about it. Safe for use by several threads.
  */
 public final class MissingDnsRecordCheck {
 
@@ -35,6 +42,16 @@ public final class MissingDnsRecordCheck {
     private static final Backoff WHILE_MISSING = new Backoff(Duration.ofSeconds(2), Duration.ofSeconds(30));
     private static final Duration FRESH = Duration.ofSeconds(10);
     private static final int MISSES_OF_A_FAULT = 2;
+    // If no name at all resolves, the resolver itself may be wrong. These misses take about two minutes.
+    private static final int MISSES_OF_ALL = 7;
+    // An outage that ends within an alert's delay must not seem longer than it was.
+    private static final Duration WHILE_JUST_LOST = Duration.ofSeconds(3);
+    private static final int QUICK_MISSES = 60;
+    private static final Duration RECHECK = Duration.ofMinutes(1);
+    private static final int MAX_RECHECKED = 100;
+    private static final int MAX_UNANSWERED = 3;
+    // A name that stays at other addresses for this long has been moved on purpose.
+    private static final Duration MOVED_FOR_GOOD = Duration.ofDays(1);
     private static final int MAX_NAMES = 10_000;
     private static final RequestPathStepFault MISSING = new RequestPathStepFault(
             RequestPathStep.DNS,
@@ -44,15 +61,27 @@ public final class MissingDnsRecordCheck {
             "Add a record with the public address of each node, or correct the name. If only"
                     + " your clients' resolver knows it, set health_checks.front_door to {dns: off}.",
             false);
+    private static final RequestPathStepFault LOST = new RequestPathStepFault(
+            RequestPathStep.DNS,
+            "lost_address",
+            "no address in DNS any more",
+            "this node's resolver had an A or AAAA record for the name, and now says that there is none",
+            "Put the record back, and check that the domain has not expired. If the name is gone on purpose, remove it"
+                    + " from its container's labels or from services.yaml.",
+            true);
 
     private final HostResolver.Lookup lookup;
     private final Executor workers;
+    private final Duration period;
+    private final AtomicBoolean rechecking = new AtomicBoolean();
     private final Map<String, Known> known = new ConcurrentHashMap<>();
     private final Map<String, CompletableFuture<Answer>> running = new ConcurrentHashMap<>();
     /** The names that wait for their first lookup or for another one. */
     private final Map<String, Deadline> due = new ConcurrentHashMap<>();
 
     private volatile Set<String> followed = Set.of();
+    private Deadline nextRecheck;
+    private volatile String lastRechecked = "";
 
     /**
      * The result of a lookup.
@@ -64,7 +93,33 @@ public final class MissingDnsRecordCheck {
         static final Answer NONE = new Answer(List.of(), false);
     }
 
-    private record Known(Answer answer, int misses, Deadline stale) {}
+    /**
+     * What is known of a name.
+     *
+     * @param earlier the addresses that it had before its present answer; empty if it has had no others
+     * @param moved when other addresses count as its own
+     */
+    private record Known(Answer answer, int misses, Deadline stale, List<String> earlier, Deadline moved) {
+        static final Known NOTHING = new Known(Answer.NONE, 0, Deadline.now(), List.of(), Deadline.now());
+
+        boolean isLost() {
+            return answer.denied() && !earlier.isEmpty();
+        }
+
+        Known after(Answer next) {
+            // A resolver that gives no answer, perhaps because it ran on the dead node, says nothing new of the name.
+            if (next.equals(Answer.NONE) && (isLost() || !answer.denied())) {
+                return new Known(answer, misses, Deadline.after(FRESH), earlier, moved);
+            }
+            boolean left = !answer.addresses().isEmpty() && Collections.disjoint(answer.addresses(), next.addresses());
+            return new Known(
+                    next,
+                    next.denied() ? misses + 1 : 0,
+                    Deadline.after(FRESH),
+                    left ? answer.addresses() : earlier,
+                    left ? Deadline.after(MOVED_FOR_GOOD) : moved);
+        }
+    }
 
     /**
      * Creates the lookups without making one.
@@ -72,6 +127,12 @@ public final class MissingDnsRecordCheck {
      * @param workers run the lookups, which block
      */
     public MissingDnsRecordCheck(HostResolver.Lookup lookup, Executor workers) {
+        this(lookup, workers, RECHECK);
+    }
+
+    MissingDnsRecordCheck(HostResolver.Lookup lookup, Executor workers, Duration period) {
+        this.period = period;
+        this.nextRecheck = Deadline.after(period);
         this.lookup = lookup;
         this.workers = workers;
     }
@@ -92,6 +153,33 @@ public final class MissingDnsRecordCheck {
                 var _ = start(host);
             }
         });
+        if (!hosts.isEmpty() && nextRecheck.hasPassed() && rechecking.compareAndSet(false, true)) {
+            nextRecheck = Deadline.after(period);
+            workers.execute(this::recheck);
+        }
+    }
+
+    /** Looks the names up in turn, on one worker, so that a silent resolver leaves the other one free. */
+    private void recheck() {
+        try {
+            NavigableSet<String> names = new TreeSet<>(followed);
+            Iterator<String> turn = Stream.concat(
+                            names.tailSet(lastRechecked, false).stream(), names.headSet(lastRechecked, true).stream())
+                    .filter(host -> !due.containsKey(host))
+                    .limit(MAX_RECHECKED)
+                    .toList()
+                    .iterator();
+            int unanswered = 0;
+            while (turn.hasNext() && unanswered < MAX_UNANSWERED) {
+                String host = turn.next();
+                Answer answer = resolve(host);
+                take(host, answer);
+                lastRechecked = host;
+                unanswered = answer.equals(Answer.NONE) ? unanswered + 1 : 0;
+            }
+        } finally {
+            rechecking.set(false);
+        }
     }
 
     /** Returns true if no lookup waits or runs. */
@@ -141,20 +229,25 @@ public final class MissingDnsRecordCheck {
 
     private void take(String host, Answer answer) {
         Known last = known.get(host);
-        int misses = answer.denied() ? (last == null ? 0 : last.misses()) + 1 : 0;
-        // A resolver that gives no answer, perhaps because it ran on the dead node, says nothing new of the name.
-        Answer kept =
-                last != null && answer.equals(Answer.NONE) && !last.answer().denied() ? last.answer() : answer;
         if (last != null || known.size() < MAX_NAMES) {
-            known.put(host, new Known(kept, misses, Deadline.after(FRESH)));
+            known.put(host, Objects.requireNonNullElse(last, Known.NOTHING).after(answer));
+        }
+        if (last != null && !answer.addresses().isEmpty() && last.isLost()) {
+            // The names that were lost together are likely to be back together.
+            missing().filter(followed::contains).forEach(name -> due.put(name, Deadline.now()));
         }
         // The name that was found may be the first of its domain, which makes the missing ones faults.
         missing().filter(followed::contains).forEach(name -> due.computeIfAbsent(name, this::nextLookup));
     }
 
     private Deadline nextLookup(String host) {
-        return Deadline.after(WHILE_MISSING.after(
-                Optional.ofNullable(known.get(host)).map(Known::misses).orElse(0)));
+        Known name = knownOf(host);
+        boolean endCounts = name.isLost() && name.misses() < QUICK_MISSES && anyResolves();
+        return Deadline.after(endCounts ? WHILE_JUST_LOST : WHILE_MISSING.after(name.misses()));
+    }
+
+    private boolean anyResolves() {
+        return known.values().stream().anyMatch(one -> !one.answer().addresses().isEmpty());
     }
 
     /** A resolver that knows no name of a domain may not be the one that visitors ask, so it proves nothing. */
@@ -170,7 +263,12 @@ public final class MissingDnsRecordCheck {
                 .filter(one -> !one.getValue().answer().addresses().isEmpty())
                 .map(one -> domain(one.getKey()))
                 .collect(Collectors.toSet());
-        return denied.stream().filter(host -> domains.contains(domain(host)));
+        return denied.stream()
+                .filter(host -> domains.contains(domain(host)) || knownOf(host).isLost());
+    }
+
+    private Known knownOf(String host) {
+        return known.getOrDefault(host, Known.NOTHING);
     }
 
     private static String domain(String host) {
@@ -219,14 +317,42 @@ public final class MissingDnsRecordCheck {
         }
     }
 
-    /** Returns a fault for each followed name that has repeatedly had no address. */
-    public List<SiteRequestPathFault> faults() {
-        return missing()
-                .filter(followed::contains)
-                .filter(host ->
-                        Optional.ofNullable(known.get(host)).map(Known::misses).orElse(0) >= MISSES_OF_A_FAULT)
-                .sorted()
-                .map(host -> new SiteRequestPathFault(host, MISSING))
+    /**
+     * Returns a fault for each followed name that has repeatedly had no address, or has left the fleet.
+     *
+     * @param ofNodes tells whether an address is a node's
+     */
+    public List<SiteRequestPathFault> faults(Predicate<String> ofNodes) {
+        boolean anyResolves = anyResolves();
+        Stream<SiteRequestPathFault> without = missing()
+                .filter(host -> knownOf(host).misses() >= (anyResolves ? MISSES_OF_A_FAULT : MISSES_OF_ALL))
+                .map(host -> new SiteRequestPathFault(host, knownOf(host).isLost() ? LOST : MISSING));
+        Stream<SiteRequestPathFault> elsewhere = known.entrySet().stream()
+                .filter(one -> hasLeft(one.getValue(), ofNodes))
+                .map(one -> new SiteRequestPathFault(one.getKey(), elsewhere(one.getValue())));
+        return Stream.concat(without, elsewhere)
+                .filter(fault -> followed.contains(fault.host()))
+                .sorted(Comparator.comparing(SiteRequestPathFault::host))
                 .toList();
+    }
+
+    private static boolean hasLeft(Known name, Predicate<String> ofNodes) {
+        List<String> present = name.answer().addresses();
+        return !name.moved().hasPassed()
+                && !present.isEmpty()
+                && name.earlier().stream().anyMatch(ofNodes)
+                && present.stream().noneMatch(ofNodes);
+    }
+
+    /** A CDN may have been put in front of the fleet, so this is no outage. */
+    private static RequestPathStepFault elsewhere(Known name) {
+        return new RequestPathStepFault(
+                RequestPathStep.DNS,
+                "other_address",
+                "a DNS record that no longer leads to a node",
+                "it had " + String.join(", ", name.earlier()) + ", and now has only addresses that no node has",
+                "Correct the record. If you have moved the name or put a CDN in front of it, this warning ends after a"
+                        + " day, or when Outrider restarts.",
+                false);
     }
 }

@@ -14,6 +14,8 @@ enum ProbeTrigger {
     EXPLAIN,
     /** The route is new, or something on it has changed. */
     CHANGE,
+    /** A bouncer or auth server refuses all visitors, or is not known to let the probe pass. */
+    GUARD,
     /** Visitors fail. */
     DOUBT,
     /** Most visitors fail, so a health path that passes proves nothing. */
@@ -37,9 +39,21 @@ enum ProbeTrigger {
                 .toList();
     }
 
+    private static Optional<SiteProbe> withoutWaking(ProxyRoute way, SiteProbe visit) {
+        if (!way.is(Trait.SHIELDED) || !visit.terms().awake().isEmpty()) {
+            return Optional.of(visit);
+        }
+        List<Endpoint> ports =
+                way.application().containers().stream().map(SiteProbe::address).toList();
+        return ports.isEmpty() ? Optional.empty() : Optional.of(visit.ifOpen(ports));
+    }
+
     private Optional<SiteProbe> atProxy(ProxyRoute way, SiteProbe visit, boolean throughLogin) {
         if (isOfVisitors() && throughLogin) {
             return Optional.of(visit.ifOpen(List.of()));
+        }
+        if (this == GUARD) {
+            return withoutWaking(way, visit);
         }
         if (way.is(Trait.ONLY_IN_DOUBT)) {
             return Optional.empty();

@@ -80,7 +80,7 @@ final class ProxyRouteFinder {
         }
         if (service.route().isEmpty()) {
             RouteUpstreamProbeTargets application = visited.written();
-            ways.replaceAll(way -> way.endingAt(application));
+            ways.replaceAll(way -> way.endingAt(way.application().withRequestsOf(application)));
         }
         return ways;
     }

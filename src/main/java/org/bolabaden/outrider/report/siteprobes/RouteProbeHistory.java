@@ -33,6 +33,7 @@ final class RouteProbeHistory {
     private final RouteTrafficTracker visitors = new RouteTrafficTracker();
     private final ProbeSuccessHistory worked = new ProbeSuccessHistory();
     private final RouteProbeSchedule requests = new RouteProbeSchedule();
+    private final GuardPassage passage = new GuardPassage();
     private ProxyRoute way;
     private Instant changed;
     private Instant graceEnd = Instant.MIN;
@@ -52,6 +53,7 @@ final class RouteProbeHistory {
         this.way = way;
         this.changed = now;
         this.shown = way.known();
+        passage.follow(way.application().guards());
         ask(ProbeTrigger.CHANGE, now, GRACE);
     }
 
@@ -92,6 +94,8 @@ final class RouteProbeHistory {
         good = null;
         if (way.isIdle()) {
             requests.sendNoMore();
+        } else {
+            passage.follow(way.application().guards());
         }
         visitors.forgetFailures();
         if (shown.result() != Result.FAILED || requestsOf(requests.round(), now).isEmpty()) {
@@ -175,11 +179,16 @@ final class RouteProbeHistory {
         if (failure == null) {
             if (grown.failed() * 3 > grown.served()) {
                 doubt(ProbeTrigger.DOUBT, now);
+            } else if (!pageless && way.visit().isPresent() && passage.callsForProbe(grown, now)) {
+                ask(ProbeTrigger.GUARD, now, GRACE);
             }
         } else if (grown.served() > grown.failed()
                 && now.minus(RouteHealthEvaluator.LASTING).isAfter(failure.first())) {
             // The counters are seconds old, and may at first still show visitors from before the failure.
             failure = failure.beside(failure.served() + grown.served());
+            if (failure.answer().status() == HTTP_FORBIDDEN) {
+                passage.contradict();
+            }
         } else if (visitors.keepFailing(RouteHealthEvaluator.SOME, now)) {
             failure = failure.beside(0);
         }
@@ -244,7 +253,8 @@ final class RouteProbeHistory {
 
     private void take(SiteProbe visit, SiteProbeResult received, Instant now) {
         explainedAt = received.isGood() || visit.isDirect() ? explainedAt : now;
-        SiteProbeResult answer = worked.weigh(way, visit, received);
+        SiteProbeResult answer = worked.weigh(
+                way, visit, visit.isDirect() ? received : passage.weigh(received, visitors.servedAt(), now));
         requests.countUnauthorized(way, visit, answer);
         if (way.isFrontPage(visit) ? answer.isServerError() : !answer.isGood()) {
             fail(visit, answer, now);

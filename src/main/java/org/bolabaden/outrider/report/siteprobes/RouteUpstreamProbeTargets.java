@@ -27,6 +27,14 @@ record RouteUpstreamProbeTargets(
         this(name, containers, logins, frontPage, RouteGuards.NONE);
     }
 
+    RouteUpstreamProbeTargets withRequestsOf(RouteUpstreamProbeTargets other) {
+        return new RouteUpstreamProbeTargets(name, other.containers, other.logins, other.frontPage, guards);
+    }
+
+    RouteUpstreamProbeTargets behind(RouteGuards others) {
+        return new RouteUpstreamProbeTargets(name, containers, logins, frontPage, others);
+    }
+
     RouteUpstreamProbeTargets with(List<SiteProbe> others) {
         return new RouteUpstreamProbeTargets(name, others, logins, frontPage, guards);
     }

@@ -35,6 +35,7 @@ final class SiteProbeClient {
     private static final int MAX_REDIRECTS = 8;
     private static final String WHOLE_SERVER = "*";
     private static final SiteProbeTls TLS = new SiteProbeTls();
+    private static final String REDIS_IS_FULL = "-ERR max number of clients";
 
     private SiteProbeClient() {}
 
@@ -133,8 +134,12 @@ final class SiteProbeClient {
     private static Reply hold(Socket socket) throws IOException {
         socket.setSoTimeout(HELD_MILLIS);
         try {
-            if (socket.getInputStream().read(new byte[BODY_BYTES]) < 0) {
+            byte[] greeting = new byte[BODY_BYTES];
+            if (socket.getInputStream().read(greeting) < 0) {
                 throw new EOFException();
+            }
+            if (new String(greeting, StandardCharsets.ISO_8859_1).startsWith(REDIS_IS_FULL)) {
+                return Reply.without(Kind.FAILED, "is refused, because Redis has reached its maxclients");
             }
         } catch (SocketTimeoutException open) {
             // Most servers wait for the client's first word.

@@ -170,7 +170,8 @@ final class TraefikRouteFinder {
         List<SiteProbe> aside = own.map(
                         router -> through(way, router, visited).application().containers())
                 .orElse(way.application().containers());
-        return way.endingAt(way.application().with(aside))
+        RouteGuards guards = visited.service().route().isEmpty() ? RouteGuards.of(middlewares) : RouteGuards.NONE;
+        return way.endingAt(way.application().with(aside).behind(guards))
                 .dependingOn(RouterMiddlewareChain.settingsOf(middlewares), templates)
                 .with(Trait.ONLY_IN_DOUBT, guarded)
                 .countedAs(ClientRequestCounts.ofService(visited.name()))

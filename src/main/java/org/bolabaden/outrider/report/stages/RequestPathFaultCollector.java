@@ -81,13 +81,20 @@ final class RequestPathFaultCollector {
     /** Returns what the finders of this node and of its peers have worked out. */
     List<VerdictInput.OfName> found() {
         return Stream.of(
-                        here(stages.frontDoor().lookups().faults().stream()),
+                        here(stages.frontDoor().lookups().faults(this::isOfANode).stream()),
                         here(ofOrders()),
                         reported(kind -> !kind.equals(LocalContainerFaults.UNHEALTHY)
                                 && !kind.equals(RouteHealthObservation.KIND)),
                         peers().flatMap(this::ofPeer))
                 .flatMap(Function.identity())
                 .toList();
+    }
+
+    private boolean isOfANode(String address) {
+        return stages.frontDoor().ownAddresses().contains(address)
+                || stages.peers().fleet().members().stream()
+                        .flatMap(peer -> peer.view().stream())
+                        .anyMatch(report -> report.addresses().contains(address));
     }
 
     private Stream<Peer> peers() {

@@ -21,6 +21,7 @@ import org.bolabaden.outrider.report.verdict.VerdictInput.OfService;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
+import org.bolabaden.outrider.support.observe.NameListFormatter;
 
 /** Works out the condition of each node, and the causes that concern a node as a whole. */
 final class NodeFaultDiagnoser {
@@ -69,7 +70,9 @@ final class NodeFaultDiagnoser {
                 }
             }
         }
-        facts.isolation().ifPresent(cut -> causes.add(cutOff(cut)));
+        Optional<Cause> lost = VerdictInput.lostAddress(facts.noted()).map(this::withoutAddress);
+        lost.ifPresent(_ -> failed.add(facts.self().name()));
+        lost.or(() -> facts.isolation().map(this::cutOff)).ifPresent(causes::add);
         facts.nodes().forEach(node -> conditions.put(node.name(), judge(node)));
         facts.drains().forEach(drain -> causes.add(drained(drain)));
     }
@@ -96,6 +99,9 @@ final class NodeFaultDiagnoser {
         }
         List<OfBackend> own = backends.getOrDefault(node.name(), List.of());
         new TreeMap<>(node.deadProxies()).forEach((proxy, why) -> causes.add(deadProxy(node, proxy, why)));
+        if (failed.contains(node.name())) {
+            return Condition.DOWN;
+        }
         if (node.slow() && own.stream().noneMatch(NodeFaultDiagnoser::isDownBySlowness)) {
             causes.add(slow(node));
         }
@@ -273,6 +279,29 @@ final class NodeFaultDiagnoser {
                 node.since(),
                 Cause.About.ofNode(node.name()),
                 List.of());
+    }
+
+    /** The node's own containers are reached at that address too, so its loss explains their failures. */
+    private Cause withoutAddress(Cause lost) {
+        String self = facts.self().name();
+        List<String> unreached = facts.nodes().stream()
+                .filter(node -> node.contact() == Contact.SILENT || node.contact() == Contact.DOUBTFUL)
+                .map(node -> words.node(node.name()))
+                .toList();
+        List<String> services = judged.withDependents(down.getOrDefault(self, Set.of()));
+        return new Cause(
+                lost.kind(),
+                lost.subject(),
+                lost.condition(),
+                words.node(self)
+                        + lost.title().substring(lost.subject().length())
+                        + (unreached.isEmpty() ? "" : ", and cannot reach " + NameListFormatter.of(unreached)),
+                services.isEmpty() ? "" : "other nodes cannot serve " + NameListFormatter.of(services),
+                lost.why(),
+                lost.next(),
+                lost.since(),
+                lost.about(),
+                services);
     }
 
     private Cause cutOff(SuspectedPartition cut) {

@@ -59,7 +59,7 @@ final class OverallStatusEvaluator {
                         ofSteps,
                         CheckFailureGrouper.of(facts, words, services, steps),
                         facts.noted().stream()
-                                .filter(cause -> !steps.replaces(cause))
+                                .filter(cause -> !steps.replaces(cause) && cause.kind() != CauseKind.ISOLATION)
                                 .toList(),
                         services.causes(ofNodes.failed()))
                 .flatMap(List::stream)

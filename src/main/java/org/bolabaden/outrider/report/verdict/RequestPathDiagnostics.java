@@ -138,7 +138,7 @@ final class RequestPathDiagnostics {
         if (name.services().isEmpty()) {
             return outage ? List.of(name.name().host()) : List.of();
         }
-        if (outage && name.name().service().isPresent()) {
+        if (outage && (name.name().service().isPresent() || name.fault().step() == RequestPathStep.DNS)) {
             return name.services();
         }
         return outage || blamed

@@ -23,7 +23,12 @@ record StatusHeadline(Condition condition, String text) {
             NotYetVerifiedSitesText unverified) {
         String self = words.node(facts.self().name());
         if (facts.isolation().isPresent()) {
-            return new StatusHeadline(Condition.DOWN, self + " is isolated");
+            return new StatusHeadline(
+                    Condition.DOWN,
+                    VerdictInput.lostAddress(facts.noted())
+                            .flatMap(_ -> VerdictInput.lostAddress(causes))
+                            .map(Cause::title)
+                            .orElse(self + " is isolated"));
         }
         Optional<String> proxy =
                 facts.self().deadProxies().keySet().stream().sorted().findFirst();

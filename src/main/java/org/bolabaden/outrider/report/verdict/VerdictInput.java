@@ -9,6 +9,7 @@ import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.health.verdicts.SuspectedPartition;
 import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.RequestPathStepFault;
 import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 
@@ -208,5 +209,12 @@ public record VerdictInput(
     /** Returns true if this node is isolated, so that its knowledge of that other node is out of date. */
     boolean isOutOfSight(String node) {
         return isolation.isPresent() && !node.equals(self().name());
+    }
+
+    /** Returns the noted cause that this node has lost its own address. */
+    static Optional<Cause> lostAddress(List<Cause> noted) {
+        return noted.stream()
+                .filter(cause -> cause.kind() == CauseKind.ISOLATION)
+                .findFirst();
     }
 }

@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -11,6 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
+import org.bolabaden.outrider.health.verdicts.SuspectedPartition;
 import org.bolabaden.outrider.plan.BackendsReceivingTraffic;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.support.cause.Cause;
@@ -37,9 +39,18 @@ final class VerdictInputBuilder {
                 state.nodes(),
                 services,
                 state.planned().drains().all(),
-                state.isolation(),
+                state.isolation().or(() -> withoutAddress(noted)),
                 noted,
                 state.faults());
+    }
+
+    /** A node without its private address may still reach its gateway, and so not look isolated. */
+    private Optional<SuspectedPartition> withoutAddress(List<Cause> noted) {
+        return VerdictInput.lostAddress(noted)
+                .filter(_ -> state.nodes().stream()
+                        .skip(1)
+                        .noneMatch(node -> node.contact() == VerdictInput.Contact.ANSWERS))
+                .map(cause -> new SuspectedPartition(cause.since(), cause.why()));
     }
 
     SiteHealthEvidence names(Set<String> updating) {

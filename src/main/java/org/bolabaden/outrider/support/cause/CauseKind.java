@@ -14,7 +14,7 @@ public enum CauseKind implements LowerCaseEnum {
     PROXY,
     /** A node's Outrider does not answer. */
     SIDECAR,
-    /** This node is cut off. */
+    /** This node is cut off, or has lost its own address. */
     ISOLATION,
     /** Only a third node reaches a node. */
     LINK,
@@ -110,7 +110,7 @@ public enum CauseKind implements LowerCaseEnum {
     LASTING_SESSIONS,
     /** A pool of Redis servers has a replica. */
     REPLICA(Trait.MEASURED, Trait.FAILS_CLIENTS),
-    /** A Redis primary refuses writes. */
+    /** A Redis primary refuses writes or new clients. */
     WRITES_REFUSED(Trait.MEASURED),
     /** Sentinel could not fail over. */
     FAILOVER,

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.acceptance.NginxConfiguration;
 
-/** How a site's only container fails, and how its owner mends it. */
+/** How a site with one container fails, and how its owner mends it. */
 enum Breakdown {
     ERROR_PAGE,
     STOPPED,
@@ -12,7 +12,10 @@ enum Breakdown {
     FROZEN,
     BROKEN_RELEASE,
     CRASH,
-    CRASH_UNDER_RM;
+    CRASH_UNDER_RM,
+    PRUNED,
+    BOUNCER_REFUSES_ALL,
+    LOST_RECORD;
 
     static final List<Integer> STATUSES = List.of(400, 403, 404, 500, 502, 503, 504);
     static final String STATIC_FILE = "/style.css";
@@ -21,7 +24,8 @@ enum Breakdown {
         return this == CRASH || this == CRASH_UNDER_RM;
     }
 
-    void begin(Copy copy, int status) {
+    void begin(SiteFleet fleet, Site site, int status) {
+        Copy copy = site.copies().getFirst();
         switch (this) {
             case ERROR_PAGE -> copy.answer(status);
             case STOPPED -> copy.stop();
@@ -33,16 +37,26 @@ enum Breakdown {
                 copy.crash();
                 copy.remove();
             }
+            case PRUNED -> {
+                copy.stop();
+                Time.pass(20);
+                copy.prune();
+            }
+            case BOUNCER_REFUSES_ALL -> fleet.bouncer.refuseAll(site.host(), true);
+            case LOST_RECORD -> fleet.zone.delete(site.host());
         }
     }
 
-    void end(Copy copy) {
+    void end(SiteFleet fleet, Site site) {
+        Copy copy = site.copies().getFirst();
         switch (this) {
             case ERROR_PAGE -> copy.answer(200);
             case PORT_CLOSED -> copy.startProgram();
             case FROZEN -> copy.signal("CONT");
             case BROKEN_RELEASE -> release(copy, 200);
-            case STOPPED, CRASH, CRASH_UNDER_RM -> copy.start(0);
+            case STOPPED, CRASH, CRASH_UNDER_RM, PRUNED -> copy.start(0);
+            case BOUNCER_REFUSES_ALL -> fleet.bouncer.refuseAll(site.host(), false);
+            case LOST_RECORD -> fleet.zone.add(site.host());
         }
     }
 

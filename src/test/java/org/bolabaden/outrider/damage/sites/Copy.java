@@ -71,6 +71,10 @@ final class Copy {
         node.docker().remove(container.name());
     }
 
+    void prune() {
+        node.docker().prune(container.name());
+    }
+
     /** Ends the application below a supervisor, so that Docker notices nothing. */
     void killProgram() {
         program.kill();

@@ -31,11 +31,16 @@ record Interruption(
     private static final int MIN_SECONDS = 5;
     private static final int SECONDS_FOR_THE_RECOVERY = 200;
 
-    /** Adds the site to the fleet. Half of the failures are error pages, and a third of those over a minute flap. */
+    /** Adds the site to the fleet. Half of the failures are error pages if those are among the kinds, and a third of those over a minute flap. */
     static Interruption draw(SiteFleet fleet, List<Breakdown> kinds, int maxSeconds, Random random) {
         String page = random.nextBoolean() ? "/" : "/login";
-        Set<SiteFleet.Trait> traits = Stream.of(SiteFleet.Trait.PASSWORD, SiteFleet.Trait.HEALTH_CHECK)
-                .filter(_ -> random.nextInt(3) == 0)
+        Breakdown breakdown = random.nextBoolean() && kinds.contains(Breakdown.ERROR_PAGE)
+                ? Breakdown.ERROR_PAGE
+                : kinds.get(random.nextInt(kinds.size()));
+        Set<SiteFleet.Trait> traits = Stream.concat(
+                        Stream.of(SiteFleet.Trait.PASSWORD, SiteFleet.Trait.HEALTH_CHECK)
+                                .filter(_ -> random.nextInt(3) == 0),
+                        Stream.of(SiteFleet.Trait.BOUNCER).filter(_ -> breakdown == Breakdown.BOUNCER_REFUSES_ALL))
                 .collect(Collectors.toSet());
         Site site = fleet.add(
                 Visit.of("https://site%d.example.org%s".formatted(fleet.sites.size() + 1, page)),
@@ -43,7 +48,7 @@ record Interruption(
                 traits);
         return new Interruption(
                 site,
-                random.nextBoolean() ? Breakdown.ERROR_PAGE : kinds.get(random.nextInt(kinds.size())),
+                breakdown,
                 Breakdown.STATUSES.get(random.nextInt(Breakdown.STATUSES.size())),
                 phases(random.nextInt(MIN_SECONDS, maxSeconds + 1), random),
                 Stream.of(site.page(), site.at(Breakdown.STATIC_FILE))
@@ -69,20 +74,19 @@ record Interruption(
 
     /** Lets it happen, and returns what the phone and the monitor have reported. */
     Outage run(SiteFleet fleet) {
-        Copy copy = site.copies().getFirst();
         List<Instant> turns = new ArrayList<>();
         fleet.visiting(entry, traffic, () -> {
             Time.pass(afterSeconds);
             for (int seconds : phases) {
                 turns.add(Instant.now());
                 if (turns.size() % 2 == 1) {
-                    breakdown.begin(copy, status);
+                    breakdown.begin(fleet, site, status);
                 } else {
-                    breakdown.end(copy);
+                    breakdown.end(fleet, site);
                 }
                 Time.pass(seconds);
             }
-            breakdown.end(copy);
+            breakdown.end(fleet, site);
             turns.add(Instant.now());
         });
         BooleanSupplier recovered =

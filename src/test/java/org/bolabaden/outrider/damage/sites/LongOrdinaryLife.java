@@ -23,7 +23,9 @@ import org.bolabaden.outrider.endtoend.rig.Daemon;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.bolabaden.outrider.endtoend.rig.FleetPhone;
 import org.bolabaden.outrider.endtoend.rig.Reports;
+import org.bolabaden.outrider.endtoend.rig.Sites;
 import org.bolabaden.outrider.endtoend.rig.Visit;
+import org.bolabaden.outrider.endtoend.rig.Visitor;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -60,13 +62,15 @@ class LongOrdinaryLife {
             add(fleet, "guarded", Set.of(SiteFleet.Trait.PASSWORD, SiteFleet.Trait.HEALTH_CHECK));
             add(fleet, "twin", Set.of(SiteFleet.Trait.TWIN));
             List<Breakdown> routine = Stream.of(Breakdown.values())
-                    .filter(kind -> !kind.isCrash())
+                    // A prune adds its own time to an interruption.
+                    .filter(kind -> !kind.isCrash() && kind != Breakdown.PRUNED)
                     .toList();
             List<Runnable> lanes = new ArrayList<>();
             Stream.generate(() -> Interruption.draw(fleet, routine, 99, random))
                     .limit(ROUNDS / 2)
                     .forEach(round -> lanes.add(() -> interrupt(fleet, round)));
             draw().forEach((site, rounds) -> lanes.add(() -> rounds.forEach(round -> live(fleet, site, round))));
+            lanes.addAll(troublesOfOthers(fleet));
             fleet.start(SEED);
             Instant began = Instant.now();
             try {
@@ -79,6 +83,34 @@ class LongOrdinaryLife {
             }
             judge(fleet, began);
         }
+    }
+
+    @Test
+    void aBannedClientAndASilentNameServerAloneSendNoMessage(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory)
+            throws IOException {
+        try (SiteFleet fleet = new SiteFleet(directory, 2, "0s")) {
+            List<Runnable> lanes = troublesOfOthers(fleet);
+            fleet.start(SEED);
+            Instant began = Instant.now();
+
+            Time.together(lanes, Runnable::run);
+
+            assertThat(fleet.phone.since(began, "warn")).isEmpty();
+        }
+    }
+
+    /** Adds a site behind a bouncer. Its only client is banned, and the name server fails for a minute. */
+    private static List<Runnable> troublesOfOthers(SiteFleet fleet) {
+        Site site = fleet.add(Visit.of(Sites.url("bounced")), Breakdown.nginx("/"), Set.of(SiteFleet.Trait.BOUNCER));
+        return List.of(() -> fleet.zone.failFor(60), () -> {
+            try (Visitor banned = fleet.fleet.newVisitor(Bouncer.BANNED)) {
+                for (int request = 0; request < 40; request++) {
+                    assertThat(banned.ask(fleet.node(request), site.page()).status())
+                            .isEqualTo(403);
+                    Time.pass(2);
+                }
+            }
+        });
     }
 
     private void add(SiteFleet fleet, String form, Set<SiteFleet.Trait> traits) {

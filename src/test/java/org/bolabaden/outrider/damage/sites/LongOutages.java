@@ -23,14 +23,18 @@ import org.junit.jupiter.api.io.TempDir;
 class LongOutages {
     private static final long SEED = Long.getLong("outrider.outages.seed", 1);
     private static final int ROUNDS = Integer.getInteger("outrider.outages.rounds", 40);
+    private static final List<Breakdown> KINDS = Stream.of(Breakdown.values())
+            .filter(kind -> kind.name().matches(System.getProperty("outrider.outages.kinds", ".*")))
+            .toList();
+    private static final List<String> REMEDIES = List.of(
+            "docker logs site", "has removed it", "removed by a prune", "its middleware site", "in DNS any more");
 
     @Test
     void alertsAreNoWorseThanThoseOfAPlainMonitor(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory)
             throws IOException {
         try (SiteFleet fleet = new SiteFleet(directory, 2, "")) {
             Random random = new Random(SEED);
-            List<Interruption> rounds = Stream.generate(
-                            () -> Interruption.draw(fleet, List.of(Breakdown.values()), 300, random))
+            List<Interruption> rounds = Stream.generate(() -> Interruption.draw(fleet, KINDS, 300, random))
                     .limit(ROUNDS)
                     .toList();
             // Each node keeps a healthy site, or the rounds would add up to the failure of a host.
@@ -51,7 +55,7 @@ class LongOutages {
                             .filter(line -> line.matches("[✖•].*")))
                     .allMatch(line -> rounds.stream()
                             .anyMatch(round -> line.contains(round.site().host())))
-                    .allMatch(line -> line.contains("docker logs site") || line.contains("has removed it"));
+                    .allMatch(line -> REMEDIES.stream().anyMatch(line::contains));
         }
     }
 

@@ -31,6 +31,8 @@ final class SiteFleet implements AutoCloseable {
 
     final Fleet fleet;
     final FleetPhone phone;
+    final SiteZone zone;
+    final Bouncer bouncer = new Bouncer();
     final List<Site> sites = new ArrayList<>();
     final Map<Site, PlainMonitor> monitors = new HashMap<>();
     private final Set<FleetNode> off = ConcurrentHashMap.newKeySet();
@@ -38,14 +40,20 @@ final class SiteFleet implements AutoCloseable {
     enum Trait {
         PASSWORD,
         HEALTH_CHECK,
-        TWIN
+        TWIN,
+        BOUNCER
     }
 
     SiteFleet(Path directory, int nodes, String alertAfter) throws IOException {
         System.out.println("The logs are in " + directory);
         fleet = new Fleet(directory, nodes);
         phone = new FleetPhone(fleet.outsider("office"));
+        zone = new SiteZone(fleet);
         fleet.install(new Installer());
+        fleet.nodes().forEach(node -> {
+            node.serve(Bouncer.PORT, bouncer);
+            node.outrider().set("certificates", "{}");
+        });
         fleet.nodes()
                 .forEach(node -> node.outrider()
                         .set(
@@ -68,8 +76,14 @@ final class SiteFleet implements AutoCloseable {
                 "web",
                 "traefik.http.routers." + name + ".rule",
                 "Host(`" + page.host() + "`)"));
+        if (traits.contains(Trait.BOUNCER)) {
+            labels.put("traefik.http.routers." + name + ".middlewares", name + "-bouncer");
+            labels.put(
+                    "traefik.http.middlewares." + name + "-bouncer.forwardauth.address",
+                    "http://127.0.0.1:" + Bouncer.PORT);
+        }
         if (traits.contains(Trait.PASSWORD)) {
-            labels.put("traefik.http.routers." + name + ".middlewares", name);
+            labels.merge("traefik.http.routers." + name + ".middlewares", name, (first, next) -> first + "," + next);
             labels.put("traefik.http.middlewares." + name + ".basicauth.users", LoginServer.BASIC_USER);
         }
         Container container = new Container(
@@ -95,6 +109,7 @@ final class SiteFleet implements AutoCloseable {
     /** Starts everything, and visits each site at each node. Then it gives the nodes time to settle. */
     void start(long seed) {
         Time.together(sites, site -> site.copies().forEach(copy -> copy.start(0)));
+        sites.forEach(site -> zone.add(site.host()));
         fleet.start();
         Time.together(fleet.nodes(), this::awaitServing);
         Time.within(
@@ -115,7 +130,8 @@ final class SiteFleet implements AutoCloseable {
         return () -> {
             try (Visitor monitor = visitor()) {
                 FleetNode reached = off.contains(entry) ? node(fleet.nodes().indexOf(entry) + 1) : entry;
-                return monitor.ask(reached, site.page()).status() == 200;
+                return zone.has(site.host())
+                        && monitor.ask(reached, site.page()).status() == 200;
             }
         };
     }

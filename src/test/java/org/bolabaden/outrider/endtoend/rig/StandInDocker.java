@@ -156,6 +156,18 @@ public final class StandInDocker implements AutoCloseable {
         announce(containers.remove(name).event("destroy"));
     }
 
+    /** Removes a stopped container, as {@code docker container prune} with a filter does. */
+    public synchronized void prune(String name) {
+        remove(name);
+        announce(Map.of(
+                "Type",
+                "container",
+                "Action",
+                "prune",
+                "Actor",
+                Map.of("ID", "", "Attributes", Map.of("reclaimed", "0"))));
+    }
+
     /** Replaces all containers in one step, with one event. */
     public synchronized void replaceAll(Collection<Container> next) {
         List<Container> before = List.copyOf(containers.values());

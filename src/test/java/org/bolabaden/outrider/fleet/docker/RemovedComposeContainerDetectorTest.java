@@ -34,7 +34,7 @@ class RemovedComposeContainerDetectorTest {
         assertThat(vanished.containsValue("web")).as(story).isEqualTo(expected);
     }
 
-    private static JsonNode list(String names) {
+    static JsonNode list(String names) {
         ArrayNode list = JsonNodeFactory.instance.arrayNode();
         for (String word : names.split(" ")) {
             String name = word.replaceAll("[()]", "");

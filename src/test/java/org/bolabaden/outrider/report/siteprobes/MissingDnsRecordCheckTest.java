@@ -7,23 +7,29 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
+import org.bolabaden.outrider.support.names.HostName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The resolver's messages are those of glibc, as the JDK passes them on. */
 @Execution(ExecutionMode.CONCURRENT)
 @Tag("slow")
 class MissingDnsRecordCheckTest {
 
+    private static final String NODE = "198.51.100.1";
+
     private final Set<String> zone = ConcurrentHashMap.newKeySet();
     private final List<String> asked = new CopyOnWriteArrayList<>();
-    private final MissingDnsRecordCheck lookups = new MissingDnsRecordCheck(this::resolve, Runnable::run);
+    private MissingDnsRecordCheck lookups = new MissingDnsRecordCheck(this::resolve, Runnable::run);
 
     private List<InetAddress> resolve(String host) throws UnknownHostException {
         asked.add(host);
@@ -42,7 +48,9 @@ class MissingDnsRecordCheckTest {
     private void awaitMissing(Set<String> served, String... missing) {
         await().atMost(Duration.ofMinutes(1)).pollInSameThread().untilAsserted(() -> {
             lookups.follow(served);
-            assertThat(lookups.faults()).extracting(SiteRequestPathFault::host).containsExactly(missing);
+            assertThat(lookups.faults(NODE::equals))
+                    .extracting(SiteRequestPathFault::host)
+                    .containsExactly(missing);
         });
     }
 
@@ -81,6 +89,78 @@ class MissingDnsRecordCheckTest {
                 .isTrue();
 
         assertThat(asked).containsExactly("wiki.example.org", "typo.example.org");
-        assertThat(lookups.faults()).isEmpty();
+        assertThat(lookups.faults(NODE::equals)).isEmpty();
+    }
+
+    private final Map<String, String> records =
+            new ConcurrentHashMap<>(Map.of("shop.example.org", NODE, "wiki.example.net", NODE));
+    private final Set<String> both = Set.copyOf(records.keySet());
+
+    /** Follows both names, whose records are addresses or the resolver's errors, until each has been looked up again. */
+    private void followRecords() {
+        lookups = new MissingDnsRecordCheck(
+                host -> {
+                    asked.add(host);
+                    String record = records.getOrDefault(host, "Name or service not known");
+                    return List.of(HostName.literal(record).orElseThrow(() -> new UnknownHostException(record)));
+                },
+                Runnable::run,
+                Duration.ofMillis(200));
+        awaitLookups(4);
+    }
+
+    private void awaitLookups(int count) {
+        asked.clear();
+        await().atMost(Duration.ofMinutes(1)).pollInSameThread().until(() -> {
+            lookups.follow(both);
+            return asked.size() >= count;
+        });
+    }
+
+    @Test
+    void aLostRecordIsAnOutageThatASilentResolverDoesNotEnd() {
+        followRecords();
+
+        records.remove("shop.example.org");
+        awaitMissing(both, "shop.example.org");
+        records.replaceAll((_, _) -> "Temporary failure in name resolution");
+        records.put("shop.example.org", "Temporary failure in name resolution");
+        await().atMost(Duration.ofMinutes(1)).pollInSameThread().until(() -> {
+            awaitLookups(1);
+            return asked.contains("shop.example.org");
+        });
+
+        assertThat(lookups.faults(NODE::equals))
+                .singleElement()
+                .matches(fault -> fault.fault().outage());
+        records.put("shop.example.org", NODE);
+        awaitMissing(both);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Temporary failure in name resolution", "Name or service not known"})
+    void aResolverThatFailsForAllNamesIsNoFaultAtFirst(String error) {
+        followRecords();
+
+        records.replaceAll((_, _) -> error);
+        awaitLookups(4);
+
+        assertThat(lookups.faults(NODE::equals)).isEmpty();
+    }
+
+    @Test
+    void aRecordThatLeavesTheFleetIsAWarningAndOneThatWasNeverANodesIsNot() {
+        records.put("wiki.example.net", "203.0.113.1");
+        followRecords();
+
+        records.replaceAll((_, _) -> "203.0.113.2");
+        awaitLookups(4);
+
+        assertThat(lookups.faults(NODE::equals))
+                .singleElement()
+                .matches(fault -> fault.host().equals("shop.example.org")
+                        && !fault.fault().outage());
+        records.put("shop.example.org", NODE);
+        awaitMissing(both);
     }
 }

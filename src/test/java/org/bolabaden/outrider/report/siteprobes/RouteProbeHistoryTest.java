@@ -516,12 +516,12 @@ class RouteProbeHistoryTest {
     @Test
     void theFirstErrorOfAClientBringsTheProbeForwardAndAScannerAddsNone() {
         start(OWN);
-        record.count(new ClientRequestCounts(50, 0, 1), now);
+        record.count(new ClientRequestCounts(50, 0, 1, 0), now);
         run(1, SERVED);
         assertThat(sent).hasSize(1);
 
         for (int second = 2; second < 600; second++) {
-            record.count(new ClientRequestCounts(50, 0, second), now);
+            record.count(new ClientRequestCounts(50, 0, second, 0), now);
             run(1, SERVED);
         }
         assertThat(sent).hasSize(10);
@@ -581,7 +581,7 @@ class RouteProbeHistoryTest {
                     List.of(AT_CONTAINER),
                     List.of(),
                     Optional.empty(),
-                    new RouteGuards(List.of("bouncer@file"))));
+                    new RouteGuards(List.of("bouncer@file"), List.of())));
 
     @ParameterizedTest
     @CsvSource({"500,200,true", "502,200,false", "500,500,false"})
@@ -594,5 +594,98 @@ class RouteProbeHistoryTest {
         assertThat(run(20, answer(ofProxy, ""), answer(ofContainer, ""))).endsWith(Result.FAILED);
         assertThat(record.evidence(now).seen().startsWith("its middleware bouncer@file fails: GET "))
                 .isEqualTo(blamed);
+    }
+
+    private static final SiteProbeResult FORBIDDEN = answer(403, "");
+
+    /** A client is refused every ten seconds for that many minutes. */
+    private List<Result> refuseClients(int minutes, SiteProbeResult ofProxy) {
+        List<Result> results = new ArrayList<>();
+        for (int turn = 0; turn < 6 * minutes; turn++) {
+            record.count(record.visitors().total().plus(new ClientRequestCounts(0, 0, 1, 1)), now);
+            results.addAll(run(10, ofProxy, SERVED));
+        }
+        return results;
+    }
+
+    private void serveClient() {
+        record.count(record.visitors().total().plus(new ClientRequestCounts(1, 0)), now);
+    }
+
+    @Test
+    void aBouncerThatRefusesClientsAndTheProbeIsAnOutageUntilTheProbePasses() {
+        record = new RouteProbeHistory(BOUNCED, now);
+        run(10, SERVED);
+
+        assertThat(refuseClients(5, FORBIDDEN).subList(15, 300)).containsOnly(Result.FAILED);
+        assertThat(record.evidence(now).seen()).startsWith("its middleware bouncer@file fails");
+        assertThat(run(20, SERVED)).endsWith(Result.ANSWERED);
+    }
+
+    @Test
+    void aBannedClientIsNoOutageAndCostsAboutOneProbeAMinute() {
+        record = new RouteProbeHistory(BOUNCED, now);
+        run(10, SERVED);
+        sent.clear();
+
+        assertThat(refuseClients(10, SERVED)).containsOnly(Result.ANSWERED);
+        assertThat(sent).filteredOn(visit -> !visit.isDirect()).hasSizeBetween(10, 12);
+    }
+
+    @Test
+    void aGuardThatHasAlwaysRefusedTheProbeOrIsNewStaysSilent() {
+        record = new RouteProbeHistory(BOUNCED, now);
+        run(10, FORBIDDEN, SERVED);
+        assertThat(refuseClients(5, FORBIDDEN)).containsOnly(Result.ANSWERED);
+
+        record = new RouteProbeHistory(BOUNCED, now);
+        run(10, SERVED);
+        record.follow(
+                BOUNCED.endingAt(BOUNCED.application().behind(new RouteGuards(List.of("sso@file"), List.of()))), now);
+        assertThat(refuseClients(5, FORBIDDEN)).containsOnly(Result.ANSWERED);
+    }
+
+    @Test
+    void aBouncerThatBansOnlyTheProbeIsNoOutageWhileClientsAreServed() {
+        record = new RouteProbeHistory(BOUNCED, now);
+        run(10, SERVED);
+        refuseClients(1, FORBIDDEN);
+        serveClient();
+        run(10, FORBIDDEN, SERVED);
+
+        for (int minute = 0; minute < 5; minute++) {
+            serveClient();
+            assertThat(refuseClients(1, FORBIDDEN)).containsOnly(Result.ANSWERED);
+        }
+        assertThat(refuseClients(3, FORBIDDEN)).endsWith(Result.FAILED);
+    }
+
+    @Test
+    void aPluginGetsOneProbeOnceAClientIsServedAndNoneThatCouldWakeItsApplication() {
+        record = new RouteProbeHistory(BOUNCED.asking(PAGE).with(Trait.ONLY_IN_DOUBT, true), now);
+        run(600, SERVED);
+        assertThat(sent).containsOnly(AT_CONTAINER);
+
+        for (int client = 0; client < 20; client++) {
+            serveClient();
+            run(10, SERVED);
+        }
+
+        assertThat(sent)
+                .filteredOn(visit -> !visit.isDirect())
+                .containsExactly(PAGE.ifOpen(List.of(AT_CONTAINER.address())));
+        assertThat(refuseClients(1, FORBIDDEN)).endsWith(Result.FAILED);
+    }
+
+    @Test
+    void aSiteOfServicesYamlIsDownIfItsBouncerRefusesEverybody() {
+        record = new RouteProbeHistory(
+                SHOP.endingAt(RouteUpstreamProbeTargets.UNKNOWN.behind(
+                        BOUNCED.application().guards())),
+                now);
+        run(10, SERVED);
+
+        assertThat(refuseClients(2, SERVED)).containsOnly(Result.ANSWERED);
+        assertThat(refuseClients(2, FORBIDDEN)).endsWith(Result.FAILED);
     }
 }

@@ -411,4 +411,26 @@ class VerdictTest {
             assertThat(cause.next()).startsWith("Give it more CPU");
         });
     }
+
+    @Test
+    void aLostAddressExplainsTheFailuresOfItsNodesBackends() {
+        Cause lost = new Cause(
+                CauseKind.ISOLATION,
+                "a",
+                Condition.DOWN,
+                "a has lost its address 10.8.0.1",
+                "",
+                "",
+                "Start the VPN.",
+                NOW,
+                Cause.About.ofNode("a"),
+                List.of());
+
+        Verdict verdict = of(
+                Contact.ANSWERS, List.of(lost), site("www", on("a", Status.DOWN)), site("shop", on("a", Status.DOWN)));
+
+        assertThat(verdict.causes()).extracting(Cause::next).containsExactly("Start the VPN.");
+        assertThat(verdict.headline())
+                .isEqualTo("2 sites are down: shop and www, because a has lost its address 10.8.0.1");
+    }
 }

@@ -40,7 +40,7 @@ public record PrimarySettingsAndState(
     }
 
     public PrimarySettingsAndState withLimits(WriteRefusalConditions found) {
-        return new PrimarySettingsAndState(minReplicas, snapshots, info, replicas, found);
+        return new PrimarySettingsAndState(minReplicas, snapshots, info, replicas, found.after(limits));
     }
 
     /** Returns true if writes fail with NOREPLICAS. A primary that counts its good replicas needs at least one. */

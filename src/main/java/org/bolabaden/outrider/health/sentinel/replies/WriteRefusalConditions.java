@@ -3,13 +3,16 @@ package org.bolabaden.outrider.health.sentinel.replies;
 import java.util.Optional;
 
 /**
- * What a primary's answer to {@code INFO} says about the limits at which it refuses writes.
+ * What a primary's answer to {@code INFO} says about the limits at which it refuses writes or clients.
  *
  * @param goodReplicas the replicas that count for {@code min-replicas-to-write}; empty if it needs none
  * @param full whether it is above {@code maxmemory}, and may evict nothing
+ * @param rejected how many connections it has rejected since its start
+ * @param noRoom whether it is at {@code maxclients}, or has rejected a connection since its answer before
  */
-public record WriteRefusalConditions(Optional<Long> goodReplicas, boolean full) {
-    public static final WriteRefusalConditions NONE = new WriteRefusalConditions(Optional.empty(), false);
+public record WriteRefusalConditions(Optional<Long> goodReplicas, boolean full, long rejected, boolean noRoom) {
+    public static final WriteRefusalConditions NONE =
+            new WriteRefusalConditions(Optional.empty(), false, Long.MAX_VALUE, false);
 
     public static WriteRefusalConditions parse(String info) {
         long max = number(info, "maxmemory").orElse(0L);
@@ -18,7 +21,18 @@ public record WriteRefusalConditions(Optional<Long> goodReplicas, boolean full) 
                 && number(info, "used_memory").orElse(0L)
                                 - number(info, "mem_not_counted_for_evict").orElse(0L)
                         > max;
-        return new WriteRefusalConditions(number(info, "min_slaves_good_slaves"), full);
+        long clients = number(info, "connected_clients").orElse(0L)
+                + number(info, "connected_slaves").orElse(0L);
+        return new WriteRefusalConditions(
+                number(info, "min_slaves_good_slaves"),
+                full,
+                number(info, "rejected_connections").orElse(0L),
+                number(info, "maxclients").filter(limit -> clients >= limit).isPresent());
+    }
+
+    /** Clients that come and go keep the count just below the limit, so the rejections count too. */
+    WriteRefusalConditions after(WriteRefusalConditions earlier) {
+        return new WriteRefusalConditions(goodReplicas, full, rejected, noRoom || rejected > earlier.rejected);
     }
 
     private static Optional<Long> number(String info, String field) {

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.health.sentinel.risks;
 import java.util.Optional;
 import org.bolabaden.outrider.support.names.Endpoint;
 
-/** Finds out why a primary that passes its health checks refuses writes. Its service is then down. Pure. */
+/** Finds out why a primary that passes its health checks refuses writes or new clients. Its service is then down. Pure. */
 final class WriteRefusalDiagnosis {
     static final String SUBJECT = "writes";
 
@@ -26,6 +26,13 @@ final class WriteRefusalDiagnosis {
                     title,
                     "the primary " + primary + " has reached its maxmemory, and answers OOM",
                     "Delete keys, raise maxmemory, or set a maxmemory-policy that evicts keys."));
+        }
+        if (known.facts().limits().noRoom()) {
+            return Optional.of(new FailoverRisk(
+                    SUBJECT,
+                    known.followed().service() + " refuses new clients",
+                    "the primary " + primary + " has reached its maxclients",
+                    "Restart the application that holds too many connections, or raise maxclients."));
         }
         return Optional.empty();
     }

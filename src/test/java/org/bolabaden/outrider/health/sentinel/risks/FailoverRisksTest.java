@@ -454,6 +454,8 @@ class FailoverRisksTest {
         "1,min_slaves_good_slaves:1,false",
         "2,min_slaves_good_slaves:1,true",
         "1,connected_slaves:0,false",
+        "0,connected_clients:98 connected_slaves:2 maxclients:100,true",
+        "0,connected_clients:97 connected_slaves:2 maxclients:100 rejected_connections:7,false",
         "0,used_memory:11 maxmemory:10 maxmemory_policy:noeviction,true",
         "0,used_memory:11 maxmemory:10 maxmemory_policy:allkeys-lru,false",
         "0,used_memory:11 maxmemory:0 maxmemory_policy:noeviction,false"
@@ -465,5 +467,15 @@ class FailoverRisksTest {
         assertThat(readiness().risks())
                 .flatMap(risk -> risk.cause(SERVICE, START).down())
                 .hasSize(down ? 1 : 0);
+    }
+
+    @Test
+    void aPrimaryJustBelowItsLimitOfClientsIsDownOnlyWhileItRejectsMore() {
+        assertThat(Stream.of(7, 9, 9).map(rejected -> {
+                    facts = facts.withLimits(WriteRefusalConditions.parse("rejected_connections:" + rejected + "\r\n"));
+                    return readiness().risks().stream()
+                            .anyMatch(risk -> risk.title().endsWith("refuses new clients"));
+                }))
+                .containsExactly(false, true, false);
     }
 }

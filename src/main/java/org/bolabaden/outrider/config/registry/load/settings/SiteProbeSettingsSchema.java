@@ -21,7 +21,7 @@ final class SiteProbeSettingsSchema {
     private static final Key<Boolean> DNS = Key.optional(
                     "dns",
                     ScalarSchemas.onOrOff(true, false),
-                    "Check that each new host name resolves, on a node with `certificates:`. Switch it off if some"
+                    "Check that each host name resolves, once a minute, on a node with `certificates:`. Switch it off if some"
                             + " names resolve only for clients.")
             .byDefault(true, "on");
     private static final Key<Path> CA_FILE = FilePathSchemas.key(

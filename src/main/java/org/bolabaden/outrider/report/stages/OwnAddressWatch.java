@@ -1,0 +1,130 @@
+package org.bolabaden.outrider.report.stages;
+
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.config.registry.Node;
+import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.cause.Condition;
+import org.bolabaden.outrider.support.cause.DiagnosticsProvider;
+import org.bolabaden.outrider.support.names.HostName;
+import org.bolabaden.outrider.support.names.HostResolver;
+
+/**
+ * Notices that this node has lost the address that services.yaml gives it, as when its VPN stops. It reads the interfaces only if something
+ * new has failed, or the address is not among those that were read last. Safe for use by several threads.
+ */
+public final class OwnAddressWatch implements Stage, DiagnosticsProvider {
+    private static final Duration WHILE_LOST = Duration.ofSeconds(2);
+    private static final Duration WHILE_UNLISTED = Duration.ofSeconds(30);
+
+    private final Supplier<Optional<Facts>> facts;
+    private final Predicate<String> assigned;
+    private String watched = "";
+    private boolean had;
+    private Set<String> troubles = Set.of();
+    private Instant readAt = Instant.MIN;
+    private Optional<Instant> lostAt = Optional.empty();
+
+    /**
+     * What the other stages know.
+     *
+     * @param listensThere whether the API listens at the address, so that it is no router's
+     * @param listed whether the last regular reading of the interfaces had it
+     * @param troubles the keys of the last verdict's faults
+     */
+    record Facts(String node, String address, boolean listensThere, boolean listed, Set<String> troubles) {}
+
+    OwnAddressWatch(Supplier<Optional<Facts>> facts, Predicate<String> assigned) {
+        this.facts = facts;
+        this.assigned = assigned;
+    }
+
+    public static OwnAddressWatch of(SidecarComponents stages) {
+        return new OwnAddressWatch(() -> facts(stages), OwnAddressWatch::isAssigned);
+    }
+
+    private static Optional<Facts> facts(SidecarComponents stages) {
+        if (stages.services().nodes().isEmpty()) {
+            return Optional.empty();
+        }
+        NodeName self = stages.services().nameOf(stages.settings().node());
+        Optional<InetAddress> listen =
+                HostName.literal(stages.settings().api().listen().host());
+        boolean alone = stages.peers().fleet().members().isEmpty();
+        return Optional.ofNullable(stages.services().nodes().get(self))
+                .flatMap(Node::address)
+                .flatMap(HostName::literal)
+                .filter(address -> !address.isLoopbackAddress() && (!alone || listen.equals(Optional.of(address))))
+                .map(address -> new Facts(
+                        self.value(),
+                        HostResolver.text(address),
+                        listen.equals(Optional.of(address)),
+                        stages.frontDoor().ownAddresses().contains(HostResolver.text(address)),
+                        stages.verdict().latest().stream()
+                                .flatMap(verdict -> verdict.causes().stream())
+                                .filter(cause -> cause.condition().isBad())
+                                .map(Cause::key)
+                                .collect(Collectors.toSet())));
+    }
+
+    private static boolean isAssigned(String address) {
+        try {
+            return NetworkInterface.getByInetAddress(InetAddress.ofLiteral(address)) != null;
+        } catch (SocketException unreadable) {
+            return true;
+        }
+    }
+
+    @Override
+    public synchronized List<Cause> causes(Instant now) {
+        return facts.get().flatMap(known -> look(known, now)).stream().toList();
+    }
+
+    private Optional<Cause> look(Facts known, Instant now) {
+        boolean other = !known.address().equals(watched);
+        had = (had && !other) || known.listensThere();
+        watched = known.address();
+        if (other || isInDoubt(known, now)) {
+            readAt = now;
+            boolean there = assigned.test(watched);
+            had |= there;
+            lostAt = there || !had ? Optional.empty() : Optional.of(lostAt.orElse(now));
+        }
+        troubles = known.troubles();
+        return lostAt.map(since -> new Cause(
+                CauseKind.ISOLATION,
+                known.node(),
+                Condition.DOWN,
+                known.node() + " has lost its address " + known.address(),
+                "",
+                "none of its interfaces has the address that services.yaml gives it",
+                "Start the VPN or the interface that has this address. If the node has a new address, write that under"
+                        + " nodes: in services.yaml, and into api.listen in watcher.yaml.",
+                since,
+                Cause.About.ofNode(known.node()),
+                List.of()));
+    }
+
+    private boolean isInDoubt(Facts known, Instant now) {
+        Duration age = Duration.between(readAt, now).abs();
+        if (lostAt.isPresent()) {
+            return age.compareTo(WHILE_LOST) >= 0;
+        }
+        if (!had) {
+            return known.listed();
+        }
+        return !troubles.containsAll(known.troubles()) || (!known.listed() && age.compareTo(WHILE_UNLISTED) >= 0);
+    }
+}
