@@ -203,6 +203,8 @@ services:
     read_only: true
     user: "10001:10001"
     command: ["-config.file=/etc/loki/loki.yaml"]
+    # The compactor copies its lists of expired chunks to /tmp, and deletes nothing if it cannot.
+    tmpfs: ["/tmp:mode=1777,size=64m"]
     volumes:
       - {type: bind, source: "${BOLABADEN_ETC:-/etc/bolabaden}/loki", target: /etc/loki, read_only: true, bind: {create_host_path: false}}
       - {type: bind, source: "${BOLABADEN_STATE:-/var/lib/bolabaden}/loki", target: /loki, bind: {create_host_path: false}}

@@ -211,4 +211,9 @@ class ComposeTest {
         assertThat(node.etc().resolve(".env")).content().contains("\nLOKI_HOST=" + host + "\n");
         assertThat(services.get("loki").get("healthcheck")).asString().contains("http://${LOKI_HOST:");
     }
+
+    @Test
+    void lokiCanWriteTheTemporaryFilesOfItsRetention() {
+        assertThat(services.get("loki").get("tmpfs")).asString().contains("/tmp:mode=1777");
+    }
 }

@@ -378,8 +378,11 @@ public final class PrimaryTrackingStage implements Stage, DiagnosticsProvider {
     private void report(Event event) {
         events.emit(event);
         ServiceName service = new ServiceName(event.service().orElseThrow());
-        metrics.count(
-                service, event.name().equals("primary_offered") ? SentinelMetrics.OFFERED : SentinelMetrics.WITHHELD);
+        if (event.name().equals("primary_offered")) {
+            metrics.offered(service, event.backend().orElseThrow());
+        } else {
+            metrics.count(service, SentinelMetrics.WITHHELD);
+        }
     }
 
     /** Saves the decisions if they have changed. Runs on the thread of {@link #disk}. */

@@ -18,13 +18,14 @@ import org.bolabaden.outrider.support.observe.DynamicLabelMeters;
  * for each offered primary, and {@code outrider_sentinel_switches_total}.
  */
 public final class SentinelMetrics {
-    static final String OFFERED = "offered";
+    private static final String OFFERED = "offered";
     static final String WITHHELD = "withheld";
     static final String ABANDONED = "abandoned";
 
     private final Supplier<List<RedisConnectionStatus>> sentinels;
     private final Supplier<PrimaryTracker.Snapshot> primaries;
     private final Map<List<String>, LongAdder> switches = new ConcurrentHashMap<>();
+    private final Map<ServiceName, String> lastOffered = new ConcurrentHashMap<>();
 
     /** Creates the meters, which read both suppliers at each scrape. */
     SentinelMetrics(Supplier<List<RedisConnectionStatus>> sentinels, Supplier<PrimaryTracker.Snapshot> primaries) {
@@ -32,7 +33,15 @@ public final class SentinelMetrics {
         this.primaries = primaries;
     }
 
-    /** Counts a change of primary as {@link #OFFERED}, {@link #WITHHELD} or {@link #ABANDONED}. Thread-safe. */
+    /** Counts an offer of another server than the last one. The first offer after a start is no switch. Thread-safe. */
+    void offered(ServiceName service, String server) {
+        String last = lastOffered.put(service, server);
+        if (last != null && !last.equals(server)) {
+            count(service, OFFERED);
+        }
+    }
+
+    /** Counts a change of primary as {@link #WITHHELD} or {@link #ABANDONED}. Thread-safe. */
     void count(ServiceName service, String result) {
         switches.computeIfAbsent(List.of(service.value(), result), first -> new LongAdder())
                 .increment();

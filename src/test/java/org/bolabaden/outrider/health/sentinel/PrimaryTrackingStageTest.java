@@ -229,7 +229,7 @@ class PrimaryTrackingStageTest {
                             "outrider_sentinel_up{sentinel=\""
                                     + fleet.sentinels().getFirst().endpoint() + "\",} 1.0",
                             primary(next),
-                            "outrider_sentinel_switches_total{master=\"redis-main\",result=\"offered\",} 2.0")
+                            "outrider_sentinel_switches_total{master=\"redis-main\",result=\"offered\",} 1.0")
                     .doesNotContain(primary(old));
         }
     }
