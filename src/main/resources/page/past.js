@@ -17,10 +17,10 @@ export function paint(bar, hours) {
 /** Formats a percentage, rounded down to two decimals. Returns "" if it is unknown. */
 export const percent = (share) => (share === undefined ? "" : `${Math.floor(share * 100 + 1e-6) / 100} %`);
 
-const PAST = { is: "was", are: "were", has: "had", have: "had", does: "did", do: "did", fails: "failed", fail: "failed", get: "got", refuses: "refused", keeps: "kept" };
-const inThePast = (text) => text.replace(/(?<= )[a-z]+(?= |$)/g, (word) => (Object.hasOwn(PAST, word) ? PAST[word] : word));
+const PAST = { is: "was", are: "were", has: "had", does: "did", fails: "failed" };
+const inThePast = (text) => text.replace(/(?<= )(is|are|has|does|fails)(?= )/g, (word) => PAST[word]);
 
-/** An incident as an item of a list. Only an open one has a sign and a colour. */
+/** An incident as an item of a list. */
 export function incident(one) {
   const { sign, kind } = CONDITIONS[one.condition];
   const said = one.ended
