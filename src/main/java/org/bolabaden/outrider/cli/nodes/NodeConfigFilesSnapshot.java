@@ -94,16 +94,26 @@ record NodeConfigFilesSnapshot(SortedMap<String, String> texts) {
         List<String> lines;
         if (file.equals("haproxy/base.cfg")) {
             lines = SettingsDiff.ofHaproxy(before.text(file), text(file));
-        } else if (isValidYaml(file) && before.isValidYaml(file)) {
-            lines = SettingsDiff.ofYaml(before.text(file), text(file));
+        } else if (isValid(file) && before.isValid(file)) {
+            lines = SettingsDiff.ofYaml(before.asYaml(file), asYaml(file));
         } else {
             return List.of("(the diff is hidden on purpose, because this file may contain secrets)");
         }
         return lines.isEmpty() ? List.of("(only comments or layout differ)") : lines;
     }
 
-    private boolean isValidYaml(String file) {
-        return isParsed(file) && !file.endsWith(".toml") && error(file, true).isEmpty();
+    private boolean isValid(String file) {
+        return isParsed(file) && error(file, true).isEmpty();
+    }
+
+    private String asYaml(String file) {
+        try {
+            return file.endsWith(".toml")
+                    ? FileConfigParser.toml(text(file)).node().toString()
+                    : text(file);
+        } catch (JsonProcessingException invalid) {
+            throw new IllegalStateException(file + " was taken for valid TOML");
+        }
     }
 
     /** A dynamic file may be a Go template, whose result only Traefik knows. */
