@@ -17,6 +17,8 @@ import picocli.CommandLine.Command;
             NodeEraseFromServicesYamlCommand.class,
             PeerAndDrainStatusCommand.class,
             ListNodeFaultsCommand.class,
+            ListNodeSitesCommand.class,
+            SettingsRolloutHelperCommand.Addresses.class,
             SettingsRolloutHelperCommand.Translate.class,
             SettingsRolloutHelperCommand.Review.class,
             StdinYamlTransformCommand.Keys.class,

@@ -5,11 +5,16 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Properties;
+import java.util.Set;
 import org.bolabaden.outrider.cli.command.BaseCommand;
 import org.bolabaden.outrider.cli.terminal.Terminal;
+import org.bolabaden.outrider.config.registry.edit.HostLocalAddresses;
 import org.bolabaden.outrider.config.registry.edit.NodeSpecificSettingsRewriter;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import picocli.CommandLine.Command;
@@ -22,6 +27,12 @@ import picocli.CommandLine.Parameters;
 abstract class SettingsRolloutHelperCommand extends BaseCommand {
     @Parameters(index = "0", paramLabel = "DIRECTORY")
     Path directory = Path.of("");
+
+    static Properties facts(Path node) throws IOException {
+        Properties facts = new Properties();
+        facts.load(new StringReader(Files.readString(node.resolve("facts"))));
+        return facts;
+    }
 
     @Command(
             name = "translate",
@@ -42,7 +53,19 @@ abstract class SettingsRolloutHelperCommand extends BaseCommand {
                 throw new IOException("a settings file is not valid YAML: run 'outrider lint' on "
                         + translation.to().name() + ", and check this node's lines that are marked '# this node only'");
             }
+            rewriteHistory(translation);
             return FINE;
+        }
+
+        private void rewriteHistory(NodeSpecificSettingsRewriter translation) throws IOException {
+            Path history = directory.resolve("history");
+            for (String edition : Objects.requireNonNullElse(history.toFile().list(), new String[0])) {
+                try {
+                    rewrite(history.resolve(edition), translation);
+                } catch (YamlEngineException | IllegalArgumentException outdated) {
+                    // The owner cannot correct an old edition. As it is, it can only add a conflict.
+                }
+            }
         }
 
         private static void rewrite(Path copy, NodeSpecificSettingsRewriter translation) throws IOException {
@@ -56,14 +79,56 @@ abstract class SettingsRolloutHelperCommand extends BaseCommand {
         }
 
         private static NodeSpecificSettingsRewriter.Host host(Path node) throws IOException {
-            Properties facts = new Properties();
-            facts.load(new StringReader(Files.readString(node.resolve("facts"))));
+            Properties facts = facts(node);
             return new NodeSpecificSettingsRewriter.Host(
                     facts.getProperty("NODE", ""),
                     facts.getProperty("NODE_ADDRESS", ""),
                     facts.getProperty("PUBLIC_ADDRESS", ""),
                     facts.getProperty("DOCKER_ADDRESS", "").replace("none", ""),
                     Files.readString(node.resolve("present/watcher.yaml")));
+        }
+    }
+
+    @Command(
+            name = "addresses",
+            hidden = true,
+            description = "Prints the host-local addresses that the planned changes would bring to a node.")
+    static final class Addresses extends SettingsRolloutHelperCommand {
+        @Parameters(index = "1", paramLabel = "SOURCE")
+        Path source = Path.of("");
+
+        @Override
+        public Integer call() throws IOException {
+            HostLocalAddresses local = new HostLocalAddresses(
+                    List.copyOf(words("DOCKER_NETWORKS", source, directory)),
+                    words("LOOPBACK_NAMES", source, directory),
+                    words("NODES", source, directory),
+                    words("LISTENING_PORTS", directory));
+            HostLocalAddresses.Change change =
+                    new HostLocalAddresses.Change(texts("present"), texts("next"), texts("merged"));
+            List<String> found = Files.readAllLines(directory.resolve("plan")).stream()
+                    .filter(step -> step.matches("(add|change) .*"))
+                    .flatMap(step -> local.in(step.split(" ", 2)[1], change).stream())
+                    .toList();
+            Terminal terminal = terminal();
+            found.forEach(line -> terminal.say("    error: " + line));
+            terminal.out().flush();
+            return found.isEmpty() ? FINE : UNHEALTHY;
+        }
+
+        private Map<String, String> texts(String version) throws IOException {
+            return NodeConfigFilesSnapshot.read(directory.resolve(version)).texts();
+        }
+
+        /** Returns the words of a fact of those nodes. Of a word NAME=ADDRESS only the address counts. */
+        private static Set<String> words(String key, Path... nodes) throws IOException {
+            Set<String> words = new HashSet<>();
+            for (Path node : nodes) {
+                String fact = facts(node).getProperty(key, "").toLowerCase(Locale.ROOT);
+                words.addAll(List.of(fact.replaceAll("\\S+=", "").split(" ")));
+            }
+            words.remove("");
+            return words;
         }
     }
 

@@ -1,0 +1,47 @@
+package org.bolabaden.outrider.cli.nodes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.cause.Condition;
+import org.junit.jupiter.api.Test;
+
+class NodeFaultsTest {
+    private static final List<Cause> CAUSES = List.of(
+            ofNode(CauseKind.NODE, "birch", "login", "behind-login"),
+            ofNode(CauseKind.PROXY, "birch"),
+            ofNode(CauseKind.ISOLATION, "alder"),
+            ofNode(CauseKind.PROXY, "alder"),
+            outage("shop"),
+            outage("behind-login"),
+            outage("wiki"));
+
+    private static Cause ofNode(CauseKind kind, String node, String... down) {
+        return new Cause(
+                kind, node, Condition.DOWN, "", "", "", "", Instant.EPOCH, Cause.About.ofNode(node), List.of(down));
+    }
+
+    private static Cause outage(String service) {
+        return Cause.ofOutage(CauseKind.VISIT, service, "", "", "", Instant.EPOCH, List.of(service));
+    }
+
+    private static List<String> keys(String... lost) {
+        return new NodeFaults(CAUSES, Map.of("shop", Set.of("birch"), "wiki", Set.of("alder")), Set.of(lost))
+                .lines().stream().map(line -> line.split("\t")[0]).toList();
+    }
+
+    @Test
+    void whatFollowsFromALostNodeIsLeftOutAndThisNodesOwnFaultsStay() {
+        assertThat(keys("birch")).containsExactly("proxy alder", "wiki");
+    }
+
+    @Test
+    void anotherNodesSiteCountsWhileThatNodeAnswers() {
+        assertThat(keys()).contains("shop", "login", "isolation alder");
+    }
+}
