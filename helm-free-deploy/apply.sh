@@ -1,7 +1,7 @@
 #!/bin/bash
 # Applies this node's edits to all nodes, over ssh: those of watcher.yaml, traefik.yml, Traefik's dynamic files and HAProxy's base.cfg, with
 # the secrets and CA files that they name. Each node keeps its name, its addresses and its own edits. The command validates first, changes
-# one node at a time, and stops at the first node that gets worse, which it puts back.
+# one node at a time, and stops at the first node that gets worse, which it puts back. It first finishes a run that was interrupted.
 #
 #   outrider apply [OPTION...]
 #
@@ -16,18 +16,19 @@
 set -euo pipefail
 
 HERE=$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")
-for part in messages settings files merge secrets node containers fleet/{members,ssh,payload,upgrade} apply/{files,editions,merge,plan,load,take,first,fleet}; do
+for part in messages settings files merge secrets node containers fleet/{members,ssh,payload,upgrade} \
+    apply/{files,editions,merge,plan,load,sites,verdict,trial,rollback,take,first,fleet}; do
     # shellcheck source=/dev/null
     . "$HERE/lib/$part.sh"
 done
 export BOLABADEN_ETC=${BOLABADEN_ETC:-$(installed_etc)}
-DRY=no ANYWAY=no ACTION=apply_to_fleet
+DRY=no ANYWAY=no ACTION=apply_to_fleet PASSED_ON=()
 
 while [ $# -gt 0 ]; do
     case $1 in
         --*=*) set -- "$1" "${1%%=*}" "${1#*=}" "${@:2}" ;;
-        --dry-run) DRY=yes ;;
-        --anyway) ANYWAY=yes ;;
+        --dry-run) DRY=yes PASSED_ON+=("$1") ;;
+        --anyway) ANYWAY=yes PASSED_ON+=("$1") ;;
         --overwrite)
             [[ ${2:--} != -* ]] || die "--overwrite needs a file, such as watcher.yaml or traefik/traefik.yml"
             OVERWRITTEN[${2#"$BOLABADEN_ETC"/}]=yes
@@ -38,8 +39,11 @@ while [ $# -gt 0 ]; do
             PUBLIC_ADDRESSES+=("${2,,}")
             shift
             ;;
-        # The node on which the command was typed runs these three on the others.
+        # The node on which the command was typed runs these on the others.
         --export | --take | --store) ACTION=${1#--}_settings ;;
+        --resume) ACTION=resume_trial ;;
+        # `run_trial` runs this one, and passes its lock on.
+        --conclude) ACTION=conclude_trial ;;
         -h | --help) usage "${BASH_SOURCE[0]}" && exit ;;
         *) die "unknown argument '$1'; see --help" ;;
     esac
@@ -49,5 +53,8 @@ done
 [ -r "$BOLABADEN_ETC/node.env" ] || die "this host is not a node yet: sudo $HERE/bootstrap.sh makes it the first one"
 settle "$BOLABADEN_ETC/node.env" no
 begin_work
-lock_fleet
+if [ "$ACTION" != conclude_trial ]; then
+    await_trial
+    lock_fleet
+fi
 $ACTION

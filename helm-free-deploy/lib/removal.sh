@@ -81,7 +81,7 @@ remove_state() {
     if has_resolver || { is_dedicated "$STATE" && grep -qs '"cloudflare":' "$STATE/traefik/acme.json"; }; then
         rm -f "$STATE/traefik/acme.json"
     fi
-    rm -rf "$STATE/traefik/outrider-tmp" "$STATE"/made/{editions,loaded}
+    rm -rf "$STATE/traefik/outrider-tmp" "$STATE"/made/{editions,history,loaded} "$STATE"/.trial{,.next,.log}
     rm -f "$STATE"/made/{traefik.yml,certificates.yaml,base.cfg}{,.sha256} "$STATE/made/entry-points" "$STATE"/.{unfinished,restored}
     remove_empty "$STATE/traefik" "$STATE/made"
     if [ "$PURGE" = no ]; then return; fi

@@ -85,6 +85,9 @@ filter_file() { # PATH FILTER...
     cat "$WORK/rewritten" >"$1"
 }
 
+# Has a directory and all below it written to the disk, so that it survives a power failure.
+flush() { find "$1" -exec sync {} +; } # DIRECTORY
+
 checksums() { # DIRECTORY, with the files on standard input
     local file
     while IFS= read -r file; do

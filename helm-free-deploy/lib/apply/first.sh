@@ -3,10 +3,11 @@
 
 # Lists the named files that have changed since this node last sent or took them.
 replaced_named_files() {
-    local file last
-    last=$(editions_home)/$(editions | tail -n 1)
+    local file newest
     files_in "$WORK/here/next" | while IFS= read -r file; do
-        if ! is_configuration "$file" && [ -e "$last/$file" ] && ! sha256sum <"$WORK/here/next/$file" | cmp -s - "$last/$file"; then echo "$file"; fi
+        if is_configuration "$file"; then continue; fi
+        newest=$(newest_editions "$file")
+        if [ -n "$newest" ] && ! has_checksum "$WORK/here/next/$file" "$(edition_path "${newest%% *}/$file")"; then echo "$file"; fi
     done
 }
 
@@ -16,6 +17,14 @@ edit_times() {
     for name in "${TAKING[@]}"; do planned_files "$WORK/nodes/$name" 'add|change|remove'; done | while IFS= read -r file; do
         stat -L -c %Z "${SETTINGS[BOLABADEN_ETC]}/$file" 2>/dev/null || stat -c %Y "${SETTINGS[BOLABADEN_ETC]}/traefik/dynamic"
     done
+}
+
+# Prints when Traefik has started, if it has read an edit that no run has loaded, as after a reboot.
+unjudged_start() {
+    local file=${SETTINGS[BOLABADEN_ETC]}/traefik/traefik.yml started
+    if [[ $(unloaded_files) != *traefik.yml* ]]; then return; fi
+    started=$(property bolabaden-traefik-1 '{{.State.StartedAt}}')
+    if [[ $started == *T* ]] && started=$(date -d "$started" +%s) && [ "$started" -gt "$(stat -L -c %Z "$file")" ]; then echo "$started"; fi
 }
 
 # Most edits take effect here when they are saved, so a fault that began within two minutes of one counts as new. A fault that names
@@ -28,24 +37,24 @@ without_faults_of_edits() { # TIMES
         { print }'
 }
 
-# Loads the owner's edits on the node where they were made. Edits that are put back stay beside their files.
+# Loads the owner's edits on the node where they were made, and fails if it gets worse.
+try_own_edits() { # TIMES
+    say "checking the edits on ${SETTINGS[NODE]}"
+    draft_trial && filter_file "$WORK/trial/faults" without_faults_of_edits "$1 $(unjudged_start)" && begin_trial && run_trial
+}
+
 load_own_edits() {
-    local etc=${SETTINGS[BOLABADEN_ETC]} file times
+    local times
     times=$(edit_times)
-    unloaded_files >"$WORK/unloaded"
     replaced_named_files >"$WORK/replaced"
     note_named_files "$WORK/replaced"
-    if [[ -z $times && ! -s $WORK/unloaded && ! -s $(unfinished) ]]; then return; fi
-    say "checking the edits on ${SETTINGS[NODE]}"
-    mkdir -p "$(loaded_home)"
-    copy_files "$(loaded_home)" "$WORK/former" <"$WORK/unloaded"
-    note_faults
-    filter_file "$WORK/faults" without_faults_of_edits "$times"
-    if load_files && stays_as_well; then return; fi
-    files_in "$WORK/former" | tee "$WORK/files" | while IFS= read -r file; do
-        cp -p "$etc/$file" "$etc/$file.rejected"
-        say "your edit is saved as $etc/$file.rejected"
-    done
-    if [ -s "$WORK/files" ]; then put_back "$WORK/former" "$WORK/files"; fi
+    if [[ -z $times && -z $(unloaded_files) && ! -s $(unfinished) ]]; then
+        remember_watcher
+    elif ! try_own_edits "$times"; then
+        own_edits_failed
+    fi
+}
+
+own_edits_failed() {
     step_failed "${SETTINGS[NODE]} got worse, so no other node was changed" "correct the edit, and run this again. If the edit is not the cause, add --anyway"
 }

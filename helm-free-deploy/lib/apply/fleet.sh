@@ -29,8 +29,8 @@ show_plan() { # NAME
 send_change() { # NAME TARGET OPTION OF apply.sh...
     local node=$WORK/nodes/$1
     planned_files "$node" 'add|change|remove' | tee "$node/files" | checksums "$node/present" >"$node/checksums" &&
-        make_edition "$node/next" "$node/edition" && echo "$EDITION" >"$node/name" &&
-        tar -C "$node" --numeric-owner -c plan files checksums merged edition name | on "$2" "$BUNDLE/apply.sh" "${@:3}"
+        complete_history "$node" &&
+        tar -C "$node" --numeric-owner -c plan files checksums merged history | on "$2" "$BUNDLE/apply.sh" "${@:3}"
 }
 
 # Sets TAKING to the members that ssh reaches and that have this node's version. Another version's files differ without an edit.
@@ -56,12 +56,21 @@ survey_members() {
     done
 }
 
+# Nothing is compared before each change of an interrupted run has its verdict.
+resume_members() {
+    local name
+    for name in "${TAKING[@]}"; do
+        on "${REACHED[$name]}" "$BUNDLE/apply.sh" --resume "${PASSED_ON[@]}" </dev/null || step_failed "$name cannot finish an earlier run"
+    done
+}
+
 plan_members() {
     local name file
     for name in "${TAKING[@]}"; do
         must "the settings of $name cannot be compared, so no other node was changed" plan_node "$name" "${REACHED[$name]}"
         show_plan "$name" || fail "the files of $name would have an error, see above" \
             "correct the file there, or discard that node's edits: sudo outrider apply --overwrite FILE"
+        check_addresses "$WORK/nodes/$name" "$name"
         if grep -q '^conflict ' "$WORK/nodes/$name/plan"; then
             fail "$name has a conflicting edit: above, - is its version and + is this node's" \
                 "make those lines the same on both nodes, or discard its edits: $(overwrite_command "$WORK/nodes/$name" conflict)"
@@ -75,16 +84,23 @@ plan_members() {
 }
 
 apply_to_member() { # NAME
-    local options=(--store)
+    local action=--store exit=0
     if [ -n "$(planned_files "$WORK/nodes/$1" 'add|change|remove')" ]; then
         say "applying the edits on $1"
-        options=(--take)
+        action=--take
     fi
-    if [ "$ANYWAY" = yes ]; then options+=(--anyway); fi
-    send_change "$1" "${REACHED[$1]}" "${options[@]}" ||
-        step_failed "$1 did not take the edits, and no further node was changed" \
-            "correct or undo the edit here, and run this again. This node and those marked ok keep the edit until then"
-    ok "$1 is up to date"
+    send_change "$1" "${REACHED[$1]}" $action "${PASSED_ON[@]}" || exit=$?
+    case $exit in
+        0) ok "$1 is up to date" ;;
+        255)
+            warn "ssh has lost the connection to $1, which is left out"
+            LEFT_OUT[$1]="when 'sudo ssh ${REACHED[$1]} true' works, run this again"
+            ;;
+        *)
+            step_failed "$1 did not take the edits, and no further node was changed" \
+                "correct or undo the edit here, and run this again. This node and those marked ok keep the edit until then"
+            ;;
+    esac
 }
 
 apply_to_members() {
@@ -95,21 +111,24 @@ apply_to_members() {
         read_own_settings
         plan_members >/dev/null
     fi
-    begin_edition
+    begin_editions
     for name in "${TAKING[@]}"; do apply_to_member "$name"; done
 }
 
 apply_to_fleet() {
     local name
     is_built || die "${SETTINGS[NODE]} does not have the image of the scripts in $HERE: first finish its upgrade, see docs/hosts.md#upgrade-the-fleet"
-    read_own_settings
-    validate_own_settings
+    resume_trial
     MEMBERS=${SETTINGS[NODES],,}
     if registry_travels; then MEMBERS=$(registry_members) || die "nothing was changed: services.yaml has an error, see above"; fi
     for name in "${PUBLIC_ADDRESSES[@]%%=*}"; do
         [[ " $MEMBERS" == *" $name"[.=]* ]] || die "--public-address: the fleet has no node '$name', but: $MEMBERS"
     done
     survey_members
+    resume_members
+    if [ "$REJECTED" = yes ]; then own_edits_failed; fi
+    read_own_settings
+    validate_own_settings
     plan_members
     if [ "$DRY" = yes ]; then
         for name in $(unloaded_files); do say "would load the edited $name on ${SETTINGS[NODE]} first"; done

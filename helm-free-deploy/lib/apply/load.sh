@@ -1,8 +1,8 @@
 # shellcheck shell=bash
-# Has this node's programs validate and load their files, and judges the node afterwards. Sourced by apply.sh and node.sh.
+# Writes this node's files, and has its programs validate and load them. Sourced by apply.sh and node.sh.
 
-# A site counts as down once its probes have failed for 5 s. A restarted proxy gets the longer time to recover.
-SETTLING_SECONDS=8 RECOVERY_SECONDS=30
+# The way back from a change that has no verdict yet. trial.sh says what is in it.
+trial_home() { echo "${SETTINGS[BOLABADEN_STATE]}/.trial"; }
 
 # Shows the command's last lines only if it fails.
 quietly() { # COMMAND...
@@ -23,13 +23,20 @@ start_settings() { # PATH
     awk '/^[^ \t#}]/ { inside = /^["\047]?(node|haproxy|api|otlp|events|state_dir)["\047]?:/ } inside && !/^ *(#|$|tcp_bind:)/' "$1" | sort
 }
 
-# Prints the files whose edits wait for a restart or a reload.
-unloaded_files() {
+# Prints the files that differ from that directory's in a way that needs a restart or a reload.
+edited_since() { # DIRECTORY
     local etc=${SETTINGS[BOLABADEN_ETC]} file
     for file in traefik/traefik.yml haproxy/base.cfg; do
-        if ! is_same "$etc/$file" "$(loaded_home)/$file"; then echo $file; fi
+        if ! is_same "$etc/$file" "$1/$file"; then echo $file; fi
     done
-    if [ "$(start_settings "$etc/watcher.yaml")" != "$(start_settings "$(loaded_home)/watcher.yaml" 2>/dev/null)" ]; then echo watcher.yaml; fi
+    if [ "$(start_settings "$etc/watcher.yaml")" != "$(start_settings "$1/watcher.yaml" 2>/dev/null)" ]; then echo watcher.yaml; fi
+}
+
+unloaded_files() { edited_since "$(loaded_home)"; }
+
+# Outrider has loaded most edits of watcher.yaml by itself. A later rollback must not undo those.
+remember_watcher() {
+    if [[ $(unloaded_files) != *watcher.yaml ]]; then copy_files "${SETTINGS[BOLABADEN_ETC]}" "$(loaded_home)" <<<watcher.yaml; fi
 }
 
 # DNS in node.env decides who may read Cloudflare's token, and would bring back a removed `dns`. So it follows watcher.yaml.
@@ -55,35 +62,50 @@ note_named_files() { # LIST
     done <"$1"
 }
 
+# After this, `load_files` restarts Outrider whatever watcher.yaml says.
+forget_loaded_watcher() { mkdir -p "$(loaded_home)" && : >"$(loaded_home)/watcher.yaml"; }
+
 load_files() {
     local unloaded
     unloaded=$(unloaded_files)
-    follow_dns
     if [[ $unloaded == *watcher.yaml ]]; then
-        copy_files "${SETTINGS[BOLABADEN_ETC]}" "$(loaded_home)" <<<watcher.yaml
+        forget_loaded_watcher
         quietly docker restart bolabaden-outrider-1 || return
+        copy_files "${SETTINGS[BOLABADEN_ETC]}" "$(loaded_home)" <<<watcher.yaml
     fi
     if [[ -n $unloaded || -s $(unfinished) ]]; then quietly "$HERE/bootstrap.sh" --no-input; fi
 }
 
-faults() { outrider node faults "$@" 2>/dev/null || printf 'outrider\tOutrider does not answer\n'; } # [--probe]
-
-note_faults() { faults --probe >"$WORK/faults"; }
-
-# Fails if the node keeps a fault that it did not have at `note_faults`.
-stays_as_well() {
-    local until new
-    if [ "$ANYWAY" = yes ]; then return; fi
-    # Traefik and Outrider need a moment to notice a file.
-    sleep 2
-    faults --probe >/dev/null
-    sleep $SETTLING_SECONDS
-    until=$((SECONDS + RECOVERY_SECONDS))
-    while new=$(faults --probe | awk -F '\t' 'FILENAME != "-" { old[$1]; next } !($1 in old) { print "    " $2 }' "$WORK/faults" - | sort -u | grep .); do
-        if [ $SECONDS -ge $until ]; then
-            echo "$new" >&2
-            return 1
-        fi
-        sleep 3
+# Replaces each listed file by a rename. The files that others name come first.
+write_files() { # DIRECTORY LIST
+    local etc=${SETTINGS[BOLABADEN_ETC]} file
+    (cd "$1" && find . -mindepth 1 -type d -print0 | tar --null --no-recursion -T - -c) | tar -C "$etc" --skip-old-files -xp || return
+    while IFS= read -r file; do
+        if is_configuration "$file"; then echo "2$file"; else echo "1$file"; fi
+    done <"$2" | sort | cut -c 2- | while IFS= read -r file; do
+        if [ ! -e "$1/$file" ]; then continue; fi
+        cp -p --remove-destination "$1/$file" "$etc/$file.next" && sync "$etc/$file.next" && mv "$etc/$file.next" "$etc/$file" &&
+            sync "$(dirname "$etc/$file")" || return
     done
+}
+
+# Removes the listed files that the directory lacks.
+delete_files() { # DIRECTORY LIST [TEST FOR FILES THAT STAY]
+    local etc=${SETTINGS[BOLABADEN_ETC]} file
+    while IFS= read -r file; do
+        if [[ ! -e $1/$file && -e $etc/$file ]] && ! "${3:-false}" "$file"; then rm "$etc/$file" && sync "$(dirname "$etc/$file")"; fi
+    done <"$2"
+}
+
+# The running Traefik's entry points may need a file's middlewares or TLS options until the restart. Other dynamic files go before it,
+# because bootstrap.sh removes no entry point that a router names.
+is_needed_until_restart() { # FILE
+    ! is_dynamic "$1" ||
+        { grep -qs @file "$(loaded_home)/traefik/traefik.yml" && grep -qsE '(middlewares|options)(\.|: *($|[{#]))' "${SETTINGS[BOLABADEN_ETC]}/$1"; }
+}
+
+# Loads the files that `write_files` has written, and deletes the others of the list.
+load_and_delete() { # DIRECTORY LIST
+    delete_files "$1" "$2" is_needed_until_restart
+    load_files && delete_files "$1" "$2"
 }

@@ -2,10 +2,11 @@
 # Works out what changes on a node, and changes nothing. Sourced by apply.sh and node.sh.
 #
 # $WORK/here describes this node, and $WORK/nodes/NAME another one:
-#   facts, editions   its settings from node.env, and the names of its editions
+#   facts, editions   its settings from node.env, and the index of its history
 #   present/, made/   its files, and what the installer had written there
 #   base/, next/      what this node shared before and shares now, both rewritten with that node's name and addresses
 #   merged/           its files after the change
+#   history/          the editions that it lacks, rewritten in the same way
 #   plan              a line "add|change|remove|keep|conflict FILE" for each file that differs
 
 declare -A OVERWRITTEN=()
@@ -23,6 +24,15 @@ only_public_address() {
     if [ ${#found[@]} -eq 1 ]; then echo "${found[0]}"; fi
 }
 
+docker_networks() { ip -o addr show | awk '$2 ~ /^(docker|podman|virbr|lx[cd]br|br-[0-9a-f]+$)/ { printf "%s ", $4 }'; }
+
+# Debian gives a host's own name the address 127.0.1.1. On the other nodes that name still means this host.
+loopback_names() {
+    awk '{ sub(/[#\r].*/, "") } $1 ~ /^(127\.|::1$)/ && $1 != "127.0.1.1" { for (i = 2; i <= NF; i++) printf "%s ", $i }' /etc/hosts
+}
+
+listening_ports() { ss -Hltn | awk '{ sub(/.*:/, "", $4); printf "%s ", $4 }'; }
+
 describe_node() { # NEW DIRECTORY, with further files on standard input
     local key
     { cat && configuration_files; } | sort -u | copy_files "${SETTINGS[BOLABADEN_ETC]}" "$1/present"
@@ -31,6 +41,9 @@ describe_node() { # NEW DIRECTORY, with further files on standard input
     {
         for key in "${KEYS[@]}"; do echo "$key=${SETTINGS[$key]}"; done
         echo "INTERFACE_ADDRESS=$(only_public_address)"
+        echo "DOCKER_NETWORKS=$(docker_networks)"
+        echo "LOOPBACK_NAMES=$(loopback_names)"
+        echo "LISTENING_PORTS=$(listening_ports)"
         echo "OVERRIDE=$(checksums "${SETTINGS[BOLABADEN_ETC]}" <<<compose.override.yaml)"
     } >"$1/facts"
 }
@@ -56,6 +69,13 @@ outrider_on_copies() { # ARGUMENT...
 
 review() { # DIRECTORY
     if [ "$ANYWAY" = yes ]; then outrider_on_copies review "$1" --anyway; else outrider_on_copies review "$1"; fi
+}
+
+# Reports a failure if the node would get an address that means something else there.
+check_addresses() { # DIRECTORY NAME
+    if [ -z "$(planned_files "$1" 'add|change')" ] || outrider_on_copies addresses "$1" "$WORK/here"; then return; fi
+    fail "$2 would get a host-local address, which may be another program's there, see above" \
+        "to keep the setting on this node, end its line with '$LOCAL_MARK'. To share it on purpose, end it with '# same on every node'. As the first line of a dynamic file, either comment covers the whole file"
 }
 
 # shellcheck disable=SC2030 # only unfold_nodes shall see these nodes
@@ -106,12 +126,16 @@ merge_configuration() { # DIRECTORY FILE
 # The same for a named file, of which the base has the checksum. The installer leaves a secret that it was not given empty.
 merge_named_file() { # DIRECTORY FILE
     local theirs=$1/present/$2 base=$1/base/$2 ours=$1/next/$2
-    if [ -n "${OVERWRITTEN[$2]:-}" ] || ! grep -qs . "$theirs" || sha256sum <"$theirs" | cmp -s - "$base"; then
+    if [[ -n ${OVERWRITTEN[$2]:-} ]] || { [ ! -e "$base" ] && ! grep -qs . "$theirs"; } || has_checksum "$theirs" "$base"; then
         cat "$ours" >"$WORK/result"
+    elif has_checksum "$ours" "$base"; then
+        if [ -e "$theirs" ]; then cat "$theirs"; fi >"$WORK/result"
     else
-        sha256sum <"$ours" | cmp -s - "$base" && cat "$theirs" >"$WORK/result"
+        return 1
     fi
 }
+
+has_checksum() { [ -e "$1" ] && sha256sum <"$1" | cmp -s - "$2"; } # PATH PATH OF THE CHECKSUM
 
 # Brings one file of merged/ up to date, and prints its lines of the plan. A file that is no longer named stays where it is.
 plan_file() { # DIRECTORY FILE
@@ -124,7 +148,7 @@ plan_file() { # DIRECTORY FILE
         return
     fi
     if [[ ! -s $WORK/result && (! -e $ours || -s $ours) ]]; then
-        if [ -e "$theirs" ]; then rm "$merged" && echo "remove $2"; fi
+        if [[ -s $theirs || (-e $theirs && ! -e $ours) ]]; then rm "$merged" && echo "remove $2"; fi
     elif ! is_same "$WORK/result" "$theirs"; then
         copy_files "$1/next" "$1/merged" <<<"$2"
         cat "$WORK/result" >"$merged"
@@ -139,6 +163,7 @@ plan_node() { # NAME TARGET
     mkdir -p "$node"
     files_in "$WORK/here/next" | on "$2" "$BUNDLE/apply.sh" --export | tar -C "$node" --numeric-owner -xp
     make_base "$node"
+    copy_missed_editions "$node"
     cp -a "$WORK/here/next" "$node/next"
     cp -a "$node/present" "$node/merged"
     translate "$node"

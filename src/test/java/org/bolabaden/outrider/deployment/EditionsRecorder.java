@@ -24,14 +24,14 @@ class EditionsRecorder {
                     limit: {rateLimit: {average: 10}}
                 END
                 echo ann:first >$ETC/traefik/users
-                read_own_settings && begin_edition
+                read_own_settings && begin_editions
 
                 sed -i 's/average: 10/average: 20/' $ETC/traefik/dynamic/login.yaml
                 echo ann:second >$ETC/traefik/users
-                read_own_settings && begin_edition
+                read_own_settings && begin_editions
 
                 mkdir -p '%1$s'
-                cp -r "$(editions_home)" '%1$s/editions'
+                cp -r "$(history_home)" '%1$s/history'
                 cp -r $WORK/here/next '%1$s/etc'
                 """.formatted(record));
     }

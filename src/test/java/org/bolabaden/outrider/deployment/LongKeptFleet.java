@@ -66,6 +66,11 @@ class LongKeptFleet {
         second.sh("sed -i 's/level: INFO/level: WARN/' /etc/bolabaden/traefik/traefik.yml");
 
         assertThat(second.tries(restore).said()).contains("nothing was changed", "--public-address");
+        second.sh("echo 'otlp: {endpoint: http://localhost:9}' >>/etc/bolabaden/watcher.yaml");
+        assertThat(second.tries(restore + " --public-address 198.51.100.14").said())
+                .contains("watcher.yaml has the host-local address localhost:9", "nothing was changed")
+                .doesNotContain("dns.server");
+        second.sh("sed -i /^otlp:/d /etc/bolabaden/watcher.yaml");
         assertThat(second.sh(restore + " --public-address 198.51.100.14"))
                 .contains("node1.example.org is restored at 10.99.0.13", "Before the restore it said:");
 

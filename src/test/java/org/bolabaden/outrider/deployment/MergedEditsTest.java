@@ -72,6 +72,42 @@ class MergedEditsTest {
                 .isEqualTo(result);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            # base | this node | the other node | plan
+                   | new       |                | add
+                   | new       | ''             | change
+            old    | new       | old            | change
+            old    | old       |                | keep
+            old    | old       | ''             | keep
+            old    | new       |                | conflict
+            """)
+    void aSecretThatTheOtherNodeHasDeletedOrEmptiedStaysSo(String base, String ours, String theirs, String plan)
+            throws IOException {
+        write("base/users", base);
+        write("next/users", ours);
+        write("present/users", theirs);
+        write("merged/users", theirs);
+
+        assertThat(run("filter_file $WORK/base/users sha256sum; plan_file $WORK users"))
+                .isEqualTo(plan + " users");
+    }
+
+    @Test
+    void editionsThatWereMadeSideBySideAreMergedIntoTheBase() throws IOException {
+        write("made/history/1/" + FILE, "a: 1;b: 1");
+        write("made/history/2/" + FILE, "a: 2;b: 1");
+        write("made/history/3/" + FILE, "a: 1;b: 3");
+        write("here/editions", "3\t1\t%1$s;2\t1\t%1$s;1\t\t%1$s".formatted(FILE));
+
+        String base = run("""
+                SETTINGS[BOLABADEN_STATE]=$WORK
+                write_base $FILE '1 2 3' '1 2 3' $WORK/base/$FILE $WORK/none; cat $WORK/base/$FILE
+                """);
+
+        assertThat(base.lines()).containsExactly("a: 2", "b: 3");
+    }
+
     @Test
     void onlyTheSharedLinesAndTheFilesThatTheyNameLeaveTheNode() throws IOException {
         write(

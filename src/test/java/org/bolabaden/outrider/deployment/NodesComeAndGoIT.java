@@ -35,6 +35,7 @@ class NodesComeAndGoIT {
 
             aNodeOfTheReleaseIsUpgraded(first);
             aHostBehindAFirewallIsRefused(first, second);
+            aHostLocalAddressStopsTheCommand(first, second);
             aHostJoins(first, second);
             anOlderFleetGetsTheFirewallRulesInOneStep(first, second);
             aConflictingEditIsOverwrittenOnlyOnRequest(first, second);
@@ -81,6 +82,17 @@ class NodesComeAndGoIT {
         second.sh("iptables -F INPUT");
     }
 
+    private static void aHostLocalAddressStopsTheCommand(Host first, Host second) {
+        String file = "/etc/bolabaden/traefik/dynamic/blog.yaml";
+        first.sh("echo 'http: {services: {blog: {loadBalancer: {servers: [{url: http://localhost:81}]}}}}' >" + file);
+
+        assertThat(first.tries(ADD_SECOND).said())
+                .contains("blog.yaml has the host-local address localhost:81", "nothing was changed");
+
+        assertThat(second.sh(WHAT_IS_INSTALLED)).isEmpty();
+        first.sh("sed -i '1i # this node only' " + file);
+    }
+
     private static void aHostJoins(Host first, Host second) {
         first.sh("echo fleets-secret >/etc/bolabaden/secrets/registry/password");
         first.sh("sed -i 's/^PROFILES=.*/PROFILES=\"edge observability\"/' /etc/bolabaden/node.env");
@@ -94,6 +106,8 @@ class NodesComeAndGoIT {
         String secrets =
                 "cd /etc/bolabaden/secrets; cat peers_token registry/password; stat -c '%a %u:%g' . peers_token";
         assertThat(second.sh(secrets)).isEqualTo(first.sh(secrets));
+        second.sh("test ! -e /etc/bolabaden/traefik/dynamic/blog.yaml");
+        first.sh("rm /etc/bolabaden/traefik/dynamic/blog.yaml");
         assertKnown("10.99.0.12", first, second);
         assertWatched("10.99.0.12", second, first);
         assertThat(whatNamesTheNodes(second).getLast())

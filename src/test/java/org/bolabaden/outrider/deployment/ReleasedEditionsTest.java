@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.bolabaden.outrider.released.Released;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -24,7 +25,7 @@ class ReleasedEditionsTest {
         NodeEditions node = NodeEditions.installedIn(root);
         node.run("""
                 cp -r '%1$s/etc/.' $ETC
-                cp -r '%1$s/editions' $STATE/made/editions
+                find '%1$s' -mindepth 1 -maxdepth 1 ! -name etc -exec cp -r -t $STATE/made {} +
                 """.formatted(release.resolve("apply").toAbsolutePath()));
         return node;
     }
@@ -34,11 +35,18 @@ class ReleasedEditionsTest {
     void unchangedFilesAreTheNewestEditionAndAnEditFollowsIt(Path release) {
         NodeEditions node = upgraded(release);
         List<String> recorded = node.run("editions").lines().toList();
-        String begin = "read_own_settings && begin_edition && echo $EDITION";
+        String begin = "read_own_settings && begin_editions && editions";
 
-        assertThat(recorded).hasSize(2).endsWith(node.run(begin));
-        String next = node.run("echo ann:third >$ETC/traefik/users; " + begin);
-        assertThat(node.run("editions").lines()).containsExactly(recorded.getFirst(), recorded.getLast(), next);
+        assertThat(recorded)
+                .filteredOn(line -> line.endsWith("\ttraefik/users"))
+                .hasSize(2);
+        assertThat(node.run(begin).lines()).isEqualTo(recorded);
+        assertThat(node.run("echo ann:third >$ETC/traefik/users; " + begin).lines())
+                .hasSize(recorded.size() + 1)
+                .containsAll(recorded)
+                .first()
+                .asString()
+                .matches("00000003-\\w+\t00000002-\\w+\ttraefik/users");
     }
 
     @ParameterizedTest
@@ -48,8 +56,8 @@ class ReleasedEditionsTest {
                 read_own_settings
                 other=$WORK/nodes/node2.example.org login=traefik/dynamic/login.yaml
                 mkdir $WORK/nodes && cp -a $WORK/here $other
-                sed -i 2d $other/editions
-                { echo '# Theirs.'; cat "$(editions_home)/$(<$other/editions)/$login"; } >$other/present/$login
+                sed -i /^00000002/d $other/editions
+                { echo '# Theirs.'; cat $STATE/made/*/00000001-*/$login; } >$other/present/$login
                 echo ann:first >$other/present/traefik/users
                 cp -a $other/present/. $other/merged
 
@@ -63,5 +71,22 @@ class ReleasedEditionsTest {
                 .contains("change traefik/dynamic/login.yaml", "change traefik/users")
                 .contains("# Theirs.", "average: 20", "ann:second")
                 .doesNotContain("conflict");
+    }
+
+    @Test
+    void aDeletionStaysAlthoughTheNewestEditionOfAllFilesLacksTheFile() {
+        String planned = upgraded(Released.release("19d3e08")).run("""
+                other=$WORK/nodes/node2.example.org login=traefik/dynamic/login.yaml
+                cp -r $STATE/made/editions/{00000002-*,00000003-0}
+                rm $STATE/made/editions/00000003-0/$login
+                read_own_settings
+                mkdir $WORK/nodes && cp -a $WORK/here $other
+                rm $other/{present,merged}/$login
+
+                make_base $other
+                plan_file $other $login
+                """);
+
+        assertThat(planned).isEqualTo("keep traefik/dynamic/login.yaml");
     }
 }
