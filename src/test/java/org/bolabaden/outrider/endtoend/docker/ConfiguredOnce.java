@@ -48,7 +48,7 @@ class ConfiguredOnce {
             """;
 
     // Three hosts share this machine, and each would start a JVM every ten seconds.
-    private static final String LIGHT_HEALTH_CHECK = """
+    static final String LIGHT_HEALTH_CHECK = """
             echo 'services: {outrider: {healthcheck: {test: [CMD, bash, -c, ": </dev/tcp/${NODE_ADDRESS}/9180"]}}}' \
             >/etc/bolabaden/compose.override.yaml
             """;
