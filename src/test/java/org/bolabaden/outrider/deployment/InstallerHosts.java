@@ -61,7 +61,7 @@ final class InstallerHosts implements AutoCloseable {
                     "--net",
                     "--pid",
                     "--uts",
-                    "env",
+                    "/usr/bin/env",
                     "-i",
                     "--default-signal",
                     "PATH=/usr/local/bin:" + Programs.pathOfHosts(),
