@@ -144,6 +144,10 @@ class CertificateOrderingStageTest {
         pebble.start();
         OrderingNode node = withDns("alder").start();
         awaitCertificate(node);
+        // Pebble does not find a predecessor whose serial number needs a leading zero byte, as one in 256 does.
+        while (node.held().getFirst().chain().getFirst().getSerialNumber().toByteArray()[0] == 0) {
+            renew(node, node.held().getFirst());
+        }
         CertificateWithKey first = node.held().getFirst();
         Instant start = Instant.now().plus(Duration.ofDays(2));
         pebble.suggest(first.chain().getFirst(), new RenewalWindow(start, start.plusSeconds(7_200)));
@@ -155,13 +159,17 @@ class CertificateOrderingStageTest {
                 .singleElement()
                 .satisfies(order -> assertThat(order.due().orElseThrow())
                         .isBetween(start.minusSeconds(1), start.plusSeconds(3_600))));
-        await().until(() -> Instant.now().isAfter(first.facts().notBefore().plusSeconds(1)));
-        assertThat(node.orders().renew(Optional.of("shop.example.org"))).containsExactly(DOMAIN);
-        eventually(() -> assertThat(node.held()).hasSize(1).doesNotContain(first));
+        renew(node, first);
         assertThat(node.held().getFirst().chain().getFirst().getPublicKey())
                 .isNotEqualTo(first.chain().getFirst().getPublicKey());
         assertThat(pebble.logged("is a replacement of")).isOne();
         assertThat(pebble.logged("There are now 2 accounts")).isZero();
+    }
+
+    private static void renew(OrderingNode node, CertificateWithKey held) {
+        await().until(() -> Instant.now().isAfter(held.facts().notBefore().plusSeconds(1)));
+        assertThat(node.orders().renew(Optional.of("shop.example.org"))).containsExactly(DOMAIN);
+        eventually(() -> assertThat(node.held()).hasSize(1).doesNotContain(held));
     }
 
     @Test
