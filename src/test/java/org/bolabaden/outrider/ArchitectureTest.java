@@ -32,9 +32,9 @@ import org.bolabaden.outrider.fleet.routing.RoutingDecisionLoop;
 import org.bolabaden.outrider.plan.PlanInput;
 import org.bolabaden.outrider.plan.Planner;
 import org.bolabaden.outrider.plan.ServerStateRule;
-import org.bolabaden.outrider.report.verdict.NodeState;
-import org.bolabaden.outrider.report.verdict.RequestPathTracer;
-import org.bolabaden.outrider.report.verdict.Verdict;
+import org.bolabaden.outrider.report.overview.NodeState;
+import org.bolabaden.outrider.report.overview.RequestPathTracer;
+import org.bolabaden.outrider.report.overview.Overview;
 import org.bolabaden.outrider.support.cause.DiagnosticsProvider;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Nested;
@@ -190,7 +190,7 @@ class ArchitectureTest {
 
     @Test
     void theVerdictReadsOnlyItsState() {
-        JavaMethod verdict = CLASSES.get(Verdict.class).getMethod("of", NodeState.class, Set.class);
+        JavaMethod verdict = CLASSES.get(Overview.class).getMethod("of", NodeState.class, Set.class);
         Predicate<JavaAccess<?>> live = access -> access.getTargetOwner().isAssignableTo(Stage.class)
                 || access.getTargetOwner().isAssignableTo(DiagnosticsProvider.class)
                 || access.getTarget()
@@ -203,7 +203,7 @@ class ArchitectureTest {
                 .isEmpty();
         assertThat(verdict.getAccessesToSelf())
                 .extracting(call -> call.getOriginOwner().getSimpleName())
-                .containsOnly("StatusEvaluationStage");
+                .containsOnly("OverviewStage");
     }
 
     /** The stage around the decision does save files, several calls deep. */
@@ -232,10 +232,10 @@ class ArchitectureTest {
                         ROOT + "support.cause",
                         ROOT + "health.verdicts..",
                         ROOT + "fleet.ownership..",
-                        ROOT + "fleet.election..",
+                        ROOT + "fleet.holders..",
                         ROOT + "plan..",
                         ROOT + "apply.dns",
-                        ROOT + "report.verdict",
+                        ROOT + "report.overview",
                         ROOT + "report.notify")
                 .should()
                 .dependOnClassesThat()

@@ -106,15 +106,15 @@ abstract class LibraryRules {
     void theAppliersGetPlansOnlyByTheirSubscriptions() {
         assertThat(subscribersOf("plans"))
                 .containsExactlyInAnyOrder(
-                        "sidecar.ProxyConfigRenderTrigger",
+                        "sidecar.OutputUpdateTrigger",
                         "sidecar.HaproxyRuntimeUpdateTrigger",
-                        "sidecar.RouterAndCertificateWriteTrigger");
+                        "sidecar.ProxyFileWriteTrigger");
         assertThat(callersOf(ROOT + "apply.haproxy.sync.HaproxyReconcileLoop", "submit"))
                 .containsExactly("sidecar.HaproxyRuntimeUpdateTrigger");
-        assertThat(callersOf(ROOT + "apply.render.ConfigFileUpdateLoop", "submit"))
-                .containsExactly("sidecar.ProxyConfigRenderTrigger");
-        assertThat(callersOf(ROOT + "apply.proxyfiles.RouterAndCertificateWriter", "follow"))
-                .containsExactly("sidecar.RouterAndCertificateWriteTrigger");
+        assertThat(callersOf(ROOT + "apply.render.OutputUpdateLoop", "submit"))
+                .containsExactly("sidecar.OutputUpdateTrigger");
+        assertThat(callersOf(ROOT + "apply.proxyfiles.ProxyFileWriter", "follow"))
+                .containsExactly("sidecar.ProxyFileWriteTrigger");
     }
 
     @Test

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.UpstreamTls;
+import org.bolabaden.outrider.config.registry.BackendTls;
 import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
@@ -25,7 +25,7 @@ import org.bolabaden.outrider.config.registry.values.Weight;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
-import org.bolabaden.outrider.health.verdicts.BusyOrDeadProber;
+import org.bolabaden.outrider.health.verdicts.BusyBackendProber;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.health.verdicts.NobodyElsewhere;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -86,7 +86,7 @@ public final class FleetSimulation {
                     change -> changed(change.after().status()),
                     new NobodyElsewhere(),
                     (id, settled) ->
-                            byStore ? duties[number].seldom(id).filter(seldom -> agree(settled)) : Optional.empty(),BusyOrDeadProber.NONE);
+                            byStore ? duties[number].seldom(id).filter(seldom -> agree(settled)) : Optional.empty(),BusyBackendProber.NONE);
             board.replace(List.of(backend));
         }
 
@@ -189,7 +189,7 @@ public final class FleetSimulation {
                 false,
                 Weight.DEFAULT,
                 Optional.empty(),
-                UpstreamTls.DEFAULT,
+                BackendTls.DEFAULT,
                 new HealthCheckDefinition.Tcp(new HealthCheckDefinition.Schedule(INTERVAL, Duration.ofMillis(500))));
     }
 

@@ -16,7 +16,7 @@ import org.bolabaden.outrider.cli.everyday.StatusCommand;
 import org.bolabaden.outrider.cli.everyday.UndrainCommand;
 import org.bolabaden.outrider.cli.external.CertificatesCommand;
 import org.bolabaden.outrider.cli.external.DnsCommand;
-import org.bolabaden.outrider.cli.external.ListOrTestAlertReceiversCommand;
+import org.bolabaden.outrider.cli.external.NotifyCommand;
 import org.bolabaden.outrider.cli.inspect.DrainsCommand;
 import org.bolabaden.outrider.cli.inspect.DryRunReportCommand;
 import org.bolabaden.outrider.cli.inspect.FailoversCommand;
@@ -78,7 +78,7 @@ record CommandGroup(String heading, List<Class<?>> commands) {
                     "Certificates, DNS and notifications",
                     CertificatesCommand.class,
                     DnsCommand.class,
-                    ListOrTestAlertReceiversCommand.class),
+                    NotifyCommand.class),
             of(
                     "Installed nodes",
                     NodeCommand.class,

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.plan;
 
 import java.util.List;
 import java.util.Map;
-import org.bolabaden.outrider.config.registry.ElectedActiveReplica;
+import org.bolabaden.outrider.config.registry.ServiceTurn;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 
@@ -11,7 +11,7 @@ public interface FleetRoutingPlan {
     FleetRoutingPlan NONE = new FleetRoutingPlan() {};
 
     /** A backend of HAProxy with a server for each node, of which only the one in turn may have sessions. */
-    record Relayed(String backend, ServiceName service, List<NodeName> nodes, ElectedActiveReplica turn) {}
+    record Relayed(String backend, ServiceName service, List<NodeName> nodes, ServiceTurn turn) {}
 
     /** Returns the backends of the passed names for which this node follows a turn. */
     default List<Relayed> relayed() {

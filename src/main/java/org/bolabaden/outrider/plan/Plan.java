@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
+import org.bolabaden.outrider.config.registry.routes.HopConfig;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.drain.MaintenancePageSettings;
@@ -27,7 +27,7 @@ import org.bolabaden.outrider.plan.ServerPlan.Admin;
 public record Plan(
         long sequence,
         Map<ServiceName, ServicePlan> services,
-        NodeForwardingConfig forwarding,
+        HopConfig forwarding,
         FleetRoutingPlan fleet,
         Map<ServiceName, MaintenancePageSettings> closed,
         List<SiteHold> holds)
@@ -43,7 +43,7 @@ public record Plan(
     public Plan(
             long sequence,
             Map<ServiceName, ServicePlan> services,
-            NodeForwardingConfig forwarding,
+            HopConfig forwarding,
             FleetRoutingPlan fleet,
             Map<ServiceName, MaintenancePageSettings> closed) {
         this(sequence, services, forwarding, fleet, closed, List.of());
@@ -53,14 +53,14 @@ public record Plan(
     public Plan(
             long sequence,
             Map<ServiceName, ServicePlan> services,
-            NodeForwardingConfig forwarding,
+            HopConfig forwarding,
             FleetRoutingPlan fleet) {
         this(sequence, services, forwarding, fleet, Map.of());
     }
 
     /** Creates the plan of a node without discovery. */
     public Plan(long sequence, Map<ServiceName, ServicePlan> services) {
-        this(sequence, services, NodeForwardingConfig.NONE, FleetRoutingPlan.NONE);
+        this(sequence, services, HopConfig.NONE, FleetRoutingPlan.NONE);
     }
 
     @Override

@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.settings.LoadBalancingSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
@@ -117,7 +117,7 @@ public record PlanInput(
 
     /** Returns true if the backend's address is HAProxy's own bind, so that its checks have only reached HAProxy. */
     static boolean isProxyItself(Service service, Backend backend) {
-        return service.section() == ServicesYamlSection.HTTP
+        return service.section() == RegistrySection.HTTP
                 && service.ownBinds().contains(backend.id());
     }
 

@@ -37,7 +37,7 @@ public enum ServerStateRule implements LowerCaseEnum {
     WEIGHTS(WeightReductionRules::byController),
     SLOW_START(WeightReductionRules::bySlowStart),
     PRIMARY_READS(ReadFallbackToPrimary::complete),
-    TURN(ActivePassiveRule::of);
+    TURN(OneAtATimeRule::of);
 
     private static final List<ServerStateRule> IN_ORDER = List.of(values());
 

@@ -25,7 +25,7 @@ public record ServicePlan(
         Optional<String> panic,
         Map<BackendId, String> muted,
         boolean exclusive,
-        PoolBalanceAndCheckOptions options)
+        PoolOptions options)
         implements BackendsInRotation.Members {
     public ServicePlan {
         servers = List.copyOf(servers);
@@ -39,7 +39,7 @@ public record ServicePlan(
             Optional<String> panic,
             Map<BackendId, String> muted,
             boolean exclusive) {
-        this(service, servers, panic, muted, exclusive, PoolBalanceAndCheckOptions.NONE);
+        this(service, servers, panic, muted, exclusive, PoolOptions.NONE);
     }
 
     /** Returns a copy with these servers. */

@@ -43,7 +43,7 @@ record ServicePlanResult(
                         pool.panic(),
                         muted,
                         service.isExclusive(),
-                        PoolBalanceAndCheckOptions.of(pool)),
+                        PoolOptions.of(pool)),
                 WeightReductionRules.nextStep(pool, servers),
                 pool.drains().drained(),
                 back);

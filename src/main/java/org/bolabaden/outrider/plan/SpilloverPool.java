@@ -2,9 +2,9 @@ package org.bolabaden.outrider.plan;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.routes.ForwardingRouterSettings;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingBackendNames;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
+import org.bolabaden.outrider.config.registry.routes.HopRouterSettings;
+import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
+import org.bolabaden.outrider.config.registry.routes.HopConfig;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.values.Weight;
 
@@ -15,41 +15,41 @@ import org.bolabaden.outrider.config.registry.values.Weight;
  *
  * @param servers this node first, and then all others, so that a further copy takes no reload
  */
-public record SpilloverPool(String name, ForwardingRouterSettings variant, List<Server> servers) {
+public record SpilloverPool(String name, HopRouterSettings variant, List<Server> servers) {
     private static final int TRICKLE = Weight.DEFAULT.value() / 20;
 
     /** A node's entry point, and its planned weight. */
-    public record Server(NodeForwardingConfig.Target target, NodeForwardingWeight share) {}
+    public record Server(HopConfig.Target target, HopWeight share) {}
 
     /** Returns the service's pools, one for each scheme. A service that has not shared its visitors lately has none. */
-    public static Stream<SpilloverPool> of(ServicePlan plan, NodeForwardingConfig forwarding) {
+    public static Stream<SpilloverPool> of(ServicePlan plan, HopConfig forwarding) {
         ServiceName service = plan.service().name();
         if (!forwarding.waysBack().containsKey(service) || !plan.options().sharedLately()) {
             return Stream.empty();
         }
         return plan.service().route().stream()
                 .flatMap(route -> route.variants().stream())
-                .filter(variant -> variant.hopKind() != ForwardingRouterSettings.HopKind.HEADERS)
+                .filter(variant -> variant.hopKind() != HopRouterSettings.HopKind.HEADERS)
                 .flatMap(variant -> forwarding.wayBack(service, variant.scheme()).stream()
                         .map(own -> new SpilloverPool(
-                                NodeForwardingBackendNames.ofShare(service, variant.scheme()),
+                                HopBackendNames.ofShare(service, variant.scheme()),
                                 variant,
                                 Stream.concat(
-                                                Stream.of(new Server(own, NodeForwardingWeight.ofOwnCopy(plan))),
+                                                Stream.of(new Server(own, HopWeight.ofOwnCopy(plan))),
                                                 others(plan, variant, forwarding))
                                         .toList())));
     }
 
     private static Stream<Server> others(
-            ServicePlan plan, ForwardingRouterSettings variant, NodeForwardingConfig forwarding) {
+            ServicePlan plan, HopRouterSettings variant, HopConfig forwarding) {
         return forwarding.listener().stream()
                 .flatMap(listener -> listener.targets().stream())
                 .filter(target -> target.scheme() == variant.scheme())
-                .map(target -> new Server(target, orNothing(NodeForwardingWeight.of(target.node(), plan, variant))));
+                .map(target -> new Server(target, orNothing(HopWeight.of(target.node(), plan, variant))));
     }
 
     /** With {@code leastconn}, a server that fails at once is always idle, and would get most requests whatever its weight. */
-    private static NodeForwardingWeight orNothing(NodeForwardingWeight share) {
-        return share.weight().value() <= TRICKLE ? new NodeForwardingWeight(Weight.ZERO, share.handling()) : share;
+    private static HopWeight orNothing(HopWeight share) {
+        return share.weight().value() <= TRICKLE ? new HopWeight(Weight.ZERO, share.handling()) : share;
     }
 }

@@ -8,14 +8,14 @@ import org.bolabaden.outrider.apply.certificates.order.acme.AcmeServerClock;
 import org.bolabaden.outrider.apply.haproxy.HaproxySyncStage;
 import org.bolabaden.outrider.fleet.peers.PeerReportTracker;
 import org.bolabaden.outrider.fleet.peers.PeerSecretsFetcher;
-import org.bolabaden.outrider.report.siteprobes.ProxyCertificateInventory;
+import org.bolabaden.outrider.report.frontdoor.ProxyCertificateInventory;
 
 /** The stages that share certificates between the nodes, order them, and watch which ones the proxies serve. */
 record CertificateStages(
         CertificateSyncStage shared, CertificateOrderingStage orders, ProxyCertificateInventory served) {
 
     static CertificateStages of(
-            CommonComponentDependencies context,
+            StageContext context,
             ConfigurationStages configuration,
             Optional<HaproxySyncStage> haproxy,
             CircularDependencyCallbacks later) {

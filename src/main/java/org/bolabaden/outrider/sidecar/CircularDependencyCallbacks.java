@@ -12,19 +12,19 @@ import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.health.verdicts.BackendVerdictChange;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.health.verdicts.ReducedCheckFrequencyPolicy;
-import org.bolabaden.outrider.report.stages.SidecarComponents;
+import org.bolabaden.outrider.report.stages.Stages;
 
 /**
  * The calls from a stage to stages that are made after it. A stage gets them in its constructor, and must not make them before all
  * stages exist.
  */
 final class CircularDependencyCallbacks {
-    private final Supplier<SidecarComponents> stages;
+    private final Supplier<Stages> stages;
     private final Supplier<HealthCheckStages> checks;
-    private final ComponentLifecycle running;
+    private final StageLifecycle running;
 
     CircularDependencyCallbacks(
-            Supplier<SidecarComponents> stages, Supplier<HealthCheckStages> checks, ComponentLifecycle running) {
+            Supplier<Stages> stages, Supplier<HealthCheckStages> checks, StageLifecycle running) {
         this.stages = stages;
         this.checks = checks;
         this.running = running;
@@ -99,7 +99,7 @@ final class CircularDependencyCallbacks {
         checks.get().watch().heard();
     }
 
-    private SidecarComponents stages() {
+    private Stages stages() {
         return stages.get();
     }
 }

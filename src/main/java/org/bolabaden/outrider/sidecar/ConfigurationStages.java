@@ -4,10 +4,10 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.haproxy.follow.HaproxyBackendDiscovery;
-import org.bolabaden.outrider.apply.proxyfiles.RouterAndCertificateWriter;
+import org.bolabaden.outrider.apply.proxyfiles.ProxyFileWriter;
 import org.bolabaden.outrider.config.distribution.GitPollingStage;
 import org.bolabaden.outrider.config.distribution.replication.HarmfulRegistryEditGuard;
-import org.bolabaden.outrider.config.distribution.replication.LocalRegistryReplica;
+import org.bolabaden.outrider.config.distribution.replication.LocalRegistryVersion;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.LoadedRegistry;
@@ -18,7 +18,7 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.fleet.peers.PeerLiveness;
 import org.bolabaden.outrider.fleet.peers.PeerReportTracker;
-import org.bolabaden.outrider.fleet.routing.ActiveCopyEligibilityEvaluator;
+import org.bolabaden.outrider.fleet.routing.TurnEligibilityEvaluator;
 import org.bolabaden.outrider.fleet.routing.RoutingDecisionLoop;
 import org.bolabaden.outrider.fleet.routing.RoutingFromSavedState;
 import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
@@ -33,12 +33,12 @@ import org.bolabaden.outrider.support.observe.EventLog;
  */
 record ConfigurationStages(
         GitPollingStage distribution,
-        LocalRegistryReplica replica,
+        LocalRegistryVersion replica,
         RegistryReloader registry,
         HaproxyBackendDiscovery haproxy,
         PeerReportTracker peers,
         DrainManager drains,
-        RouterAndCertificateWriter files,
+        ProxyFileWriter files,
         RoutingDecisionLoop discovery) {
 
     /**
@@ -47,7 +47,7 @@ record ConfigurationStages(
      * @param read the registry, if the command line has read it already
      */
     static ConfigurationStages of(
-            CommonComponentDependencies context,
+            StageContext context,
             SidecarLaunchInputs launch,
             Optional<LoadedRegistry> read,
             CircularDependencyCallbacks later)
@@ -59,7 +59,7 @@ record ConfigurationStages(
         RegistryHistory history = new RegistryHistory(launch.files, state, events);
         PeerReportTracker peers = new PeerReportTracker(
                 context.vertx(), context.settings(), later.peerInputs(), later.peerFollowers(), events, clock);
-        LocalRegistryReplica replica = new LocalRegistryReplica(launch.files, state);
+        LocalRegistryVersion replica = new LocalRegistryVersion(launch.files, state);
         RegistryChangeGuard guard =
                 new HarmfulRegistryEditGuard(replica, distribution::isByPeers, peers.membership()::known);
         RegistryReloader registry = distribution.explaining(() -> new RegistryReloader(
@@ -77,7 +77,7 @@ record ConfigurationStages(
                 events,
                 clock,
                 new ClockJumpTracker(clock, System::nanoTime));
-        RouterAndCertificateWriter files = new RouterAndCertificateWriter(events);
+        ProxyFileWriter files = new ProxyFileWriter(events);
         HaproxyBackendDiscovery haproxy = new HaproxyBackendDiscovery(registry::running);
         RoutingDecisionLoop.Inputs inputs = new RoutingDecisionLoop.Inputs(
                 haproxy::running,
@@ -85,7 +85,7 @@ record ConfigurationStages(
                 () -> PeerLiveness.of(peers.fleet()),
                 drains::inForce,
                 decided ->
-                        ActiveCopyEligibilityEvaluator.of(decided, later::verdict, drains.inForce(), clock.instant()),
+                        TurnEligibilityEvaluator.of(decided, later::verdict, drains.inForce(), clock.instant()),
                 files::authoritiesFault,
                 files,
                 later::onTraefik,

@@ -17,7 +17,7 @@ final class DnsWiring {
     private DnsWiring() {}
 
     static DnsRecordsStage records(
-            CommonComponentDependencies context,
+            StageContext context,
             ConfigurationStages configuration,
             CertificateStages certificates,
             Supplier<Optional<String>> deadEdge) {

@@ -18,7 +18,7 @@ import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
-import org.bolabaden.outrider.report.stages.SidecarComponents;
+import org.bolabaden.outrider.report.stages.Stages;
 import org.jboss.logging.Logger;
 
 /**
@@ -31,12 +31,12 @@ final class HaproxyHealthFeedback implements Stage, TrafficCountersListener {
     private static final Duration DEADLINE = Duration.ofMillis(250);
     private static final Logger LOG = Logger.getLogger(HaproxyHealthFeedback.class);
 
-    private final Supplier<SidecarComponents> stages;
+    private final Supplier<Stages> stages;
     private final HealthCheckStages checking;
     private final HaproxyMetrics metrics;
     private boolean stateRead;
 
-    HaproxyHealthFeedback(Supplier<SidecarComponents> stages, HealthCheckStages checking, HaproxyMetrics metrics) {
+    HaproxyHealthFeedback(Supplier<Stages> stages, HealthCheckStages checking, HaproxyMetrics metrics) {
         this.stages = stages;
         this.checking = checking;
         this.metrics = metrics;

@@ -8,7 +8,7 @@ import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.PlanToApply;
 import org.bolabaden.outrider.plan.ServicePlan;
-import org.bolabaden.outrider.report.stages.SidecarComponents;
+import org.bolabaden.outrider.report.stages.Stages;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 
 /**
@@ -17,9 +17,9 @@ import org.eclipse.microprofile.reactive.messaging.Incoming;
  */
 @ApplicationScoped
 class HaproxyRuntimeUpdateTrigger {
-    private final SidecarComponents stages;
+    private final Stages stages;
 
-    HaproxyRuntimeUpdateTrigger(SidecarComponents stages) {
+    HaproxyRuntimeUpdateTrigger(Stages stages) {
         this.stages = stages;
     }
 

@@ -13,7 +13,7 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.fleet.containerhealth.RedundantCheckFilter;
 import org.bolabaden.outrider.fleet.peers.HealthCheckDeduplicator;
 import org.bolabaden.outrider.health.followed.EarlyMarkDownPolicies;
-import org.bolabaden.outrider.health.followed.HaproxyAndOwnCheckReconcilers;
+import org.bolabaden.outrider.health.followed.FollowedCheckFilter;
 import org.bolabaden.outrider.health.followed.HaproxyServerReport;
 import org.bolabaden.outrider.health.probe.ProbeListener;
 import org.bolabaden.outrider.health.probe.ProbeMetrics;
@@ -39,7 +39,7 @@ record HealthCheckStages(
         HealthCheckCounter counts,
         RedisPrimaryReplicaMixDetector replicas,
         StandbyFailureFilter standbys,
-        HaproxyAndOwnCheckReconcilers followed,
+        FollowedCheckFilter followed,
         EarlyMarkDownPolicies falls) {
     /** Hands each result to the list of recent checks, to the counts, to the watch for replicas and to the health tracker. */
     private record Results(
@@ -63,7 +63,7 @@ record HealthCheckStages(
     }
 
     static HealthCheckStages of(
-            CommonComponentDependencies context, ConfigurationStages configuration, CircularDependencyCallbacks later) {
+            StageContext context, ConfigurationStages configuration, CircularDependencyCallbacks later) {
         NodeSettings settings = context.settings();
         ReachabilityProber witnesses =
                 new ReachabilityProber(context.events(), configuration::running, later::health, later::engine);
@@ -90,7 +90,7 @@ record HealthCheckStages(
                 port -> later.engine()
                         .probePatiently(port, port.check().schedule().timeout()),
                 new Results(falls, recent, counts, replicas));
-        HaproxyAndOwnCheckReconcilers followed = new HaproxyAndOwnCheckReconcilers(standbys, context.clock());
+        FollowedCheckFilter followed = new FollowedCheckFilter(standbys, context.clock());
         RedundantCheckFilter watch = new RedundantCheckFilter(
                 configuration.discovery(),
                 later::engine,

@@ -7,11 +7,11 @@ import java.util.function.Supplier;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.health.probe.engine.ProbeEngine;
-import org.bolabaden.outrider.health.verdicts.BusyOrDeadProber;
+import org.bolabaden.outrider.health.verdicts.BusyBackendProber;
 import org.bolabaden.outrider.report.traffic.HealthCheckCounter;
 
 /** Makes extra checks on the probe engine. A discovered container gets none: its own request is patient already, and has a budget. */
-record OnDemandCheckRunner(Supplier<ProbeEngine> engine, HealthCheckCounter counts) implements BusyOrDeadProber {
+record OnDemandCheckRunner(Supplier<ProbeEngine> engine, HealthCheckCounter counts) implements BusyBackendProber {
     @Override
     public boolean soon(Backend backend) {
         boolean written = isWritten(backend);

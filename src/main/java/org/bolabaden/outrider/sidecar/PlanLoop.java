@@ -16,7 +16,7 @@ import org.bolabaden.outrider.plan.Planner;
 import org.bolabaden.outrider.plan.PlannerThread;
 import org.bolabaden.outrider.plan.ReplanRequest;
 import org.bolabaden.outrider.plan.ServicePlan;
-import org.bolabaden.outrider.report.stages.SidecarComponents;
+import org.bolabaden.outrider.report.stages.Stages;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**
@@ -28,12 +28,12 @@ final class PlanLoop {
     private static final Duration FOR_THE_LAST_PLAN = Duration.ofSeconds(2);
 
     private final PlanChannel plans;
-    private final SidecarComponents stages;
+    private final Stages stages;
     private final Planner builder;
     // The files can lag behind the plans, so this stays true once any plan has lowered a weight.
     private volatile boolean hasLowered;
 
-    PlanLoop(PlanChannel plans, SidecarComponents stages) {
+    PlanLoop(PlanChannel plans, Stages stages) {
         this.plans = plans;
         this.stages = stages;
         this.builder = new Planner(

@@ -5,7 +5,7 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import org.bolabaden.outrider.config.registry.OutboundAddressPolicy;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.health.probe.ProbeSettings;
 import org.bolabaden.outrider.support.observe.Version;
@@ -31,7 +31,7 @@ public final class ProbeDefaults {
                 new HostTrust(),
                 name -> registry.get()
                         .service(name)
-                        .map(service -> service.section() == ServicesYamlSection.HTTP)
+                        .map(service -> service.section() == RegistrySection.HTTP)
                         .orElse(false),
                 node,
                 addresses);

@@ -4,13 +4,13 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.apply.haproxy.HaproxyMetrics;
 import org.bolabaden.outrider.apply.haproxy.HaproxySyncStage;
-import org.bolabaden.outrider.apply.render.ConfigFileUpdateLoop;
+import org.bolabaden.outrider.apply.render.OutputUpdateLoop;
 import org.bolabaden.outrider.apply.render.RenderMetrics;
-import org.bolabaden.outrider.apply.traefik.PolledRouterCoexistenceRulesProvider;
+import org.bolabaden.outrider.apply.traefik.LiveRouterPlanner;
 import org.bolabaden.outrider.fleet.traefik.TraefikMetricsExporter;
 import org.bolabaden.outrider.health.sentinel.PrimaryTrackingStage;
 import org.bolabaden.outrider.report.otlp.BackgroundOtlpExporter;
-import org.bolabaden.outrider.report.stages.SidecarComponents;
+import org.bolabaden.outrider.report.stages.Stages;
 import org.bolabaden.outrider.support.observe.EventLog;
 
 /**
@@ -21,9 +21,9 @@ import org.bolabaden.outrider.support.observe.EventLog;
 record ProxyStages(
         Optional<HaproxySyncStage> haproxy,
         HaproxyHealthFeedback feedback,
-        PolledRouterCoexistenceRulesProvider traefik,
+        LiveRouterPlanner traefik,
         TraefikMetricsExporter traefikMetrics,
-        ConfigFileUpdateLoop outputs) {
+        OutputUpdateLoop outputs) {
 
     /**
      * Makes the stages.
@@ -31,13 +31,13 @@ record ProxyStages(
      * @param stages returns all stages, once the wiring is complete
      */
     static ProxyStages of(
-            CommonComponentDependencies context,
+            StageContext context,
             ConfigurationStages configuration,
             HealthCheckStages checks,
             PrimaryTrackingStage primaries,
             boolean upgraded,
             Optional<BackgroundOtlpExporter> otlp,
-            Supplier<SidecarComponents> stages) {
+            Supplier<Stages> stages) {
         EventLog events = context.events();
         HaproxyMetrics haproxyMetrics = new HaproxyMetrics(context.meters(), plan -> {
             otlp.ifPresent(export -> export.proven(plan));
@@ -54,14 +54,14 @@ record ProxyStages(
                 new HaproxySyncStage.Listeners(haproxyMetrics, primaries::noted, feedback::onFirstSeen, feedback));
         haproxy.ifPresent(stage -> haproxyMetrics.driven(context.meters()));
         Runnable render = () -> stages.get().outputs().look();
-        PolledRouterCoexistenceRulesProvider traefik = PolledRouterCoexistenceRulesProvider.following(
+        LiveRouterPlanner traefik = LiveRouterPlanner.following(
                 configuration.poller().health(), configuration::settings, render, events);
         TraefikMetricsExporter traefikMetrics = new TraefikMetricsExporter(
                 () -> configuration.settings().traefik().metrics(),
                 () -> configuration.services().services().keySet(),
                 events);
-        ConfigFileUpdateLoop outputs = new ConfigFileUpdateLoop(
-                ProxyConfigUpdaterFactory.outputs(
+        OutputUpdateLoop outputs = new OutputUpdateLoop(
+                OutputUpdaterFactory.outputs(
                         context.settings(),
                         haproxy,
                         render,

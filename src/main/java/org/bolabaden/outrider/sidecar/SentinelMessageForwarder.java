@@ -3,7 +3,7 @@ package org.bolabaden.outrider.sidecar;
 import io.smallrye.common.annotation.NonBlocking;
 import jakarta.enterprise.context.ApplicationScoped;
 import org.bolabaden.outrider.health.sentinel.decision.SentinelObservationMessage;
-import org.bolabaden.outrider.report.stages.SidecarComponents;
+import org.bolabaden.outrider.report.stages.Stages;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 
 /**
@@ -12,9 +12,9 @@ import org.eclipse.microprofile.reactive.messaging.Incoming;
  */
 @ApplicationScoped
 class SentinelMessageForwarder {
-    private final SidecarComponents stages;
+    private final Stages stages;
 
-    SentinelMessageForwarder(SidecarComponents stages) {
+    SentinelMessageForwarder(Stages stages) {
         this.stages = stages;
     }
 

@@ -13,16 +13,16 @@ import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.report.api.ApiHttpServer;
 import org.bolabaden.outrider.report.api.agentcheck.AgentCheckServer;
-import org.bolabaden.outrider.report.stages.SidecarComponents;
+import org.bolabaden.outrider.report.stages.Stages;
 import org.bolabaden.outrider.support.observe.LibraryLogEventBridge;
 import org.bolabaden.outrider.support.systemd.SdNotifySender;
 
 /** Starts the stages with Quarkus, and stops them with it. */
 @ApplicationScoped
 class Sidecar {
-    private final ComponentLifecycle running;
+    private final StageLifecycle running;
     private final PlanLoop planning;
-    private final SidecarComponents stages;
+    private final Stages stages;
     private final Vertx web;
     private final Vertx vertx;
     private final MeterRegistry meters;
@@ -33,7 +33,7 @@ class Sidecar {
 
     Sidecar(
             SidecarWiring wiring,
-            SidecarComponents stages,
+            Stages stages,
             Vertx web,
             @Identifier(BackgroundVertxProducer.NAME) Vertx vertx,
             MeterRegistry meters,

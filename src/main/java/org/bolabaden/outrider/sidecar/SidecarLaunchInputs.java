@@ -6,7 +6,7 @@ import java.util.function.Function;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.load.LoadedRegistry;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.config.registry.settings.ServicesYamlSyncSettings;
+import org.bolabaden.outrider.config.registry.settings.DistributionSettings;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.support.observe.RecordedEvent;
 import org.bolabaden.outrider.support.process.ReloadSignalHandler;
@@ -73,7 +73,7 @@ public final class SidecarLaunchInputs {
     private Optional<LoadedRegistry> read() {
         try {
             boolean pulledFirst =
-                    files.distribution().flatMap(ServicesYamlSyncSettings::git).isPresent();
+                    files.distribution().flatMap(DistributionSettings::git).isPresent();
             return pulledFirst ? Optional.empty() : Optional.of(files.load(settings));
         } catch (ConfigurationException mistakes) {
             // Not reported here: the registry stage then loads the files itself, and handles the same mistakes.

@@ -17,7 +17,7 @@ import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.certificates.order.CertificateOrderingStage;
-import org.bolabaden.outrider.apply.haproxy.BackendListenAddressesAndTraffic;
+import org.bolabaden.outrider.apply.haproxy.HaproxyFrontends;
 import org.bolabaden.outrider.apply.haproxy.HaproxySyncStage;
 import org.bolabaden.outrider.apply.haproxy.follow.HaproxyBackendDiscovery;
 import org.bolabaden.outrider.apply.haproxy.follow.HaproxyDiscoveryStage;
@@ -56,21 +56,21 @@ import org.bolabaden.outrider.report.notify.send.NotificationSender;
 import org.bolabaden.outrider.report.notify.send.PeerNotificationExchange;
 import org.bolabaden.outrider.report.notify.send.UncleanStopNotifier;
 import org.bolabaden.outrider.report.otlp.BackgroundOtlpExporter;
-import org.bolabaden.outrider.report.siteprobes.HealthRecheckOnCertificateChange;
-import org.bolabaden.outrider.report.siteprobes.MissingDnsRecordCheck;
-import org.bolabaden.outrider.report.siteprobes.RouteAndCertificateCheckStage;
-import org.bolabaden.outrider.report.siteprobes.RouteMonitor;
+import org.bolabaden.outrider.report.frontdoor.HealthRecheckOnCertificateChange;
+import org.bolabaden.outrider.report.frontdoor.MissingDnsRecordCheck;
+import org.bolabaden.outrider.report.frontdoor.FrontDoorStage;
+import org.bolabaden.outrider.report.frontdoor.RequestPathMonitor;
 import org.bolabaden.outrider.report.stages.AddressGuardCheck;
-import org.bolabaden.outrider.report.stages.ComponentFailureTracker;
+import org.bolabaden.outrider.report.stages.StageFailureTracker;
 import org.bolabaden.outrider.report.stages.OperatorCommandExecutor;
 import org.bolabaden.outrider.report.stages.OwnAddressWatch;
 import org.bolabaden.outrider.report.stages.ServicesMissingFromProxies;
-import org.bolabaden.outrider.report.stages.SidecarComponents;
-import org.bolabaden.outrider.report.stages.StatusEvaluationStage;
+import org.bolabaden.outrider.report.stages.Stages;
+import org.bolabaden.outrider.report.stages.OverviewStage;
 import org.bolabaden.outrider.report.stages.TraefikDrainProgress;
 import org.bolabaden.outrider.report.statuspage.PublicStatusServer;
 import org.bolabaden.outrider.report.traffic.RequestCounter;
-import org.bolabaden.outrider.report.verdict.LatestVerdict;
+import org.bolabaden.outrider.report.overview.LatestOverview;
 import org.bolabaden.outrider.support.names.HostResolver;
 import org.bolabaden.outrider.support.observe.EventJson;
 import org.bolabaden.outrider.support.observe.EventLog;
@@ -82,13 +82,13 @@ import org.bolabaden.outrider.support.observe.SharedPrometheusRegistry;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.eclipse.microprofile.reactive.messaging.spi.Connector;
 
-/** Makes the stages, group by group, and puts them in order for {@link ComponentLifecycle}. It decides nothing. */
+/** Makes the stages, group by group, and puts them in order for {@link StageLifecycle}. It decides nothing. */
 @ApplicationScoped
 class SidecarWiring {
-    private final SidecarComponents stages;
+    private final Stages stages;
     private final HealthCheckStages checks;
     private final PlanLoop planning;
-    private final ComponentLifecycle running;
+    private final StageLifecycle running;
 
     private volatile List<MetricsWriter.Source> series = List.of();
 
@@ -111,8 +111,8 @@ class SidecarWiring {
             events.beginDryRun();
         }
         LibraryLogEventBridge.replaceStandardError(events);
-        LatestVerdict published = new LatestVerdict();
-        StatusEvaluationStage verdict = new StatusEvaluationStage(this::stages, published, events);
+        LatestOverview published = new LatestOverview();
+        OverviewStage verdict = new OverviewStage(this::stages, published, events);
         LatestPlan planned = new LatestPlan();
         // Notifications come first, so that they also report the faults that the start finds.
         NotificationDispatcher notifications = new NotificationDispatcher(
@@ -124,15 +124,15 @@ class SidecarWiring {
                 published,
                 planned::plan);
         notifications.follow(settings.receivers());
-        running = new ComponentLifecycle(this::stages, notifications);
-        running.addAll(List.of(new ComponentFailureTracker(events, running::heartbeats)));
+        running = new StageLifecycle(this::stages, notifications);
+        running.addAll(List.of(new StageFailureTracker(events, running::heartbeats)));
         Optional<BackgroundOtlpExporter> otlp = BackgroundOtlpExporter.start(
                 settings, version, events, new BackgroundOtlpExporter.Series(prometheus, this::series), clock);
         boolean upgraded = OutriderUpgradeDetector.ranHere(settings.stateDir());
 
         ServicesExpectedAfterRestore.keepWanted(settings.node(), settings.stateDir(), events, clock.instant());
-        CommonComponentDependencies context =
-                new CommonComponentDependencies(settings, clock, events, meters, vertx, readers);
+        StageContext context =
+                new StageContext(settings, clock, events, meters, vertx, readers);
         CircularDependencyCallbacks later = new CircularDependencyCallbacks(this::stages, this::checks, running);
         ConfigurationStages configuration = ConfigurationStages.of(context, launch, read, later);
         PlannerThread planner = new PlannerThread(this::plan, events);
@@ -142,7 +142,7 @@ class SidecarWiring {
                 sentinels, settings.stateDir(), checks.addresses(), planner::replan, events, clock);
         ProxyStages proxies = ProxyStages.of(context, configuration, checks, primaries, upgraded, otlp, this::stages);
         CertificateStages certificates = CertificateStages.of(context, configuration, proxies.haproxy(), later);
-        stages = new SidecarComponents(
+        stages = new Stages(
                 version,
                 clock.instant(),
                 events,
@@ -202,10 +202,10 @@ class SidecarWiring {
                 running::heartbeats);
 
         planning = new PlanLoop(plans, stages);
-        prometheus.sample(ComponentMetricsRegistrar.sampled(
+        prometheus.sample(StageMetrics.sampled(
                 stages, proxies.traefikMetrics(), certificates.orders(), published, meters));
-        ComponentMetricsRegistrar.register(stages, checks.engine(), meters);
-        series = ComponentMetricsRegistrar.series(stages, proxies.traefikMetrics());
+        StageMetrics.register(stages, checks.engine(), meters);
+        series = StageMetrics.series(stages, proxies.traefikMetrics());
         running.addAll(inOrder(context, configuration, proxies.feedback(), certificates.orders()));
         notifications.shareWith(new PeerNotificationExchange(stages.peers()::fleet, stages.peers()::publishSoon));
         notifications.resume(stages.history().openCauses());
@@ -213,7 +213,7 @@ class SidecarWiring {
     }
 
     private RegistryReplicationStage editions(
-            CommonComponentDependencies context, ConfigurationDirectory files, ConfigurationStages configuration) {
+            StageContext context, ConfigurationDirectory files, ConfigurationStages configuration) {
         return new RegistryReplicationStage(
                 files,
                 configuration.replica(),
@@ -274,7 +274,7 @@ class SidecarWiring {
 
     /** Returns all stages in the order in which they start. They stop in reverse, so each comes after those that it needs until it stops. */
     private List<Stage> inOrder(
-            CommonComponentDependencies context,
+            StageContext context,
             ConfigurationStages configuration,
             HaproxyHealthFeedback feedback,
             CertificateOrderingStage orders) {
@@ -314,7 +314,7 @@ class SidecarWiring {
 
     /** In a file of the built-in templates, HAProxy's checks know nothing that Outrider's do not. */
     private Optional<Stage> following(
-            CommonComponentDependencies context, HaproxyBackendDiscovery source, HaproxyHealthFeedback feedback) {
+            StageContext context, HaproxyBackendDiscovery source, HaproxyHealthFeedback feedback) {
         HaproxyDiscoveryStage.Followers followers = new HaproxyDiscoveryStage.Followers(
                 found -> running.followHaproxy(() -> feedback.adopt(found)),
                 checks::reported,
@@ -325,17 +325,17 @@ class SidecarWiring {
                 .map(haproxy -> new HaproxyDiscoveryStage(source, haproxy, followers, context.events()));
     }
 
-    private RouteAndCertificateCheckStage frontDoor(
-            CommonComponentDependencies context,
+    private FrontDoorStage frontDoor(
+            StageContext context,
             ConfigurationStages configuration,
             ProxyStages proxies,
             CertificateStages certificates,
             LatestPlan planned,
-            StatusEvaluationStage verdict) {
+            OverviewStage verdict) {
         RoutingDecisionLoop discovery = configuration.discovery();
         WorkerExecutor resolving = context.vertx().createSharedWorkerExecutor("name-lookups", 2);
-        return new RouteAndCertificateCheckStage(
-                new RouteAndCertificateCheckStage.Inputs(
+        return new FrontDoorStage(
+                new FrontDoorStage.Inputs(
                         planned::get,
                         proxies.outputs()::statuses,
                         configuration.poller(),
@@ -351,8 +351,8 @@ class SidecarWiring {
                         backend -> checks.health().of(backend).flatMap(BackendHealth::last),
                         checks.engine()::probeOnce,
                         checks.engine()::doubt),
-                new RouteMonitor.Inputs(
-                        proxies.haproxy().map(stage -> new BackendListenAddressesAndTraffic(stage, context.settings())),
+                new RequestPathMonitor.Inputs(
+                        proxies.haproxy().map(stage -> new HaproxyFrontends(stage, context.settings())),
                         proxies.traefikMetrics(),
                         checks.counts(),
                         () -> stages().outliers().errors(),
@@ -384,7 +384,7 @@ class SidecarWiring {
         return planning;
     }
 
-    ComponentLifecycle running() {
+    StageLifecycle running() {
         return running;
     }
 
@@ -398,7 +398,7 @@ class SidecarWiring {
 
     @Produces
     @Singleton
-    SidecarComponents stages() {
+    Stages stages() {
         return stages;
     }
 

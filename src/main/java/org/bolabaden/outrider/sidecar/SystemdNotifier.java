@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
-import org.bolabaden.outrider.report.stages.SidecarComponents;
+import org.bolabaden.outrider.report.stages.Stages;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.systemd.SdNotifySender;
 import org.bolabaden.outrider.support.time.Deadline;
@@ -14,16 +14,16 @@ final class SystemdNotifier implements SdNotifySender.Service {
     // Readiness waits at most this long for the first checks of backends that do not answer.
     private static final Duration FIRST_CHECKS = Duration.ofSeconds(2);
 
-    private final SidecarComponents stages;
+    private final Stages stages;
     private final ThreadWatchdog watchdog;
     private final Deadline firstChecks = Deadline.after(FIRST_CHECKS);
 
-    private SystemdNotifier(SidecarComponents stages, ThreadWatchdog watchdog) {
+    private SystemdNotifier(Stages stages, ThreadWatchdog watchdog) {
         this.stages = stages;
         this.watchdog = watchdog;
     }
 
-    static Optional<SdNotifySender> start(SidecarComponents stages, ThreadWatchdog watchdog) {
+    static Optional<SdNotifySender> start(Stages stages, ThreadWatchdog watchdog) {
         return SdNotifySender.start(
                 System.getenv(),
                 new SystemdNotifier(stages, watchdog),

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.bolabaden.outrider.report.stages.SidecarComponents;
+import org.bolabaden.outrider.report.stages.Stages;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.FaultTracker;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
@@ -25,7 +25,7 @@ final class ThreadWatchdog implements AutoCloseable {
     private static final Duration OWN = Duration.ofSeconds(10);
     private static final String PROBE_LOOP = "probe";
 
-    private final SidecarComponents stages;
+    private final Stages stages;
     private final List<EventLoop> loops;
     private final PeriodicWorker worker;
     private final FaultTracker<String> reported = new FaultTracker<>();
@@ -65,7 +65,7 @@ final class ThreadWatchdog implements AutoCloseable {
      *
      * @param loops the event loops, each by the name under which it is reported when stuck
      */
-    ThreadWatchdog(SidecarComponents stages, Map<String, Vertx> loops) {
+    ThreadWatchdog(Stages stages, Map<String, Vertx> loops) {
         this.stages = stages;
         this.loops = loops.entrySet().stream()
                 .map(loop -> new EventLoop(loop.getKey(), loop.getValue()))

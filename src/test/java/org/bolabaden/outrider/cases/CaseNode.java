@@ -17,18 +17,18 @@ import org.bolabaden.outrider.apply.traefik.SimulatedTraefikBeside;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.routes.NodeToNodeRequestSecret;
+import org.bolabaden.outrider.config.registry.routes.HopSecret;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.fleet.discovery.TraefikPollResult;
-import org.bolabaden.outrider.fleet.discovery.passthrough.OrphanedSniRouterStatus;
+import org.bolabaden.outrider.fleet.discovery.passthrough.OrphanedRouterStatus;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughObservedState;
 import org.bolabaden.outrider.fleet.docker.SimulatedDocker;
-import org.bolabaden.outrider.fleet.election.ActiveCopyEligibility;
-import org.bolabaden.outrider.fleet.routing.ActiveCopyEligibilityEvaluator;
+import org.bolabaden.outrider.fleet.holders.TurnEligibility;
+import org.bolabaden.outrider.fleet.routing.TurnEligibilityEvaluator;
 import org.bolabaden.outrider.fleet.routing.FleetRoutingCalculator;
 import org.bolabaden.outrider.fleet.routing.FleetRoutingInput;
 import org.bolabaden.outrider.fleet.routing.PreviousRoutingState;
@@ -75,14 +75,14 @@ final class CaseNode {
         PreviousRoutingState blank = PreviousRoutingState.of(
                 SavedRouting.NONE,
                 files,
-                new NodeToNodeRequestSecret("%032x".formatted(name.value().hashCode())),
+                new HopSecret("%032x".formatted(name.value().hashCode())),
                 now);
         this.routing = SimulatedDecisions.undecided(files, blank);
     }
 
     void turn(List<CaseNode> others, Instant now) throws IOException {
         CasePeers peers = new CasePeers(others, facts.dead);
-        Map<ActiveCopyEligibility.Of, ActiveCopyEligibility> checked = ActiveCopyEligibilityEvaluator.of(
+        Map<TurnEligibility.Of, TurnEligibility> checked = TurnEligibilityEvaluator.of(
                 routing, id -> Optional.ofNullable(health.get(id)).map(BackendHealth::verdict), facts.drains, now);
         routing = FleetRoutingCalculator.decide(
                 new FleetRoutingInput(
@@ -130,7 +130,7 @@ final class CaseNode {
                         .map(last -> last.passed().toStore())
                         .orElse(PassthroughObservedState.NONE.stored()),
                 passedRouters().stream().mapToLong(PassthroughRouters::mark).findFirst(),
-                OrphanedSniRouterStatus.NONE,
+                OrphanedRouterStatus.NONE,
                 peers.portTests(),
                 Set.of(),
                 Set.of(),

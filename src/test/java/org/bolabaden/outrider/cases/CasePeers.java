@@ -17,7 +17,7 @@ import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
 import org.bolabaden.outrider.fleet.discovery.connectivity.PassthroughPortProber;
-import org.bolabaden.outrider.fleet.election.PeerElectionReports;
+import org.bolabaden.outrider.fleet.holders.PeerHolderReports;
 import org.bolabaden.outrider.fleet.routing.FleetRoutingInput;
 import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
 import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
@@ -42,7 +42,7 @@ record CasePeers(List<CaseNode> all, Map<NodeName, Instant> dead) {
                         part(LocalRoutingReport::ages),
                         part(LocalRoutingReport::gone),
                         dead.keySet())
-                .with(new PeerElectionReports(part(report -> Optional.of(report.holders())), answering, Set.of()));
+                .with(new PeerHolderReports(part(report -> Optional.of(report.holders())), answering, Set.of()));
     }
 
     private <T> Map<NodeName, T> part(Function<LocalRoutingReport, T> of) {

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Configuration;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.routing.ExpectedServicesCalculator;
@@ -21,14 +21,14 @@ import org.bolabaden.outrider.plan.EventMutingRules;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.PlanToApply;
 import org.bolabaden.outrider.plan.ServerPlan;
-import org.bolabaden.outrider.report.siteprobes.SimulatedWays;
-import org.bolabaden.outrider.report.verdict.DiagnosticFindings;
-import org.bolabaden.outrider.report.verdict.LocalProxyObservations;
-import org.bolabaden.outrider.report.verdict.NodeState;
-import org.bolabaden.outrider.report.verdict.RouteHealthObservation;
-import org.bolabaden.outrider.report.verdict.ServiceHostNameIndex;
-import org.bolabaden.outrider.report.verdict.Verdict;
-import org.bolabaden.outrider.report.verdict.VerdictInput;
+import org.bolabaden.outrider.report.frontdoor.SimulatedWays;
+import org.bolabaden.outrider.report.overview.DiagnosedCauses;
+import org.bolabaden.outrider.report.overview.LocalProxyObservations;
+import org.bolabaden.outrider.report.overview.NodeState;
+import org.bolabaden.outrider.report.overview.PathObservation;
+import org.bolabaden.outrider.report.overview.ServiceHostNameIndex;
+import org.bolabaden.outrider.report.overview.Overview;
+import org.bolabaden.outrider.report.overview.OverviewInput;
 import org.bolabaden.outrider.support.cause.Cause;
 
 /** Gathers a node's state at the end of a case, and prints the product's verdict on it. */
@@ -36,7 +36,7 @@ record CaseVerdict(CaseNode node, Collection<CaseNode> fleet, CaseFacts facts, I
     /** Returns the headline, the causes, and the condition of each service with the plan for its backends. */
     String text(TraefikConfig written) {
         NodeState state = state(written);
-        Verdict verdict = Verdict.of(state, Set.of());
+        Overview verdict = Overview.of(state, Set.of());
         List<String> lines = new ArrayList<>(List.of(verdict.condition().symbol() + " " + verdict.headline()));
         for (Cause cause : verdict.causes()) {
             lines.addAll(List.of("", cause.condition().symbol() + " " + cause.sentence()));
@@ -62,7 +62,7 @@ record CaseVerdict(CaseNode node, Collection<CaseNode> fleet, CaseFacts facts, I
     private NodeState state(TraefikConfig written) {
         Configuration running = node.routing().running();
         Plan plan = ExpectedServicesCalculator.of(node.plan());
-        List<RouteHealthObservation> ways = new SimulatedWays()
+        List<PathObservation> ways = new SimulatedWays()
                 .watch(
                         new PlanToApply(node.plan(), running, false, false, now, 0),
                         node.traefik(),
@@ -87,7 +87,7 @@ record CaseVerdict(CaseNode node, Collection<CaseNode> fleet, CaseFacts facts, I
         return !facts.failingAtTheProxy.contains(host)
                 && node.plan().services().values().stream()
                         .filter(one -> host.isEmpty()
-                                ? one.service().section() == ServicesYamlSection.TCP
+                                ? one.service().section() == RegistrySection.TCP
                                 : ServiceHostNameIndex.of(one.service()).anyMatch(host::equals))
                         .allMatch(one -> one.servers().stream()
                                 .anyMatch(server -> server.serving()
@@ -97,27 +97,27 @@ record CaseVerdict(CaseNode node, Collection<CaseNode> fleet, CaseFacts facts, I
                                                 .alive()));
     }
 
-    private VerdictInput.OfNode contact(NodeName name) {
+    private OverviewInput.OfNode contact(NodeName name) {
         boolean dead = facts.dead.containsKey(name);
-        return new VerdictInput.OfNode(
+        return new OverviewInput.OfNode(
                 name.value(),
-                dead ? VerdictInput.Contact.SILENT : VerdictInput.Contact.ANSWERS,
+                dead ? OverviewInput.Contact.SILENT : OverviewInput.Contact.ANSWERS,
                 facts.dead.getOrDefault(name, now),
                 dead ? "no connection" : "",
                 Map.of(),
                 facts.drains.ofNode(name::equals));
     }
 
-    private DiagnosticFindings findings(Plan plan) {
+    private DiagnosedCauses findings(Plan plan) {
         if (node.routing().discovered().isEmpty()) {
-            return DiagnosticFindings.NONE;
+            return DiagnosedCauses.NONE;
         }
-        List<VerdictInput.OfName> labels = fleet.stream()
+        List<OverviewInput.OfName> labels = fleet.stream()
                 .flatMap(owner -> SimulatedDecisions.labelFaults(owner.routing()).stream()
                         .map(fault ->
-                                new VerdictInput.OfName(fault, owner.name.value(), servicesAt(fault.host(), plan))))
+                                new OverviewInput.OfName(fault, owner.name.value(), servicesAt(fault.host(), plan))))
                 .toList();
-        return new DiagnosticFindings(SimulatedDecisions.findings(node.routing(), now), labels, Map.of());
+        return new DiagnosedCauses(SimulatedDecisions.findings(node.routing(), now), labels, Map.of());
     }
 
     private static List<String> servicesAt(String host, Plan plan) {

@@ -23,7 +23,7 @@ import org.bolabaden.outrider.config.registry.values.Weight;
 import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeResult;
-import org.bolabaden.outrider.health.verdicts.BusyOrDeadProber;
+import org.bolabaden.outrider.health.verdicts.BusyBackendProber;
 import org.bolabaden.outrider.health.verdicts.CheckInterval;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.health.verdicts.HealthTracker.Judgement;
@@ -58,7 +58,7 @@ class HealthEventReporterTest {
                                     .reason("seen")),
             new NobodyElsewhere(),
             ReducedCheckFrequencyPolicy.CLOSE,
-            BusyOrDeadProber.NONE);
+            BusyBackendProber.NONE);
     private final HealthEventReporter reports =
             new HealthEventReporter(events::add, () -> registry, () -> Drains.NONE, Set::of, board, () -> now);
 

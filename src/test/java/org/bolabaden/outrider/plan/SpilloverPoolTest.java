@@ -9,10 +9,10 @@ import java.util.Optional;
 import org.bolabaden.outrider.config.registry.DiscoveredServices;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.ForwardingRouterSettings;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
+import org.bolabaden.outrider.config.registry.routes.HopRouterSettings;
+import org.bolabaden.outrider.config.registry.routes.HopConfig;
 import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
-import org.bolabaden.outrider.config.registry.routes.TrustedNodeToNodeRequestSecrets;
+import org.bolabaden.outrider.config.registry.routes.HopSecrets;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.Weight;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class SpilloverPoolTest {
     private static final Service SHOP = DiscoveredServices.of("shop.example.org")
-            .by(ForwardingRouterSettings.HopKind.PROXY)
+            .by(HopRouterSettings.HopKind.PROXY)
             .here("node1", "https://10.8.0.1")
             .at("node2", "https://10.8.0.2")
             .build();
@@ -42,8 +42,8 @@ class SpilloverPoolTest {
                 Optional.empty(),
                 Map.of(),
                 false,
-                new PoolBalanceAndCheckOptions(true, true, true, false, false, false, false));
-        NodeForwardingConfig.Listener hop = new NodeForwardingConfig.Listener(
+                new PoolOptions(true, true, true, false, false, false, false));
+        HopConfig.Listener hop = new HopConfig.Listener(
                 new Endpoint("127.0.0.1", 1),
                 "key",
                 Optional.empty(),
@@ -51,13 +51,13 @@ class SpilloverPoolTest {
                 List.of(node(2)),
                 List.of(),
                 List.of());
-        NodeForwardingConfig forwarding = new NodeForwardingConfig(
+        HopConfig forwarding = new HopConfig(
                         Optional.of(hop),
                         List.of(),
                         List.of(),
                         "",
                         TraefikEntryPointNames.UNKNOWN,
-                        TrustedNodeToNodeRequestSecrets.NONE)
+                        HopSecrets.NONE)
                 .withWaysBack(Map.of(SHOP.name(), List.of(node(1))));
 
         assertThat(SpilloverPool.of(plan, forwarding).flatMap(pool -> pool.servers().stream()))
@@ -65,9 +65,9 @@ class SpilloverPoolTest {
                 .containsExactly(100, inHaproxy);
     }
 
-    private static NodeForwardingConfig.Target node(int number) {
+    private static HopConfig.Target node(int number) {
         URI edge = URI.create("https://10.8.0." + number);
-        return new NodeForwardingConfig.Target(
+        return new HopConfig.Target(
                 new NodeName("node" + number), EntryPointScheme.HTTPS, edge, Endpoint.of(edge));
     }
 }

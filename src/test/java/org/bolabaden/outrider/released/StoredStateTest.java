@@ -12,7 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshotFile;
-import org.bolabaden.outrider.fleet.missing.MissingServicesFile;
+import org.bolabaden.outrider.fleet.gone.GoneFile;
 import org.bolabaden.outrider.fleet.peers.NodeReportJson;
 import org.bolabaden.outrider.fleet.peers.PeerReportsFile;
 import org.bolabaden.outrider.fleet.peers.Peers;
@@ -100,7 +100,7 @@ class StoredStateTest {
     @Test
     void goneAndForgottenNamesAreWrittenBackUnchanged() throws Exception {
         StoredFiles.assertReleasedAreWrittenBack(
-                "gone.json", scratch, (from, to) -> MissingServicesFile.write(to, MissingServicesFile.read(from)));
+                "gone.json", scratch, (from, to) -> GoneFile.write(to, GoneFile.read(from)));
     }
 
     @Test

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.bolabaden.outrider.apply.haproxy.sync.SimulatedDriver;
-import org.bolabaden.outrider.apply.render.check.CandidateConfigFile;
+import org.bolabaden.outrider.apply.render.check.CandidateOutput;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
@@ -115,7 +115,7 @@ final class Process implements SimulatedMachine {
     }
 
     @Override
-    public List<String> judge(List<CandidateConfigFile> candidates) {
+    public List<String> judge(List<CandidateOutput> candidates) {
         List<String> problems = new ArrayList<>();
         candidates.forEach(
                 candidate -> problems.addAll(HaproxyFile.parse(candidate.text()).problems()));

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.bolabaden.outrider.apply.haproxy.sync.SimulatedDriver;
-import org.bolabaden.outrider.apply.render.check.CandidateConfigFile;
+import org.bolabaden.outrider.apply.render.check.CandidateOutput;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
@@ -48,7 +48,7 @@ public interface SimulatedMachine extends EventSink {
     void probe(Backend backend, Consumer<ProbeResult> answer);
 
     /** What HAProxy has against those files. */
-    List<String> judge(List<CandidateConfigFile> candidates);
+    List<String> judge(List<CandidateOutput> candidates);
 
     /** Who is offered, as it is on the disk. */
     Map<ServiceName, Primary> primaries();

@@ -18,13 +18,13 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.sync.SimulatedDriver;
-import org.bolabaden.outrider.apply.render.ConfigFileUpdateLoop;
-import org.bolabaden.outrider.apply.render.ConfigFileUpdater;
+import org.bolabaden.outrider.apply.render.OutputUpdateLoop;
+import org.bolabaden.outrider.apply.render.OutputUpdater;
 import org.bolabaden.outrider.apply.render.RenderSchedule;
-import org.bolabaden.outrider.apply.render.RenderedFileStatus;
+import org.bolabaden.outrider.apply.render.OutputStatus;
 import org.bolabaden.outrider.apply.render.SimulatedOutputs;
-import org.bolabaden.outrider.apply.render.check.RenderedConfigCheck;
-import org.bolabaden.outrider.apply.render.model.RouterCoexistenceRulesProvider;
+import org.bolabaden.outrider.apply.render.check.OutputCheck;
+import org.bolabaden.outrider.apply.render.model.RouterPlanner;
 import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Registry;
@@ -46,7 +46,7 @@ import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.outliers.OutlierDetectionResult;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;
 import org.bolabaden.outrider.health.verdicts.BackendVerdictChange;
-import org.bolabaden.outrider.health.verdicts.BusyOrDeadProber;
+import org.bolabaden.outrider.health.verdicts.BusyBackendProber;
 import org.bolabaden.outrider.health.verdicts.HealthEvents;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.health.verdicts.HealthTracker.Judgement;
@@ -81,15 +81,15 @@ public final class SimulatedSidecar {
     private final SimulatedDriver driver;
     private final SimulatedProbes probes;
     private final ProcessRunner commands = new ProcessRunner();
-    private final ConfigFileUpdater outputs;
+    private final OutputUpdater outputs;
     private final Planner maker;
     private final SimulatedLoop applying;
     private final SimulatedLoop cutting;
     private final SimulatedLoop writing;
     private RenderSchedule pace;
-    private Optional<ConfigFileUpdateLoop.Wanted> wanted = Optional.empty();
+    private Optional<OutputUpdateLoop.Wanted> wanted = Optional.empty();
     private Optional<PlanToApply> planned = Optional.empty();
-    private List<RenderedFileStatus> statuses = List.of();
+    private List<OutputStatus> statuses = List.of();
     private long sequence;
     private boolean planning;
     private long wake;
@@ -120,7 +120,7 @@ public final class SimulatedSidecar {
                 this::changed,
                 probes,
                 ReducedCheckFrequencyPolicy.CLOSE,
-                BusyOrDeadProber.NONE);
+                BusyBackendProber.NONE);
         peers = new SimulatedPeers(machine, settings.stateDir(), this::planSoon);
         drains = new DrainManager(settings.stateDir(), settings.node(), () -> peers, machine, machine.clock());
         reports = new HealthEventReporter(
@@ -142,7 +142,7 @@ public final class SimulatedSidecar {
                 settings.stateDir().resolve("outputs"),
                 machine.has(Mistake.WRITES_UNVALIDATED)
                         ? Map.of()
-                        : Map.of(ProxyKind.HAPROXY, (RenderedConfigCheck) machine::judge),
+                        : Map.of(ProxyKind.HAPROXY, (OutputCheck) machine::judge),
                 Map.of(ProxyKind.HAPROXY, driver.reload()),
                 commands,
                 machine,
@@ -190,7 +190,7 @@ public final class SimulatedSidecar {
         };
     }
 
-    /** Begins the work, in the order of {@code ComponentLifecycle.start}. */
+    /** Begins the work, in the order of {@code StageLifecycle.start}. */
     public void start() {
         probes.start(board);
         board.replace(running().registry().backends());
@@ -207,7 +207,7 @@ public final class SimulatedSidecar {
         peers.follow(running());
     }
 
-    /** Ends the work as {@code ComponentLifecycle.stop} does. */
+    /** Ends the work as {@code StageLifecycle.stop} does. */
     public void stop() {
         stopped = true;
         probes.stop();
@@ -289,13 +289,13 @@ public final class SimulatedSidecar {
             return;
         }
         reports.planned(planned.map(PlanToApply::plan).orElse(Plan.EMPTY), change.plan());
-        ConfigFileUpdateLoop.Wanted next = new ConfigFileUpdateLoop.Wanted(
+        OutputUpdateLoop.Wanted next = new OutputUpdateLoop.Wanted(
                 change.running().settings(),
                 change.running().registry().version(),
                 driver.withAddresses(change.plan()),
                 change.undecided(),
                 false);
-        ConfigFileUpdateLoop.Wanted last = wanted.orElse(null);
+        OutputUpdateLoop.Wanted last = wanted.orElse(null);
         pace = pace.wanted(
                 !next.sameConfiguration(last) || !next.samePrimaries(last), next.undecided(), machine.nanos());
         wanted = Optional.of(next);
@@ -324,12 +324,12 @@ public final class SimulatedSidecar {
             return left;
         }
         pace = pace.ran(machine.nanos());
-        ConfigFileUpdateLoop.Wanted now = wanted.get();
+        OutputUpdateLoop.Wanted now = wanted.get();
         statuses = outputs.apply(
                 now.settings().templates(),
                 TemplateModelBuilder.of(
-                        now.settings(), now.registryVersion(), now.plan(), RouterCoexistenceRulesProvider.EMPTY),
-                ConfigFileUpdater.Mode.NORMAL);
+                        now.settings(), now.registryVersion(), now.plan(), RouterPlanner.EMPTY),
+                OutputUpdater.Mode.NORMAL);
         driver.applier().filesWritten(now.plan().sequence());
         applying.wake();
         return pace.due() - machine.nanos();
@@ -422,7 +422,7 @@ public final class SimulatedSidecar {
     }
 
     /** How the outputs stand. */
-    public List<RenderedFileStatus> statuses() {
+    public List<OutputStatus> statuses() {
         return statuses;
     }
 

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.UpstreamTls;
+import org.bolabaden.outrider.config.registry.BackendTls;
 import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.checks.HttpVersion;
 import org.bolabaden.outrider.config.registry.checks.HttpStatusRanges;
@@ -28,7 +28,7 @@ import org.bolabaden.outrider.health.probe.protocols.NextProberAction;
 import org.bolabaden.outrider.health.probe.protocols.Prober;
 import org.bolabaden.outrider.health.verdicts.CheckInterval;
 import org.bolabaden.outrider.health.verdicts.ReducedCheckFrequencyPolicy;
-import org.bolabaden.outrider.health.verdicts.BusyOrDeadProber;
+import org.bolabaden.outrider.health.verdicts.BusyBackendProber;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.health.verdicts.NobodyElsewhere;
 import org.bolabaden.outrider.health.verdicts.RiseFallThresholds;
@@ -87,7 +87,7 @@ public class HotPath {
                 false,
                 Weight.DEFAULT,
                 Optional.empty(),
-                UpstreamTls.DEFAULT,
+                BackendTls.DEFAULT,
                 check);
     }
 
@@ -110,7 +110,7 @@ public class HotPath {
                 random::nextDouble,
                 change -> {},
                 new NobodyElsewhere(),
-                ReducedCheckFrequencyPolicy.CLOSE,BusyOrDeadProber.NONE);
+                ReducedCheckFrequencyPolicy.CLOSE,BusyBackendProber.NONE);
         board.replace(List.of(backend));
         passed = new ProbeResult(
                 Instant.now(),

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
-import org.bolabaden.outrider.apply.proxyfiles.RouterAndCertificateWriter;
+import org.bolabaden.outrider.apply.proxyfiles.ProxyFileWriter;
 import org.bolabaden.outrider.config.registry.settings.CertificatePaths;
 import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
@@ -25,7 +25,7 @@ final class CertificateDeployer {
     private static final Duration COMPARE_AGAIN = Duration.ofSeconds(30);
     private static final int HTTPS = 443;
 
-    private final RouterAndCertificateWriter files;
+    private final ProxyFileWriter files;
     private final Optional<Path> traefikOutput;
     private final int traefikPort;
     private final Optional<Path> haproxy;
@@ -42,7 +42,7 @@ final class CertificateDeployer {
      *
      * @param worker the process id of HAProxy's worker; empty while it does not answer
      */
-    CertificateDeployer(NodeSettings settings, RouterAndCertificateWriter files, Supplier<Optional<Long>> worker) {
+    CertificateDeployer(NodeSettings settings, ProxyFileWriter files, Supplier<Optional<Long>> worker) {
         this.files = files;
         this.traefikOutput = CertificatePaths.traefikOutput(settings);
         this.traefikPort = settings.discovery()

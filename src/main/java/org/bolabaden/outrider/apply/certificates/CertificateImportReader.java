@@ -96,7 +96,7 @@ final class CertificateImportReader {
         pairs.found().forEach(one -> found.put(one, pairs.fileOf(one)));
         refused.keySet().removeIf(this::isUnpacked);
         refused.putAll(pairs.refused());
-        MissingChainOrCertificateFinder gaps = new MissingChainOrCertificateFinder(directory, texts, pairs);
+        IncompleteImportFinder gaps = new IncompleteImportFinder(directory, texts, pairs);
         gaps.lonelyKeys(refused.keySet())
                 .forEach(file ->
                         refused.put(file, "no certificate in the directory belongs to its key; add the certificate"));

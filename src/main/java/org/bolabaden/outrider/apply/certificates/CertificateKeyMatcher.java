@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
+import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 import org.bolabaden.outrider.fleet.certificates.CertificateOrigin;
 import org.bolabaden.outrider.fleet.certificates.UnusableCertificateException;
 
@@ -77,7 +77,7 @@ final class CertificateKeyMatcher {
      */
     private static boolean isLeaf(X509Certificate one) {
         return (one.getBasicConstraints() < 0 && !isOldRoot(one))
-                || CertificateDomains.in(one).isPresent()
+                || CertificateNames.in(one).isPresent()
                 || (one.getKeyUsage() == null
                         && HOST_AS_NAME
                                 .matcher(one.getSubjectX500Principal().getName())

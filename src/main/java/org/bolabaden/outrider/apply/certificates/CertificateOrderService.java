@@ -3,7 +3,7 @@ package org.bolabaden.outrider.apply.certificates;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
+import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 
 /** The part that orders certificates, as the other stages use it. No method may block. */
 public interface CertificateOrderService {
@@ -16,9 +16,9 @@ public interface CertificateOrderService {
      * @param skipped true if no certificate is expected for these names; the state says why
      */
     record Order(
-            CertificateDomains names, String state, Optional<Instant> due, Optional<Failure> failure, boolean skipped) {
+            CertificateNames names, String state, Optional<Instant> due, Optional<Failure> failure, boolean skipped) {
         /** Creates the order of a certificate that is expected. */
-        public Order(CertificateDomains names, String state, Optional<Instant> due, Optional<Failure> failure) {
+        public Order(CertificateNames names, String state, Optional<Instant> due, Optional<Failure> failure) {
             this(names, state, due, failure, false);
         }
     }
@@ -38,5 +38,5 @@ public interface CertificateOrderService {
      * @param name a host name; empty: every set
      * @return the sets that will be ordered
      */
-    List<CertificateDomains> renew(Optional<String> name);
+    List<CertificateNames> renew(Optional<String> name);
 }

@@ -7,7 +7,7 @@ import java.util.Comparator;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
-import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
+import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
 
 /**
@@ -39,9 +39,9 @@ public final class CertificateRanking {
     }
 
     /** Returns the best certificate for each set of names. */
-    public static SortedMap<CertificateDomains, CertificateMetadata> of(
+    public static SortedMap<CertificateNames, CertificateMetadata> of(
             Collection<CertificateMetadata> all, Instant now) {
-        SortedMap<CertificateDomains, CertificateMetadata> winners = new TreeMap<>();
+        SortedMap<CertificateNames, CertificateMetadata> winners = new TreeMap<>();
         all.forEach(one -> winners.merge(one.names(), one, BinaryOperator.maxBy(at(now))));
         return winners;
     }

@@ -11,7 +11,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
+import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
 import org.bolabaden.outrider.fleet.certificates.NodeCertificateInventory;
 import org.bolabaden.outrider.fleet.certificates.UnusableCertificateException;
@@ -31,8 +31,8 @@ final class CertificateStore {
     private final Path directory;
     private final EventSink events;
     private final FailureReportingStateWriter disk;
-    private final SortedMap<CertificateDomains, CertificateWithKey> held = new TreeMap<>();
-    private final Set<CertificateDomains> unsaved = new TreeSet<>();
+    private final SortedMap<CertificateNames, CertificateWithKey> held = new TreeMap<>();
+    private final Set<CertificateNames> unsaved = new TreeSet<>();
     private volatile List<CertificateWithKey> all = List.of();
 
     /**
@@ -139,7 +139,7 @@ final class CertificateStore {
 
     private void writeUnsaved() throws IOException {
         DurableDirectory.makePrivate(directory);
-        for (CertificateDomains names : unsaved) {
+        for (CertificateNames names : unsaved) {
             Path file = directory.resolve(PemBundleCodec.fileName(names));
             CertificateWithKey certificate = held.get(names);
             if (certificate == null) {

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.proxyfiles.RouterAndCertificateWriter;
+import org.bolabaden.outrider.apply.proxyfiles.ProxyFileWriter;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Stage;
@@ -49,7 +49,7 @@ public final class CertificateSyncStage implements Stage, FleetCertificateReposi
      */
     public CertificateSyncStage(
             PeerCertificateSource peers,
-            RouterAndCertificateWriter files,
+            ProxyFileWriter files,
             Supplier<Optional<Long>> haproxyWorker,
             Runnable reportListener,
             Runnable orderer,

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.proxyfiles.RouterAndCertificateWriter;
+import org.bolabaden.outrider.apply.proxyfiles.ProxyFileWriter;
 import org.bolabaden.outrider.config.registry.settings.CertificateSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
@@ -45,7 +45,7 @@ final class CertificateSyncWorker implements AutoCloseable {
      */
     record Surroundings(
             PeerCertificateSource peers,
-            RouterAndCertificateWriter files,
+            ProxyFileWriter files,
             Supplier<Set<String>> hosts,
             Supplier<Optional<Long>> haproxyWorker,
             Runnable changed,

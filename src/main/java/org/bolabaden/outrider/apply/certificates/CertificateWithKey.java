@@ -5,7 +5,7 @@ import java.security.cert.CertificateEncodingException;
 import java.security.cert.X509Certificate;
 import java.util.HexFormat;
 import java.util.List;
-import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
+import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
 import org.bolabaden.outrider.fleet.certificates.CertificateOrigin;
 import org.bolabaden.outrider.fleet.certificates.UnusableCertificateException;
@@ -41,7 +41,7 @@ public final class CertificateWithKey {
             throw new UnusableCertificateException("there is no certificate");
         }
         X509Certificate leaf = chain.getFirst();
-        CertificateDomains names = CertificateDomains.require(leaf);
+        CertificateNames names = CertificateNames.require(leaf);
         CertificateValidator.requireServable(chain, key);
         try {
             StringBuilder text = new StringBuilder();

@@ -8,7 +8,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.bolabaden.outrider.apply.proxyfiles.ProxyCertificate;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
+import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 import org.bolabaden.outrider.fleet.certificates.CertificateOrigin;
 import org.bolabaden.outrider.fleet.certificates.UnusableCertificateException;
 import org.bolabaden.outrider.support.files.Sha256;
@@ -65,7 +65,7 @@ final class PemBundleCodec {
     }
 
     /** Returns the file name for a set of names. A renewal gets the same name, so that it replaces the file. */
-    static String fileName(CertificateDomains names) {
+    static String fileName(CertificateNames names) {
         String first = PrintableText.beginning(names.names().getFirst().replace('*', '_'), 100);
         byte[] hash = Sha256.digest().digest(names.toString().getBytes(StandardCharsets.US_ASCII));
         return "for-" + first + "-" + HexFormat.of().formatHex(hash, 0, 8) + ".pem";

@@ -7,9 +7,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
-import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
+import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 
 /** Lists the host names for which this node's proxy terminates TLS. */
 public final class TlsHostNames {
@@ -21,10 +21,10 @@ public final class TlsHostNames {
      */
     public static Set<String> of(Registry registry) {
         return registry.services().values().stream()
-                .filter(service -> service.section() == ServicesYamlSection.HTTP)
+                .filter(service -> service.section() == RegistrySection.HTTP)
                 .flatMap(TlsHostNames::of)
                 .map(name -> name.toLowerCase(Locale.ROOT))
-                .filter(name -> name.contains(".") && CertificateDomains.isName(name))
+                .filter(name -> name.contains(".") && CertificateNames.isName(name))
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 

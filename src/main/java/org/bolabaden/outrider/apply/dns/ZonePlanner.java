@@ -29,11 +29,11 @@ public final class ZonePlanner {
     private static final Comparator<ZoneRecord> ORDER = Comparator.comparing(ZoneRecord::id);
 
     private final DesiredRecords wanted;
-    private final TtlAndCloudflareProxyPolicy records;
+    private final RecordAttributePolicy records;
 
     private ZonePlanner(DesiredRecords wanted, List<ZoneRecord> all) {
         this.wanted = wanted;
-        this.records = new TtlAndCloudflareProxyPolicy(
+        this.records = new RecordAttributePolicy(
                 wanted, all.stream().sorted(ORDER).toList());
     }
 

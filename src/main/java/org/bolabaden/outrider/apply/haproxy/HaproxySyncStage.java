@@ -18,7 +18,7 @@ import org.bolabaden.outrider.apply.haproxy.sessions.NonPrimarySessionCloser;
 import org.bolabaden.outrider.apply.haproxy.sessions.OldWorkerSessionLimitEnforcer;
 import org.bolabaden.outrider.apply.haproxy.sessions.PrimarySwitchListener;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
-import org.bolabaden.outrider.apply.haproxy.socket.ClockAndSleeper;
+import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
 import org.bolabaden.outrider.apply.haproxy.socket.MasterSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
@@ -26,10 +26,10 @@ import org.bolabaden.outrider.apply.haproxy.socket.SocketAdminAccessStatus;
 import org.bolabaden.outrider.apply.haproxy.socket.SocketMisconfiguration;
 import org.bolabaden.outrider.apply.haproxy.socket.StaleSocketDetector;
 import org.bolabaden.outrider.apply.haproxy.sync.ConfigMismatchWarnings;
-import org.bolabaden.outrider.apply.haproxy.sync.DesiredAndActualState;
+import org.bolabaden.outrider.apply.haproxy.sync.ReconcileSnapshot;
 import org.bolabaden.outrider.apply.haproxy.sync.DryRunServerStates;
 import org.bolabaden.outrider.apply.haproxy.sync.HaproxyReconcileLoop;
-import org.bolabaden.outrider.apply.haproxy.sync.ManagedAndUnmatchedServices;
+import org.bolabaden.outrider.apply.haproxy.sync.ManagedServices;
 import org.bolabaden.outrider.apply.haproxy.sync.ReconcileMetricsListener;
 import org.bolabaden.outrider.apply.haproxy.sync.ServerOverridesBeforeRestart;
 import org.bolabaden.outrider.apply.haproxy.traffic.BalancingConfigReader;
@@ -40,7 +40,7 @@ import org.bolabaden.outrider.apply.haproxy.traffic.TrafficCountersListener;
 import org.bolabaden.outrider.apply.haproxy.traffic.TrafficMetrics;
 import org.bolabaden.outrider.config.registry.BackendAction;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
@@ -62,7 +62,7 @@ public final class HaproxySyncStage implements Stage, DiagnosticsProvider {
     private final HaproxyReconcileLoop applier;
     private final PassiveChecks passiveChecks;
     private final BackendSessionCounter sessions;
-    private final Set<ServicesYamlSection> unrendered;
+    private final Set<RegistrySection> unrendered;
     private final HaproxyRequestCounter requests;
     // True if HAProxy is the only proxy for which files are rendered.
     private final boolean onlyProxy;
@@ -93,7 +93,7 @@ public final class HaproxySyncStage implements Stage, DiagnosticsProvider {
                         _ -> ours.stream().anyMatch(NodeSettings.Template::isBuiltinOrCopy))
                 .map(reachable -> new OldWorkerSessionLimitEnforcer(runtime, reachable, events));
         sessionShutdown = new NonPrimarySessionCloser(
-                runtime, master, sweep, events, listeners.switches(), Clock.systemUTC(), ClockAndSleeper.SYSTEM);
+                runtime, master, sweep, events, listeners.switches(), Clock.systemUTC(), Ticker.SYSTEM);
         applier = new HaproxyReconcileLoop(
                 runtime,
                 new HaproxyConfigLocator(
@@ -104,11 +104,11 @@ public final class HaproxySyncStage implements Stage, DiagnosticsProvider {
                 listeners.applier(),
                 listeners.meeting(),
                 sessionShutdown,
-                ClockAndSleeper.SYSTEM);
+                Ticker.SYSTEM);
         if (settings.haproxy().observed()) {
             applier.onlyObserve();
         }
-        unrendered = ManagedAndUnmatchedServices.unrendered(settings.templates());
+        unrendered = ManagedServices.unrendered(settings.templates());
         passiveChecks = new PassiveChecks(runtime, applier, listeners.traffic(), events);
         sessions = new BackendSessionCounter(runtime, master, applier);
         requests = new HaproxyRequestCounter(runtime, applier);
@@ -159,7 +159,7 @@ public final class HaproxySyncStage implements Stage, DiagnosticsProvider {
 
     /** Returns the health checks in the user's files, as far as these have been read. */
     public HaproxyCheckTimings writtenChecks() {
-        return applier.comparison().map(DesiredAndActualState::checks).orElse(HaproxyCheckTimings.NONE);
+        return applier.comparison().map(ReconcileSnapshot::checks).orElse(HaproxyCheckTimings.NONE);
     }
 
     /** Returns true if HAProxy was asked and does not answer. */
@@ -200,7 +200,7 @@ public final class HaproxySyncStage implements Stage, DiagnosticsProvider {
 
     /** Returns the plan that was sent to HAProxy last. */
     public Optional<Plan> lastPlan() {
-        return applier.comparison().map(DesiredAndActualState::plan);
+        return applier.comparison().map(ReconcileSnapshot::plan);
     }
 
     /** Returns the counter of the clients' requests. */
@@ -253,13 +253,13 @@ public final class HaproxySyncStage implements Stage, DiagnosticsProvider {
     }
 
     /** Returns which services are steered in a hand-written haproxy.cfg. */
-    public ManagedAndUnmatchedServices steering() {
+    public ManagedServices steering() {
         if (applier.socketFault().isPresent()) {
-            return ManagedAndUnmatchedServices.NONE;
+            return ManagedServices.NONE;
         }
         return applier.comparison()
-                .map(compared -> ManagedAndUnmatchedServices.of(compared, unrendered))
-                .orElse(ManagedAndUnmatchedServices.NONE);
+                .map(compared -> ManagedServices.of(compared, unrendered))
+                .orElse(ManagedServices.NONE);
     }
 
     /** Returns what differs between services.yaml and a hand-written haproxy.cfg. */

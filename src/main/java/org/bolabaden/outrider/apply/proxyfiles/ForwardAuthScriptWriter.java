@@ -8,20 +8,20 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import org.bolabaden.outrider.apply.render.check.CandidateConfigFile;
-import org.bolabaden.outrider.apply.render.check.RenderedConfigCheck;
+import org.bolabaden.outrider.apply.render.check.CandidateOutput;
+import org.bolabaden.outrider.apply.render.check.OutputCheck;
 import org.bolabaden.outrider.support.files.AtomicFile;
 
 /**
  * Writes the Lua script for forward authentication beside each file that loads it, before the file is validated.
  * HAProxy cannot ask another server about a request without a script.
  */
-public final class ForwardAuthScriptWriter implements RenderedConfigCheck {
+public final class ForwardAuthScriptWriter implements OutputCheck {
     private static final String FILE = "outrider-auth.lua";
 
     @Override
-    public List<String> problems(List<CandidateConfigFile> candidates) {
-        for (CandidateConfigFile candidate : candidates) {
+    public List<String> problems(List<CandidateOutput> candidates) {
+        for (CandidateOutput candidate : candidates) {
             try {
                 if (candidate.text().contains("\n  lua-load " + FILE)) {
                     keep(candidate.file().resolveSibling(FILE));

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.apply.render.check.CandidateConfigFile;
-import org.bolabaden.outrider.apply.render.check.RenderedConfigCheck;
+import org.bolabaden.outrider.apply.render.check.CandidateOutput;
+import org.bolabaden.outrider.apply.render.check.OutputCheck;
 import org.bolabaden.outrider.config.registry.settings.CertificatePaths;
 import org.bolabaden.outrider.support.files.AtomicFile;
 import org.bolabaden.outrider.support.files.DirectoryListing;
@@ -30,12 +30,12 @@ public final class HaproxyCertificateDirectory {
     private HaproxyCertificateDirectory() {}
 
     /** Returns a check that creates the directory before HAProxy validates a file that names it. */
-    public static RenderedConfigCheck check() {
+    public static OutputCheck check() {
         return candidates ->
                 candidates.stream().flatMap(one -> prepare(one).stream()).toList();
     }
 
-    private static Optional<String> prepare(CandidateConfigFile candidate) {
+    private static Optional<String> prepare(CandidateOutput candidate) {
         Path output = candidate.template().output().toAbsolutePath().normalize();
         Path directory = output.resolveSibling(CertificatePaths.HAPROXY_DIRECTORY);
         String named = " crt " + ProxyConfigQuoting.haproxy(directory.toString()) + " ";

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.support.files.AtomicFile;
 import org.bolabaden.outrider.support.files.DurableDirectory;
-import org.bolabaden.outrider.support.secret.FileOwnerAndMode;
+import org.bolabaden.outrider.support.secret.FileOwnership;
 
 /**
  * Decides who may read the keys in a proxy's directory. The proxy often runs as another user than Outrider, so the
@@ -49,7 +49,7 @@ record PrivateKeyFilePermissions(Optional<Integer> group, boolean closed) {
      */
     static PrivateKeyFilePermissions beside(Path rendered) throws IOException {
         PrivateKeyFilePermissions ofDirectory = of(Objects.requireNonNull(rendered.getParent()));
-        return FileOwnerAndMode.of(rendered)
+        return FileOwnership.of(rendered)
                 .filter(found -> (found.mode() & (GROUP_READS | OTHERS_READ)) == GROUP_READS)
                 .map(found -> new PrivateKeyFilePermissions(Optional.of(found.groupId()), ofDirectory.closed))
                 .orElse(ofDirectory);

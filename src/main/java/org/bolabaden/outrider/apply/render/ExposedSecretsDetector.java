@@ -8,7 +8,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.render.model.HopModel;
-import org.bolabaden.outrider.apply.render.model.PeerForwardingRouter;
+import org.bolabaden.outrider.apply.render.model.HopRouter;
 import org.bolabaden.outrider.apply.render.model.SiteModel;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.support.secret.SecretFile;
@@ -77,7 +77,7 @@ final class ExposedSecretsDetector {
      */
     private static Stream<String> rules(TemplateModel model) {
         return Stream.of(
-                        model.edgeRouters().stream().map(PeerForwardingRouter::rule),
+                        model.edgeRouters().stream().map(HopRouter::rule),
                         model.hop().closed().stream().map(HopModel.Refusal::rule),
                         model.http().stream().map(service -> service.routers().rule()))
                 .flatMap(rules -> rules);

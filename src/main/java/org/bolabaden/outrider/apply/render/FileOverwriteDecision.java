@@ -3,8 +3,8 @@ package org.bolabaden.outrider.apply.render;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import org.bolabaden.outrider.apply.render.store.RenderedConfigText;
-import org.bolabaden.outrider.apply.render.store.RenderedFileState;
+import org.bolabaden.outrider.apply.render.store.OutputText;
+import org.bolabaden.outrider.apply.render.store.OutputState;
 import org.bolabaden.outrider.support.files.FileContent;
 
 /**
@@ -13,7 +13,7 @@ import org.bolabaden.outrider.support.files.FileContent;
  */
 sealed interface FileOverwriteDecision {
     /** The output file already has the rendered text. */
-    record Settled(RenderedConfigText rendered, RenderedFileState record) implements FileOverwriteDecision {}
+    record Settled(OutputText rendered, OutputState record) implements FileOverwriteDecision {}
 
     /**
      * The file is to be replaced.
@@ -21,7 +21,7 @@ sealed interface FileOverwriteDecision {
      * @param disk its present content; empty if there is no file
      * @param origin who wrote that content
      */
-    record Due(RenderedConfigText rendered, RenderedFileState record, Optional<FileContent> disk, Origin origin)
+    record Due(OutputText rendered, OutputState record, Optional<FileContent> disk, Origin origin)
             implements FileOverwriteDecision {}
 
     /**
@@ -30,7 +30,7 @@ sealed interface FileOverwriteDecision {
      * @param lost the definitions that the rendering would lose, if the file was there before Outrider's first write;
      *     empty if it was edited after Outrider wrote it
      */
-    record Held(RenderedConfigText rendered, RenderedFileState record, FileContent disk, List<String> lost)
+    record Held(OutputText rendered, OutputState record, FileContent disk, List<String> lost)
             implements FileOverwriteDecision {
         public Held {
             lost = List.copyOf(lost);
@@ -56,8 +56,8 @@ sealed interface FileOverwriteDecision {
      * @param losses gives the definitions that a file has and the rendering lacks
      */
     static FileOverwriteDecision of(
-            RenderedConfigText rendered,
-            RenderedFileState record,
+            OutputText rendered,
+            OutputState record,
             Optional<FileContent> disk,
             boolean force,
             Function<FileContent, List<String>> losses) {

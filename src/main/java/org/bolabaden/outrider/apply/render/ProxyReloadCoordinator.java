@@ -9,9 +9,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.apply.render.store.RenderedConfigText;
-import org.bolabaden.outrider.apply.render.store.RenderedFileState;
-import org.bolabaden.outrider.apply.render.store.RenderedFileStateStore;
+import org.bolabaden.outrider.apply.render.store.OutputText;
+import org.bolabaden.outrider.apply.render.store.OutputState;
+import org.bolabaden.outrider.apply.render.store.OutputStateStore;
 import org.bolabaden.outrider.apply.render.text.ErrorText;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
@@ -27,10 +27,10 @@ import org.bolabaden.outrider.support.observe.Event;
 record ProxyReloadCoordinator(
         Map<ProxyKind, ReloadStrategy> reloads,
         ReloadStrategy byCommand,
-        RenderedFileWriter writing,
-        RenderedFileStateStore store,
-        RenderedFileStatusReporter reports,
-        RenderedFileRetryBackoff retries,
+        OutputWriter writing,
+        OutputStateStore store,
+        OutputStatusReporter reports,
+        OutputRetryBackoff retries,
         InstantSource clock) {
     private static final int MAX_NAMED = 5;
 
@@ -42,7 +42,7 @@ record ProxyReloadCoordinator(
      * Identifies an attempt to reload with this text, so that its retry is delayed after a failure. For HAProxy, texts
      * that differ only in what the runtime socket can change, such as weights, are the same attempt.
      */
-    static String attempt(RenderedConfigText rendered) {
+    static String attempt(OutputText rendered) {
         return "reload " + rendered.mark();
     }
 
@@ -51,7 +51,7 @@ record ProxyReloadCoordinator(
         return reloads.getOrDefault(ProxyKind.HAPROXY, byCommand).carriesStates(templates);
     }
 
-    private static String pending(RenderedConfigText rendered) {
+    private static String pending(OutputText rendered) {
         return "pending " + rendered.mark();
     }
 
@@ -60,11 +60,11 @@ record ProxyReloadCoordinator(
      *
      * @param templates all templates of this node
      */
-    void reload(List<WrittenConfigFile> outputs, List<Template> templates) {
-        Map<List<String>, List<WrittenConfigFile>> groups = new LinkedHashMap<>();
+    void reload(List<WrittenOutput> outputs, List<Template> templates) {
+        Map<List<String>, List<WrittenOutput>> groups = new LinkedHashMap<>();
         Optional<Template> forHaproxy = withHaproxysCommand(templates);
         List<String> haproxys = forHaproxy.map(Template::reload).orElse(List.of());
-        for (WrittenConfigFile output : outputs) {
+        for (WrittenOutput output : outputs) {
             boolean joins = output.template().reload().isEmpty();
             if (output.reloadable()) {
                 groups.computeIfAbsent(joins ? haproxys : output.template().reload(), none -> new ArrayList<>())
@@ -87,13 +87,13 @@ record ProxyReloadCoordinator(
                 .findFirst();
     }
 
-    private void reload(List<WrittenConfigFile> group, Optional<Template> forHaproxy) {
+    private void reload(List<WrittenOutput> group, Optional<Template> forHaproxy) {
         if (group.stream().noneMatch(this::asks)) {
             group.forEach(this::stay);
             return;
         }
         ReloadStrategy.Outcome outcome = run(group, forHaproxy);
-        for (WrittenConfigFile output : group) {
+        for (WrittenOutput output : group) {
             if (!output.now() && !output.needsReload()) {
                 live(output, Optional.empty());
                 continue;
@@ -124,7 +124,7 @@ record ProxyReloadCoordinator(
         }
     }
 
-    private boolean asks(WrittenConfigFile output) {
+    private boolean asks(WrittenOutput output) {
         return output.needsReload()
                 && !retries.waits(output.rendered().output(), pending(output.rendered()), clock.instant());
     }
@@ -133,16 +133,16 @@ record ProxyReloadCoordinator(
      * Runs the reload for a group of files. HAProxy's reload is chosen if the group has a file for HAProxy, because it
      * proves its result.
      */
-    private ReloadStrategy.Outcome run(List<WrittenConfigFile> group, Optional<Template> forHaproxy) {
+    private ReloadStrategy.Outcome run(List<WrittenOutput> group, Optional<Template> forHaproxy) {
         Template chosen = forHaproxy.orElseGet(() -> group.stream()
-                .map(WrittenConfigFile::template)
+                .map(WrittenOutput::template)
                 .filter(template -> ProxyKind.of(template) == ProxyKind.HAPROXY)
                 .findFirst()
                 .orElse(group.getFirst().template()));
         return reloads.getOrDefault(ProxyKind.of(chosen), byCommand).reload(chosen);
     }
 
-    private void stay(WrittenConfigFile output) {
+    private void stay(WrittenOutput output) {
         if (output.needsReload()) {
             remember(output, output.after());
         } else {
@@ -150,7 +150,7 @@ record ProxyReloadCoordinator(
         }
     }
 
-    private void live(WrittenConfigFile output, Optional<Duration> took) {
+    private void live(WrittenOutput output, Optional<Duration> took) {
         Path path = output.rendered().output();
         remember(output, output.after().live(Optional.of(output.rendered().mark())));
         retries.passed(path);
@@ -159,14 +159,14 @@ record ProxyReloadCoordinator(
     }
 
     /** The command is tried again later, for the rare Traefik that does need it. */
-    private void watched(WrittenConfigFile output, String failure) {
+    private void watched(WrittenOutput output, String failure) {
         remember(output, output.after());
         retries.failed(output.rendered().output(), pending(output.rendered()), clock.instant());
         reportLive(output, Optional.empty());
         reports.reloadIgnored(output.template(), failure, clock.instant());
     }
 
-    private void reportLive(WrittenConfigFile output, Optional<Duration> took) {
+    private void reportLive(WrittenOutput output, Optional<Duration> took) {
         Path path = output.rendered().output();
         boolean troubled = reports.troubled(output.template());
         if (troubled) {
@@ -180,15 +180,15 @@ record ProxyReloadCoordinator(
         if (output.now() && (output.isRestructured() || troubled)) {
             Event event = Event.info("output_written").reason(path + ": " + output.summary());
             reports.finish(
-                    RenderedFileUpdateResult.live(
+                    OutputUpdateResult.live(
                             output.template(), took.map(event::took).orElse(event)),
                     clock.instant());
         } else {
-            reports.finish(RenderedFileUpdateResult.live(output.template(), result(output)), clock.instant());
+            reports.finish(OutputUpdateResult.live(output.template(), result(output)), clock.instant());
         }
     }
 
-    private List<String> missing(WrittenConfigFile output) {
+    private List<String> missing(WrittenOutput output) {
         ReloadStrategy reload = reloads.getOrDefault(output.rendered().proxy(), byCommand);
         return reload.missing(output.rendered().text());
     }
@@ -197,31 +197,31 @@ record ProxyReloadCoordinator(
      * Reports a file that the running HAProxy does not read. Another reload would not help, since HAProxy's command
      * line names its files.
      */
-    private void notRun(WrittenConfigFile output, List<String> missing) {
+    private void notRun(WrittenOutput output, List<String> missing) {
         Path path = output.rendered().output();
         int more = missing.size() - MAX_NAMED;
         String names = String.join(", ", missing.stream().limit(MAX_NAMED).toList())
                 + (more > 0 ? " and " + more + " more" : "");
         String whole = path + ": is written, but HAProxy does not run this file: the running configuration has no "
                 + names + "; start it with -f " + path;
-        reports.finish(RenderedFileUpdateResult.notRun(output.template(), whole, result(output)), clock.instant());
+        reports.finish(OutputUpdateResult.notRun(output.template(), whole, result(output)), clock.instant());
     }
 
-    private void pending(WrittenConfigFile output, String how) {
+    private void pending(WrittenOutput output, String how) {
         Path path = output.rendered().output();
         remember(output, output.after());
         retries.failed(path, pending(output.rendered()), clock.instant());
         reports.finish(
-                RenderedFileUpdateResult.pending(output.template(), path + ": " + how, result(output)),
+                OutputUpdateResult.pending(output.template(), path + ": " + how, result(output)),
                 clock.instant());
     }
 
-    private void failed(WrittenConfigFile output, String reason) {
-        RenderedConfigText rendered = output.rendered();
+    private void failed(WrittenOutput output, String reason) {
+        OutputText rendered = output.rendered();
         Optional<Path> copy = store.reject(rendered);
         // A file that needed no reload did not cause the failure. So only this exact text has to wait for a retry, and
         // another text may be written at once.
-        String what = output.needsReload() ? attempt(rendered) : RenderedFileCommitter.attempt(rendered);
+        String what = output.needsReload() ? attempt(rendered) : OutputCommitter.attempt(rendered);
         retries.failed(rendered.output(), what, clock.instant());
         String undone;
         try {
@@ -233,18 +233,18 @@ record ProxyReloadCoordinator(
         String kept = copy.map(path -> ", the rejected configuration is kept as " + path)
                 .orElse("");
         String whole = rendered.output() + ": was not applied: " + reason + "; " + undone + kept;
-        reports.finish(RenderedFileUpdateResult.notReloaded(output.template(), whole), clock.instant());
+        reports.finish(OutputUpdateResult.notReloaded(output.template(), whole), clock.instant());
     }
 
-    private void remember(WrittenConfigFile output, RenderedFileState record) {
+    private void remember(WrittenOutput output, OutputState record) {
         boolean news = output.now() || !output.after().equals(output.before());
-        RenderedFileState whole = news ? store.keep(record, output.rendered()) : record;
+        OutputState whole = news ? store.keep(record, output.rendered()) : record;
         if (news || !whole.equals(output.before())) {
             store.save(output.rendered().output(), whole);
         }
     }
 
-    private static RenderMetrics.Result result(WrittenConfigFile output) {
+    private static RenderMetrics.Result result(WrittenOutput output) {
         return output.now() ? RenderMetrics.Result.SUCCESS : RenderMetrics.Result.UNCHANGED;
     }
 }

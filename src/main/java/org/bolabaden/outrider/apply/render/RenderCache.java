@@ -11,8 +11,8 @@ import org.bolabaden.outrider.apply.render.engine.TemplateException;
 import org.bolabaden.outrider.apply.render.model.ServiceModel;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
-import org.bolabaden.outrider.apply.render.store.RenderedConfigText;
-import org.bolabaden.outrider.apply.render.store.RenderedFileState;
+import org.bolabaden.outrider.apply.render.store.OutputText;
+import org.bolabaden.outrider.apply.render.store.OutputState;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.support.files.FileContent;
@@ -54,23 +54,23 @@ final class RenderCache {
      * Renders an output, unless its model and file are unchanged. A user's template is rendered each time, since it or
      * its includes may have been edited.
      */
-    RenderedConfigText of(Template template, TemplateModel model, RenderedFileState record, Optional<FileContent> file)
+    OutputText of(Template template, TemplateModel model, OutputState record, Optional<FileContent> file)
             throws TemplateException {
         Last before = last.get(template);
         if (before != null
                 && file.isPresent()
                 && file.get().fingerprint().equals(before.fingerprint)
                 && before.model.equals(model)) {
-            return new RenderedConfigText(template, file.get().text(), before.fingerprint, before.structure);
+            return new OutputText(template, file.get().text(), before.fingerprint, before.structure);
         }
-        RenderedConfigText rendered = render(template, model, record);
+        OutputText rendered = render(template, model, record);
         if (template.isBuiltin()) {
             last.put(template, new Last(model, rendered.fingerprint(), rendered.structure()));
         }
         return rendered;
     }
 
-    private RenderedConfigText render(Template template, TemplateModel model, RenderedFileState record)
+    private OutputText render(Template template, TemplateModel model, OutputState record)
             throws TemplateException {
         Texts kept = texts.computeIfAbsent(
                 template,
@@ -81,7 +81,7 @@ final class RenderCache {
         boolean asBefore = record.written().equals(Optional.of(fingerprint));
         Optional<String> known = asBefore ? record.structure() : Optional.empty();
         String structure = known.or(() -> structure(template, model, kept)).orElse(fingerprint);
-        return new RenderedConfigText(template, text, fingerprint, structure);
+        return new OutputText(template, text, fingerprint, structure);
     }
 
     /**

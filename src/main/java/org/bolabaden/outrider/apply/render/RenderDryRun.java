@@ -11,15 +11,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import org.bolabaden.outrider.apply.render.check.CandidateConfigFile;
+import org.bolabaden.outrider.apply.render.check.CandidateOutput;
 import org.bolabaden.outrider.apply.render.check.ValidateCommand;
 import org.bolabaden.outrider.apply.render.check.ValidateResult;
 import org.bolabaden.outrider.apply.render.engine.Renderer;
 import org.bolabaden.outrider.apply.render.engine.TemplateException;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
-import org.bolabaden.outrider.apply.render.store.RenderedConfigText;
-import org.bolabaden.outrider.apply.render.store.RenderedFileState;
-import org.bolabaden.outrider.apply.render.store.RenderedFileStateStore;
+import org.bolabaden.outrider.apply.render.store.OutputText;
+import org.bolabaden.outrider.apply.render.store.OutputState;
+import org.bolabaden.outrider.apply.render.store.OutputStateStore;
 import org.bolabaden.outrider.apply.render.text.ErrorText;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.support.files.DirectoryListing;
@@ -29,9 +29,9 @@ import org.bolabaden.outrider.support.files.ScratchDirectory;
 /** Renders and checks in a directory of its own, so that nothing changes and no output's directory need exist. */
 record RenderDryRun(
         Renderer renderer,
-        RenderedFileStateStore store,
+        OutputStateStore store,
         UserConfigSectionsMerger completing,
-        RenderedConfigValidator checking,
+        OutputValidator checking,
         ValidateCommand validation) {
     List<RenderPreview> preview(List<Template> templates, Function<Template, TemplateModel> models) {
         Map<Template, List<String>> problems = new HashMap<>();
@@ -74,12 +74,12 @@ record RenderDryRun(
         if (store.isClosed(template.output())) {
             return Optional.empty();
         }
-        RenderedFileState record = completing.withUsersEdit(template, store.record(template.output()), file);
-        RenderedConfigText rendered =
-                new RenderedConfigText(template, text, FileContent.of(text).fingerprint(), "");
+        OutputState record = completing.withUsersEdit(template, store.record(template.output()), file);
+        OutputText rendered =
+                new OutputText(template, text, FileContent.of(text).fingerprint(), "");
         return FileOverwriteDecision.of(rendered, record, file, false, disk -> checking.lost(rendered, disk))
                         instanceof FileOverwriteDecision.Held held
-                ? RenderedFileUpdateResult.held(held).reason()
+                ? OutputUpdateResult.held(held).reason()
                 : Optional.empty();
     }
 
@@ -90,7 +90,7 @@ record RenderDryRun(
         try {
             Path directory = ScratchDirectory.create("outrider-render", store.stateDirectory());
             try {
-                List<CandidateConfigFile> candidates = new ArrayList<>();
+                List<CandidateOutput> candidates = new ArrayList<>();
                 for (Template template : templates) {
                     String text = texts.get(template);
                     if (text != null) {
@@ -98,7 +98,7 @@ record RenderDryRun(
                         Path place = Files.createDirectory(directory.resolve(String.valueOf(candidates.size())));
                         Path file =
                                 place.resolve(String.valueOf(template.output().getFileName()));
-                        candidates.add(new CandidateConfigFile(template, Files.writeString(file, text), text));
+                        candidates.add(new CandidateOutput(template, Files.writeString(file, text), text));
                     }
                 }
                 return judged(candidates, checking.problems(candidates, List.of()));
@@ -116,7 +116,7 @@ record RenderDryRun(
      * parallel, so the wait is at most one time limit.
      */
     private Map<Template, List<String>> judged(
-            List<CandidateConfigFile> candidates, Map<Template, List<String>> found) {
+            List<CandidateOutput> candidates, Map<Template, List<String>> found) {
         Map<Template, List<String>> problems = new HashMap<>(found);
         Map<Template, CompletableFuture<ValidateResult>> verdicts = new HashMap<>();
         candidates.stream()

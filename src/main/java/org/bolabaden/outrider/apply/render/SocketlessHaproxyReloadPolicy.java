@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.render.model.HaproxyModel;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
-import org.bolabaden.outrider.apply.render.store.RenderedConfigText;
+import org.bolabaden.outrider.apply.render.store.OutputText;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.support.files.DirectoryListing;
 
@@ -48,7 +48,7 @@ final class SocketlessHaproxyReloadPolicy {
     }
 
     private boolean waits(FileOverwriteDecision.Due next, TemplateModel model, boolean hurried) {
-        RenderedConfigText rendered = next.rendered();
+        OutputText rendered = next.rendered();
         ReloadRateLimit.Inputs inputs = ReloadRateLimit.Inputs.of(rendered.structure(), model);
         due.put(rendered.output(), inputs);
         certificates.computeIfAbsent(rendered.output(), _ -> certificates(model.haproxy()));
@@ -86,7 +86,7 @@ final class SocketlessHaproxyReloadPolicy {
     }
 
     /** Notes the files that this round has written, just before their reload. */
-    void wrote(List<WrittenConfigFile> written) {
+    void wrote(List<WrittenOutput> written) {
         List<Path> outputs =
                 written.stream().map(one -> one.rendered().output()).toList();
         pace.wrote(outputs, due, clock.instant());

@@ -1,11 +1,11 @@
 package org.bolabaden.outrider.apply.render;
 
 import java.util.Optional;
-import org.bolabaden.outrider.apply.render.check.PreviousRenderedFile;
+import org.bolabaden.outrider.apply.render.check.PreviousOutput;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
-import org.bolabaden.outrider.apply.render.store.RenderedFileHistoryEntry;
-import org.bolabaden.outrider.apply.render.store.RenderedFileState;
-import org.bolabaden.outrider.apply.render.store.RenderedFileStateStore;
+import org.bolabaden.outrider.apply.render.store.OutputHistoryEntry;
+import org.bolabaden.outrider.apply.render.store.OutputState;
+import org.bolabaden.outrider.apply.render.store.OutputStateStore;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.support.files.FileContent;
 
@@ -13,12 +13,12 @@ import org.bolabaden.outrider.support.files.FileContent;
  * Adds to a template's model the parts of the previous file that are kept, such as the user's own HAProxy sections. It
  * also recognises edits that touch only those parts.
  */
-record UserConfigSectionsMerger(RenderedFileStateStore store, RenderedConfigValidator checking) {
+record UserConfigSectionsMerger(OutputStateStore store, OutputValidator checking) {
     TemplateModel complete(Template template, TemplateModel model, Optional<FileContent> disk, boolean force) {
         return checking.complete(
                 template,
                 model,
-                new PreviousRenderedFile(
+                new PreviousOutput(
                         template.kind(),
                         template.output(),
                         disk.map(FileContent::text),
@@ -30,11 +30,11 @@ record UserConfigSectionsMerger(RenderedFileStateStore store, RenderedConfigVali
      * Accepts an edit that touches only the user's part of a rendered file. By the returned record, the edited file
      * still counts as written by Outrider.
      */
-    RenderedFileState withUsersEdit(Template template, RenderedFileState record, Optional<FileContent> disk) {
+    OutputState withUsersEdit(Template template, OutputState record, Optional<FileContent> disk) {
         if (disk.isEmpty() || !record.known() || record.wrote(disk.get())) {
             return record;
         }
-        return store.newest(template.output(), record, RenderedFileHistoryEntry::ours)
+        return store.newest(template.output(), record, OutputHistoryEntry::ours)
                 .filter(ours ->
                         checking.sameButForUsersPart(template, ours.content().text(), disk.get()))
                 .map(ours -> record.edited(disk.get()))

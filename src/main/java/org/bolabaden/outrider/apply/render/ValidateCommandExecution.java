@@ -2,7 +2,7 @@ package org.bolabaden.outrider.apply.render;
 
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
-import org.bolabaden.outrider.apply.render.check.CandidateConfigFile;
+import org.bolabaden.outrider.apply.render.check.CandidateOutput;
 import org.bolabaden.outrider.apply.render.check.ValidateResult;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.support.files.AtomicFile;
@@ -24,12 +24,12 @@ record ValidateCommandExecution(
         return due.rendered().output();
     }
 
-    CandidateConfigFile candidate() {
+    CandidateOutput candidate() {
         return candidate(due, file);
     }
 
-    static CandidateConfigFile candidate(FileOverwriteDecision.Due due, AtomicFile.Pending file) {
-        return new CandidateConfigFile(
+    static CandidateOutput candidate(FileOverwriteDecision.Due due, AtomicFile.Pending file) {
+        return new CandidateOutput(
                 due.rendered().template(), file.path(), due.rendered().text());
     }
 }

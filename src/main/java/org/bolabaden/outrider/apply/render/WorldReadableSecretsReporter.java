@@ -2,7 +2,7 @@ package org.bolabaden.outrider.apply.render;
 
 import java.nio.file.Path;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
-import org.bolabaden.outrider.apply.render.store.RenderedConfigText;
+import org.bolabaden.outrider.apply.render.store.OutputText;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.FaultTracker;
@@ -20,7 +20,7 @@ final class WorldReadableSecretsReporter {
         this.events = events;
     }
 
-    void look(RenderedConfigText written, TemplateModel model) {
+    void look(OutputText written, TemplateModel model) {
         Path output = written.output();
         if (reported.isPresent(output)) {
             if (!SecretFile.isExposed(output)) {

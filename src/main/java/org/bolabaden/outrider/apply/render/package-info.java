@@ -4,7 +4,7 @@
  * another one.
  *
  * The steps have a package each: {@code model} is what templates see, {@code engine} fills them in, {@code check}
- * judges the result, and {@code store} keeps what was written. {@link org.bolabaden.outrider.apply.render.ConfigFileUpdater}
+ * judges the result, and {@code store} keeps what was written. {@link org.bolabaden.outrider.apply.render.OutputUpdater}
  * takes each file through them.
  */
 @NullMarked

@@ -20,8 +20,8 @@ import org.bolabaden.outrider.fleet.traefik.model.EntryPointsForTlsRouters;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.RouterChainResolver;
-import org.bolabaden.outrider.fleet.traefik.model.RouterMiddlewareServiceChain;
-import org.bolabaden.outrider.fleet.traefik.model.RouterMiddlewareServiceChain.Step;
+import org.bolabaden.outrider.fleet.traefik.model.RouterChain;
+import org.bolabaden.outrider.fleet.traefik.model.RouterChain.Step;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 
 /**
@@ -96,7 +96,7 @@ public final class NestedRouterFlattener {
     }
 
     /** Merges the first {@code depth} routers of a chain of parent and child routers into one router. */
-    private UserDefinedRouter upTo(int depth, RouterMiddlewareServiceChain passage) {
+    private UserDefinedRouter upTo(int depth, RouterChain passage) {
         List<Router> routers = passage.routers().subList(0, depth);
         List<String> names = routers.stream().map(Router::name).toList();
         Router root = routers.getFirst();
@@ -180,7 +180,7 @@ public final class NestedRouterFlattener {
      * Joins the rules of a chain of parent and child routers with {@code &&}. It stops after a router that rewrites
      * paths, since later rules say nothing about the path that the client sent.
      */
-    private static String rule(List<Router> routers, RouterMiddlewareServiceChain passage) {
+    private static String rule(List<Router> routers, RouterChain passage) {
         List<String> rules = new ArrayList<>();
         for (Router router : routers) {
             rules.add(router.ruleText());

@@ -16,7 +16,7 @@ import org.bolabaden.outrider.apply.render.model.RouterCoexistenceRules;
 import org.bolabaden.outrider.apply.render.model.RouterCoexistenceRules.OfService;
 import org.bolabaden.outrider.apply.render.model.TraefikRules;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
@@ -111,7 +111,7 @@ final class RouterCoexistencePlanner {
         RouterTlsOptionsPlanner tls = new RouterTlsOptionsPlanner(existing, forms, settings, planner.notes::add);
         Map<ServiceName, OfService> routers = new HashMap<>();
         services.stream()
-                .filter(service -> service.section() == ServicesYamlSection.HTTP
+                .filter(service -> service.section() == RegistrySection.HTTP
                         && service.route().isEmpty())
                 .forEach(service -> routers.put(service.name(), tls.complete(service, planner.of(service))));
         return new Decision(
@@ -138,7 +138,7 @@ final class RouterCoexistencePlanner {
         return existing.entrances()
                 .httpsEntryPoint()
                 .map(httpsEntryPoint -> services.stream()
-                        .filter(service -> service.section() == ServicesYamlSection.HTTP
+                        .filter(service -> service.section() == RegistrySection.HTTP
                                 && service.route().isEmpty())
                         .filter(httpsEntryPoint::isFreeFor)
                         .collect(Collectors.toMap(Service::name, any -> httpsEntryPoint.entryPoint())))

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
 import org.bolabaden.outrider.fleet.traefik.model.RuleHostCoverage;
 
@@ -47,7 +47,7 @@ final class SitesShadowedByCatchAll {
 
     private List<String> whose(Predicate<List<UserDefinedRouter>> routers) {
         return services.stream()
-                .filter(service -> service.section() == ServicesYamlSection.HTTP
+                .filter(service -> service.section() == RegistrySection.HTTP
                         && service.route().isEmpty())
                 .filter(service -> service.hosts().stream()
                         .map(host -> routersOf(HostPattern.sample(host.text())))

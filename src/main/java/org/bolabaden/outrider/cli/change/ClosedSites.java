@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.report.api.json.DrainsJson;
-import org.bolabaden.outrider.report.verdict.RedeployAlertSuppression;
+import org.bolabaden.outrider.report.overview.RedeployAlertSuppression;
 
 /**
  * The sites of a redeploy that have the maintenance page when it begins. Their requests need no hold. Pure.

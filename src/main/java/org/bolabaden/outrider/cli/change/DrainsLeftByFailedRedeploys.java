@@ -6,7 +6,7 @@ import java.util.Set;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.health.drain.DrainRequest;
 import org.bolabaden.outrider.report.api.json.DrainsJson;
-import org.bolabaden.outrider.report.verdict.RedeployAlertSuppression;
+import org.bolabaden.outrider.report.overview.RedeployAlertSuppression;
 
 /** The drains that failed or interrupted redeployments have left on this node. They outlast a container that has crashed. Pure. */
 record DrainsLeftByFailedRedeploys(List<DrainsJson.Drain> all) {

@@ -19,7 +19,7 @@ import org.bolabaden.outrider.cli.text.DrainText;
 import org.bolabaden.outrider.report.api.json.DrainsJson;
 import org.bolabaden.outrider.report.api.json.DrainsJson.Drain;
 import org.bolabaden.outrider.report.api.json.ServiceJson;
-import org.bolabaden.outrider.report.verdict.RedeployAlertSuppression;
+import org.bolabaden.outrider.report.overview.RedeployAlertSuppression;
 import org.bolabaden.outrider.support.observe.Traffic;
 import org.bolabaden.outrider.support.time.Deadline;
 

@@ -12,7 +12,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.bolabaden.outrider.cli.client.ApiJsonMapper;
 import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.cli.command.BaseCommand;
-import org.bolabaden.outrider.cli.offline.ProxyConfigComputedByCli;
+import org.bolabaden.outrider.cli.offline.OfflinePlan;
 import org.bolabaden.outrider.cli.terminal.Terminal;
 import org.bolabaden.outrider.report.api.json.StatusJson;
 import org.bolabaden.outrider.report.api.json.StatusJson.Output;
@@ -51,7 +51,7 @@ record ReloadResultPrinter(Terminal terminal, boolean json, boolean registry) {
     }
 
     /** Prints the outputs that the command writes itself, and returns the exit code. */
-    int print(ProxyConfigComputedByCli.Delivery delivery) throws IOException {
+    int print(OfflinePlan.Delivery delivery) throws IOException {
         return print(
                 new Round(Optional.empty(), StatusJson.outputs(delivery.first())),
                 () -> new Round(Optional.empty(), StatusJson.outputs(delivery.next())));

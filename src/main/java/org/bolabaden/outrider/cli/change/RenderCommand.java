@@ -1,11 +1,11 @@
 package org.bolabaden.outrider.cli.change;
 
 import java.util.List;
-import org.bolabaden.outrider.apply.render.ConfigFileUpdater;
+import org.bolabaden.outrider.apply.render.OutputUpdater;
 import org.bolabaden.outrider.apply.render.RenderPreview;
 import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.cli.command.JsonOutputBaseCommand;
-import org.bolabaden.outrider.cli.offline.ProxyConfigComputedByCli;
+import org.bolabaden.outrider.cli.offline.OfflinePlan;
 import org.bolabaden.outrider.cli.terminal.ProgressSpinner;
 import org.bolabaden.outrider.cli.terminal.Terminal;
 import picocli.CommandLine.Command;
@@ -64,7 +64,7 @@ public final class RenderCommand extends JsonOutputBaseCommand {
 
     private int preview(Terminal terminal) throws Exception {
         List<RenderPreview> previews = ProgressSpinner.during(terminal, "rendering and checking", () -> {
-            ProxyConfigComputedByCli offline = ProxyConfigComputedByCli.load(files());
+            OfflinePlan offline = OfflinePlan.load(files());
             offline.shrunk().ifPresent(line -> terminal.remark("warning: " + line));
             return offline.previews();
         });
@@ -77,16 +77,16 @@ public final class RenderCommand extends JsonOutputBaseCommand {
         return previews.stream().allMatch(preview -> preview.problems().isEmpty()) ? exit : BAD_USAGE;
     }
 
-    private ProxyConfigComputedByCli.Delivery delivery() throws Exception {
-        ProxyConfigComputedByCli offline = ProxyConfigComputedByCli.load(files());
+    private OfflinePlan.Delivery delivery() throws Exception {
+        OfflinePlan offline = OfflinePlan.load(files());
         boolean shrinks =
                 allowShrink || (force && !overwrite && offline.shrunk().isPresent() && !holdsFiles(offline));
         boolean overwrites = overwrite || (force && !shrinks);
         return (shrinks ? offline : offline.believable())
-                .delivery(overwrites ? ConfigFileUpdater.Mode.FORCE : ConfigFileUpdater.Mode.NORMAL);
+                .delivery(overwrites ? OutputUpdater.Mode.FORCE : OutputUpdater.Mode.NORMAL);
     }
 
-    private static boolean holdsFiles(ProxyConfigComputedByCli offline) {
+    private static boolean holdsFiles(OfflinePlan offline) {
         return offline.previews().stream().anyMatch(preview -> preview.held().isPresent());
     }
 }

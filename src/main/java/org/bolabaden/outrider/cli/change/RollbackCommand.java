@@ -3,11 +3,11 @@ package org.bolabaden.outrider.cli.change;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.util.List;
-import org.bolabaden.outrider.apply.render.ConfigFileUpdater;
+import org.bolabaden.outrider.apply.render.OutputUpdater;
 import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.cli.command.JsonOutputBaseCommand;
 import org.bolabaden.outrider.cli.offline.LoadedConfiguration;
-import org.bolabaden.outrider.cli.offline.ProxyConfigComputedByCli;
+import org.bolabaden.outrider.cli.offline.OfflinePlan;
 import org.bolabaden.outrider.cli.offline.SidecarHaproxySocketLookup;
 import org.bolabaden.outrider.cli.terminal.ProgressSpinner;
 import org.bolabaden.outrider.cli.terminal.Terminal;
@@ -73,11 +73,11 @@ public final class RollbackCommand extends JsonOutputBaseCommand {
                     .orElseThrow(() ->
                             new IllegalStateException("the version chosen for the rollback is no longer in state_dir"))
                     .registry();
-            ProxyConfigComputedByCli offline = ProxyConfigComputedByCli.of(new LoadedConfiguration(settings, pinned));
+            OfflinePlan offline = OfflinePlan.of(new LoadedConfiguration(settings, pinned));
             return printer.print(ProgressSpinner.during(
                     terminal,
                     "rendering, checking and reloading",
-                    () -> offline.delivery(ConfigFileUpdater.Mode.NORMAL)));
+                    () -> offline.delivery(OutputUpdater.Mode.NORMAL)));
         }
     }
 

@@ -13,9 +13,9 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.load.warnings.InsecureAccessWarnings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.config.registry.settings.ServicesYamlSyncSettings;
+import org.bolabaden.outrider.config.registry.settings.DistributionSettings;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.support.secret.FileOwnerAndMode;
+import org.bolabaden.outrider.support.secret.FileOwnership;
 import org.bolabaden.outrider.support.secret.PathWritableByOtherUsers;
 
 /**
@@ -40,18 +40,18 @@ final class InsecureAccessAudit {
             read.removeIf(Files::notExists);
             read.add(where);
             lines.addAll(InsecureAccessWarnings.of(
-                    settings, registry, files.distribution().orElse(ServicesYamlSyncSettings.NONE)));
+                    settings, registry, files.distribution().orElse(DistributionSettings.NONE)));
             lines.addAll(InsecureAccessWarnings.ofFiles(settings, registry, read, path -> writers(path, trusted)));
         }
         lines.addAll(InsecureAccessWarnings.ofSockets(
                 settings,
                 socket -> PathWritableByOtherUsers.isForEverybody(
-                        FileOwnerAndMode.of(socket), FileOwnerAndMode.above(socket))));
+                        FileOwnership.of(socket), FileOwnership.above(socket))));
         return lines;
     }
 
     private static Optional<PathWritableByOtherUsers> writers(Path path, Set<Integer> trusted) {
-        return PathWritableByOtherUsers.of(FileOwnerAndMode.of(path), FileOwnerAndMode.above(path), trusted);
+        return PathWritableByOtherUsers.of(FileOwnership.of(path), FileOwnership.above(path), trusted);
     }
 
     /**

@@ -24,13 +24,13 @@ import org.bolabaden.outrider.apply.render.model.BasicAuthFile;
 import org.bolabaden.outrider.apply.render.model.RateLimitWarnings;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
-import org.bolabaden.outrider.apply.traefik.PolledRouterCoexistenceRulesProvider;
+import org.bolabaden.outrider.apply.traefik.LiveRouterPlanner;
 import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.cli.command.GettingStartedHint;
 import org.bolabaden.outrider.cli.command.JsonOutputBaseCommand;
 import org.bolabaden.outrider.cli.command.VulnerableProxyVersions;
 import org.bolabaden.outrider.cli.offline.BackendHealthSnapshot;
-import org.bolabaden.outrider.cli.offline.ProxyConfigComputedByCli;
+import org.bolabaden.outrider.cli.offline.OfflinePlan;
 import org.bolabaden.outrider.cli.offline.SidecarHaproxySocketLookup;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.ConfigFileKind;
@@ -44,13 +44,13 @@ import org.bolabaden.outrider.config.registry.load.warnings.NodeNameWarnings;
 import org.bolabaden.outrider.config.registry.running.RegistryHistory;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
-import org.bolabaden.outrider.config.registry.settings.ServicesYamlSyncSettings;
+import org.bolabaden.outrider.config.registry.settings.DistributionSettings;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationError;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.replicas.LikelyRedisPoolDetector;
 import org.bolabaden.outrider.plan.Plan;
-import org.bolabaden.outrider.sidecar.ProxyConfigUpdaterFactory;
+import org.bolabaden.outrider.sidecar.OutputUpdaterFactory;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.names.HostResolver;
 import org.jspecify.annotations.Nullable;
@@ -130,7 +130,7 @@ public final class LintCommand extends JsonOutputBaseCommand {
         NodeSettings settings = files.settings();
         if (fetched.isEmpty()) {
             boolean pulled =
-                    files.distribution().flatMap(ServicesYamlSyncSettings::git).isPresent();
+                    files.distribution().flatMap(DistributionSettings::git).isPresent();
             warn(List.of("services.yaml is not checked: "
                     + (pulled
                             ? "no commit was fetched from the git repository yet; 'outrider run' fetches it"
@@ -147,7 +147,7 @@ public final class LintCommand extends JsonOutputBaseCommand {
                 settings.templates(), System.getenv().getOrDefault("PATH", "")));
         Registry registry = fetched.get();
         warn(
-                ProxyConfigComputedByCli.shrunk(
+                OfflinePlan.shrunk(
                                 settings, registry, new RegistryHistory(files, settings.stateDir(), event -> {}))
                         .stream()
                         .toList());
@@ -173,7 +173,7 @@ public final class LintCommand extends JsonOutputBaseCommand {
                         + " merge them, then delete the copy")
                 .toList());
         Plan plan = BackendHealthSnapshot.of(registry, Optional.empty()).plan(settings, registry, Drains.NONE);
-        PolledRouterCoexistenceRulesProvider traefik = PolledRouterCoexistenceRulesProvider.asked(settings);
+        LiveRouterPlanner traefik = LiveRouterPlanner.asked(settings);
         Function<Template, TemplateModel> models = TemplateModelBuilder.of(settings, registry.version(), plan, traefik);
         warn(traefik.notes());
         templates.stream()
@@ -183,7 +183,7 @@ public final class LintCommand extends JsonOutputBaseCommand {
         warn(discoveryAdvice(settings));
         warn(releaseWarnings(haproxy, traefik));
         List<RenderPreview> previews =
-                ProxyConfigUpdaterFactory.forLint(settings, traefik).preview(templates, models);
+                OutputUpdaterFactory.forLint(settings, traefik).preview(templates, models);
         previews.forEach(preview -> warn(preview.held().stream().toList()));
         warn(previews.stream()
                 .flatMap(
@@ -254,7 +254,7 @@ public final class LintCommand extends JsonOutputBaseCommand {
 
     /** Returns a warning for the running HAProxy and for the running Traefik if its release is unsafe. */
     private static List<String> releaseWarnings(
-            Optional<ActualState> haproxy, PolledRouterCoexistenceRulesProvider traefik) {
+            Optional<ActualState> haproxy, LiveRouterPlanner traefik) {
         VulnerableProxyVersions known = VulnerableProxyVersions.read();
         return Stream.of(
                         haproxy.flatMap(

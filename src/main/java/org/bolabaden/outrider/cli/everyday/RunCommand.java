@@ -12,7 +12,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import org.bolabaden.outrider.apply.haproxy.socket.FollowingLimit;
-import org.bolabaden.outrider.apply.haproxy.socket.OpenAnswers;
+import org.bolabaden.outrider.apply.haproxy.socket.OpenResponses;
 import org.bolabaden.outrider.cli.command.BaseCommand;
 import org.bolabaden.outrider.cli.command.GettingStartedHint;
 import org.bolabaden.outrider.cli.terminal.Terminal;
@@ -108,7 +108,7 @@ public final class RunCommand extends BaseCommand {
         try {
             int exit = work.applyAsInt(RunCommand::isShuttingDown);
             if (isShuttingDown()) {
-                OpenAnswers.await();
+                OpenResponses.await();
                 // Exit with 0 whatever the result: a start that a signal interrupted has not failed.
                 Runtime.getRuntime().halt(FINE);
             }

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.cli.command.JsonOutputBaseCommand;
 import org.bolabaden.outrider.cli.inspect.IncidentsCommand;
 import org.bolabaden.outrider.cli.terminal.AlternateScreen;
 import org.bolabaden.outrider.cli.terminal.Terminal;
-import org.bolabaden.outrider.cli.text.OverallStatusText;
+import org.bolabaden.outrider.cli.text.OverviewText;
 import org.bolabaden.outrider.cli.text.StatusTable;
 import org.bolabaden.outrider.report.api.json.OverviewJson;
 import org.bolabaden.outrider.report.api.json.ServiceJson;
@@ -112,11 +112,11 @@ public final class StatusCommand extends JsonOutputBaseCommand {
                 .filter(own -> !own.causes().isEmpty());
         return tell(one, !one.serving().isEmpty() && hitBy.isEmpty(), wrapping(terminal -> {
             StatusTable.printIsolation(terminal, status.isolation());
-            hitBy.ifPresent(own -> OverallStatusText.printCauses(terminal, own, Integer.MAX_VALUE));
+            hitBy.ifPresent(own -> OverviewText.printCauses(terminal, own, Integer.MAX_VALUE));
             new StatusTable(status, List.of(one)).printServices(terminal);
             terminal.say("");
-            uptime.stream().limit(1).map(OverallStatusText::uptime).forEach(terminal::say);
-            OverallStatusText.printIncidents(terminal, incidents);
+            uptime.stream().limit(1).map(OverviewText::uptime).forEach(terminal::say);
+            OverviewText.printIncidents(terminal, incidents);
         }));
     }
 

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.cli.command.JsonOutputBaseCommand;
-import org.bolabaden.outrider.cli.text.OverallStatusText;
+import org.bolabaden.outrider.cli.text.OverviewText;
 import org.bolabaden.outrider.report.api.HistoryResource;
 import org.bolabaden.outrider.report.history.Incident;
 import org.bolabaden.outrider.report.history.Uptime;
@@ -33,8 +33,8 @@ public final class IncidentsCommand extends JsonOutputBaseCommand {
         List<Incident> incidents = sidecar.list("/api/v1/incidents?limit=" + limit + only, Incident.class);
         List<Uptime> uptime = about == null ? List.of() : uptime(sidecar, about);
         return tell(incidents, true, terminal -> {
-            uptime.forEach(one -> terminal.say(OverallStatusText.uptime(one)));
-            OverallStatusText.printIncidents(terminal, incidents);
+            uptime.forEach(one -> terminal.say(OverviewText.uptime(one)));
+            OverviewText.printIncidents(terminal, incidents);
         });
     }
 

@@ -9,7 +9,7 @@ import java.util.List;
 import org.bolabaden.outrider.cli.command.BaseCommand;
 import org.bolabaden.outrider.cli.importing.ServiceImporter;
 import org.bolabaden.outrider.cli.importing.draft.ImportResult;
-import org.bolabaden.outrider.cli.importing.draft.ServicesYamlWriter;
+import org.bolabaden.outrider.cli.importing.draft.ImportedRegistryWriter;
 import org.bolabaden.outrider.cli.importing.traefik.RunningTraefikConfig;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
@@ -70,7 +70,7 @@ public final class ImportCommand extends BaseCommand {
         List<ImportResult> findings = files.isEmpty()
                 ? reader.ofContainers(new DockerApi(docker).containers())
                 : reader.ofFiles(sources, System.getenv(), ComposeConfigRunner.INSTALLED);
-        terminal().print(ServiceImporter.heading(sources) + ServicesYamlWriter.of(findings, existing(settings)));
+        terminal().print(ServiceImporter.heading(sources) + ImportedRegistryWriter.of(findings, existing(settings)));
         terminal().out().flush();
         return FINE;
     }

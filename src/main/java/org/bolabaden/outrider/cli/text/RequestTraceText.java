@@ -2,7 +2,7 @@ package org.bolabaden.outrider.cli.text;
 
 import org.bolabaden.outrider.cli.terminal.Terminal;
 import org.bolabaden.outrider.report.api.json.NameJson;
-import org.bolabaden.outrider.report.verdict.StepResult;
+import org.bolabaden.outrider.report.overview.StepResult;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
 
 /** Prints the steps that a visitor of a name takes, each with its result. */

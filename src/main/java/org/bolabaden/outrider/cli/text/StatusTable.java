@@ -64,7 +64,7 @@ public final class StatusTable {
     /** Leaves out the notes on names that are not verified, since those have not failed. */
     public void printFailed(Terminal terminal) {
         printWithoutNotes(terminal);
-        status.overview().ifPresent(overview -> OverallStatusText.printNotes(terminal, overview, false));
+        status.overview().ifPresent(overview -> OverviewText.printNotes(terminal, overview, false));
     }
 
     private void printWithoutNotes(Terminal terminal) {
@@ -105,7 +105,7 @@ public final class StatusTable {
 
     /** Prints the notes of the overview, which stand apart from the verdict. */
     public void printNotes(Terminal terminal) {
-        status.overview().ifPresent(overview -> OverallStatusText.printNotes(terminal, overview, true));
+        status.overview().ifPresent(overview -> OverviewText.printNotes(terminal, overview, true));
     }
 
     public void printServices(Terminal terminal) {
@@ -119,7 +119,7 @@ public final class StatusTable {
 
     /** Prints the overall verdict, the state of the node, and at most the given number of causes. */
     public void printHead(Terminal terminal, int causes) {
-        status.overview().ifPresent(overview -> OverallStatusText.printHeadline(terminal, overview));
+        status.overview().ifPresent(overview -> OverviewText.printHeadline(terminal, overview));
         PrintWriter out = terminal.out();
         StatusJson.RegistryStatus registry = status.registry();
         out.printf(
@@ -146,7 +146,7 @@ public final class StatusTable {
                 .forEach(output -> output.reason().ifPresent(note -> out.println(output.output() + ": " + note)));
         status.overview()
                 .ifPresentOrElse(
-                        overview -> OverallStatusText.printCauses(terminal, overview, causes),
+                        overview -> OverviewText.printCauses(terminal, overview, causes),
                         () -> terminal.remark("the running sidecar is older than this command and cannot list problems;"
                                 + " restart it with the new release, or"
                                 + " see 'outrider status --json'"));
@@ -305,7 +305,7 @@ public final class StatusTable {
     /** Returns how long the backend has had its current status. */
     public static String since(Backend backend) {
         return backend.since()
-                .map(since -> OverallStatusText.lasting(Duration.between(since, Instant.now())))
+                .map(since -> OverviewText.lasting(Duration.between(since, Instant.now())))
                 .orElse("-");
     }
 }

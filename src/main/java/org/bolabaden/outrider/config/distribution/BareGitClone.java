@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.config.registry.settings.ServicesYamlSyncSettings;
+import org.bolabaden.outrider.config.registry.settings.DistributionSettings;
 import org.bolabaden.outrider.support.files.DirectoryListing;
 import org.bolabaden.outrider.support.observe.ConfigExcerptRedactor;
 
@@ -52,7 +52,7 @@ final class BareGitClone {
     }
 
     /** Fetches the branch and returns its commit. A branch that was rewritten is fetched as any other. */
-    String fetch(ServicesYamlSyncSettings.Git wanted) throws FetchException {
+    String fetch(DistributionSettings.Git wanted) throws FetchException {
         if (!exists()) {
             git.run(
                     "git init",
@@ -117,7 +117,7 @@ final class BareGitClone {
     }
 
     /** Lists the commit's files below the configured path. */
-    GitTreeListing tree(String commit, ServicesYamlSyncSettings.Git wanted) throws FetchException {
+    GitTreeListing tree(String commit, DistributionSettings.Git wanted) throws FetchException {
         List<String> arguments = new ArrayList<>(List.of(commit));
         wanted.path().ifPresent(path -> arguments.addAll(List.of("--", path)));
         String listing =
@@ -139,7 +139,7 @@ final class BareGitClone {
     }
 
     /** Exports the commit's files below the configured {@code path} into a directory, without creating any link. */
-    void export(String commit, ServicesYamlSyncSettings.Git wanted, Path into) throws FetchException {
+    void export(String commit, DistributionSettings.Git wanted, Path into) throws FetchException {
         Git.Call indexed =
                 call.with("GIT_INDEX_FILE", directory.resolve("export.index").toString());
         runOnClone(

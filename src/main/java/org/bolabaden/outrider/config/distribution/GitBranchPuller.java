@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.config.registry.settings.ServicesYamlSyncSettings;
+import org.bolabaden.outrider.config.registry.settings.DistributionSettings;
 import org.bolabaden.outrider.support.files.DurableDirectory;
 import org.bolabaden.outrider.support.files.OwnerOnlyPermissions;
 import org.bolabaden.outrider.support.observe.ConfigExcerptRedactor;
@@ -31,7 +31,7 @@ public final class GitBranchPuller implements AutoCloseable {
     /**
      * Creates the puller without reading or writing anything.
      *
-     * @param home the directory for what is fetched, {@link ServicesYamlSyncSettings#home}
+     * @param home the directory for what is fetched, {@link DistributionSettings#home}
      * @param environment Outrider's environment, of which git gets a few variables
      */
     public GitBranchPuller(Path home, Map<String, String> environment) {
@@ -71,7 +71,7 @@ public final class GitBranchPuller implements AutoCloseable {
     }
 
     // Checks the permissions of the token file. ssh checks those of a key file itself.
-    private static void requireKept(ServicesYamlSyncSettings.Git wanted) throws FetchException {
+    private static void requireKept(DistributionSettings.Git wanted) throws FetchException {
         try {
             if (wanted.tokenFile().isPresent()) {
                 SecretFile.requireKept(wanted.tokenFile().get());
@@ -93,7 +93,7 @@ public final class GitBranchPuller implements AutoCloseable {
      * @throws FetchException when the branch cannot be fetched or its commit may not be used; the current checkout
      *     stays
      */
-    public Look look(ServicesYamlSyncSettings.Git wanted) throws FetchException {
+    public Look look(DistributionSettings.Git wanted) throws FetchException {
         requireKept(wanted);
         try {
             Git.Call call = GitSafeDirectory.trusted(
@@ -112,7 +112,7 @@ public final class GitBranchPuller implements AutoCloseable {
         }
     }
 
-    private String head(Git.Call call, ServicesYamlSyncSettings.Git wanted) throws FetchException {
+    private String head(Git.Call call, DistributionSettings.Git wanted) throws FetchException {
         String name = "refs/heads/" + wanted.branch();
         String listed = git.run("git ls-remote", call, List.of("ls-remote", "--", wanted.repo(), name));
         Matcher line = LISTED.matcher(listed);
@@ -126,7 +126,7 @@ public final class GitBranchPuller implements AutoCloseable {
     }
 
     private Look fetch(
-            BareGitClone clone, ServicesYamlSyncSettings.Git wanted, Optional<GitCheckoutDirectories.Present> present)
+            BareGitClone clone, DistributionSettings.Git wanted, Optional<GitCheckoutDirectories.Present> present)
             throws FetchException, IOException {
         boolean used = clone.exists();
         try {
@@ -143,7 +143,7 @@ public final class GitBranchPuller implements AutoCloseable {
     }
 
     private Look take(
-            BareGitClone clone, ServicesYamlSyncSettings.Git wanted, Optional<GitCheckoutDirectories.Present> present)
+            BareGitClone clone, DistributionSettings.Git wanted, Optional<GitCheckoutDirectories.Present> present)
             throws FetchException, IOException {
         String commit = clone.fetch(wanted);
         try {

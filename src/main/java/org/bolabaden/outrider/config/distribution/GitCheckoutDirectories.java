@@ -11,7 +11,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.settings.ServicesYamlSyncSettings;
+import org.bolabaden.outrider.config.registry.settings.DistributionSettings;
 import org.bolabaden.outrider.support.files.DirectoryListing;
 import org.bolabaden.outrider.support.files.DurableDirectory;
 import org.bolabaden.outrider.support.files.OwnerOnlyPermissions;
@@ -37,12 +37,12 @@ final class GitCheckoutDirectories {
     /** The current checkout: its commit, where it was pulled from, and since when it is current. */
     record Present(String commit, String source, Instant since) {
         /** Returns whether this checkout is the given commit, pulled with these settings. */
-        boolean is(String other, ServicesYamlSyncSettings.Git wanted) {
+        boolean is(String other, DistributionSettings.Git wanted) {
             return commit.equals(other) && isOf(wanted);
         }
 
         /** Returns whether this checkout came from the source that these settings name. */
-        boolean isOf(ServicesYamlSyncSettings.Git wanted) {
+        boolean isOf(DistributionSettings.Git wanted) {
             return source.equals(sourceOf(wanted));
         }
     }
@@ -74,7 +74,7 @@ final class GitCheckoutDirectories {
      * Makes the written directory the current checkout of the commit. Of the older checkouts, only the previous one is
      * kept.
      */
-    void commit(Path written, String commit, ServicesYamlSyncSettings.Git wanted) throws IOException {
+    void commit(Path written, String commit, DistributionSettings.Git wanted) throws IOException {
         // Make the files private, because git creates them according to the umask.
         OwnerOnlyPermissions.closeTree(written);
         flush(written);
@@ -111,7 +111,7 @@ final class GitCheckoutDirectories {
      * Hashes the repository, branch, path and signers file, so that a change of any of them gives a new checkout even
      * for the same commit.
      */
-    private static String sourceOf(ServicesYamlSyncSettings.Git wanted) {
+    private static String sourceOf(DistributionSettings.Git wanted) {
         String all = String.join(
                 "\n",
                 wanted.repo(),

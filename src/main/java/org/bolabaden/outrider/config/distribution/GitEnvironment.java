@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.bolabaden.outrider.config.registry.settings.ServicesYamlSyncSettings;
+import org.bolabaden.outrider.config.registry.settings.DistributionSettings;
 
 /**
  * The options and environment with which git runs. They exclude the machine's and the user's git configuration, hooks,
@@ -51,7 +51,7 @@ record GitEnvironment(List<String> options, Map<String, String> environment) {
      * @param home the directory in which a host key is saved when it is first seen
      * @param inherited Outrider's own environment
      */
-    static GitEnvironment of(ServicesYamlSyncSettings.Git wanted, Path home, Map<String, String> inherited) {
+    static GitEnvironment of(DistributionSettings.Git wanted, Path home, Map<String, String> inherited) {
         List<String> options = new ArrayList<>(List.of(
                 "-c", "core.hooksPath=/dev/null",
                 "-c", "core.symlinks=false",
@@ -81,7 +81,7 @@ record GitEnvironment(List<String> options, Map<String, String> environment) {
         return new GitEnvironment(options, environment);
     }
 
-    private static String ssh(ServicesYamlSyncSettings.Git wanted, Path home) {
+    private static String ssh(DistributionSettings.Git wanted, Path home) {
         Path hosts = wanted.knownHostsFile().orElse(home.resolve("known_hosts"));
         String strict = wanted.knownHostsFile().isPresent() ? "yes" : "accept-new";
         String command = "ssh -F /dev/null -o BatchMode=yes -o ConnectTimeout=10 -o StrictHostKeyChecking=" + strict

@@ -15,7 +15,7 @@ import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.load.RegistryWatcher.Patience;
 import org.bolabaden.outrider.config.registry.running.RegistryReloader;
-import org.bolabaden.outrider.config.registry.settings.ServicesYamlSyncSettings;
+import org.bolabaden.outrider.config.registry.settings.DistributionSettings;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationError;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.support.observe.Event;
@@ -47,7 +47,7 @@ public final class GitPollingStage implements Stage {
     private final AtomicLong updated = new AtomicLong();
     private final AtomicLong unchanged = new AtomicLong();
     private final AtomicLong failed = new AtomicLong();
-    private volatile ServicesYamlSyncSettings settings = ServicesYamlSyncSettings.NONE;
+    private volatile DistributionSettings settings = DistributionSettings.NONE;
     private volatile Optional<FetchException> error = Optional.empty();
     private volatile Optional<Instant> lastSuccess;
     private volatile Set<Path> conflicts = Set.of();
@@ -70,7 +70,7 @@ public final class GitPollingStage implements Stage {
             ConfigurationDirectory files, Path stateDir, Runnable changed, EventSink events, InstantSource clock) {
         this.files = files;
         this.changed = changed;
-        this.pull = new GitBranchPuller(ServicesYamlSyncSettings.home(stateDir), System.getenv());
+        this.pull = new GitBranchPuller(DistributionSettings.home(stateDir), System.getenv());
         this.events = events;
         this.clock = clock;
         this.worker = new PeriodicWorker(
@@ -120,7 +120,7 @@ public final class GitPollingStage implements Stage {
 
     /** Reads distribution.yaml again after a change of the files, and fetches if its settings have changed. */
     public void reconsider() {
-        ServicesYamlSyncSettings before = settings;
+        DistributionSettings before = settings;
         read();
         if (!settings.equals(before)) {
             ask();
@@ -146,14 +146,14 @@ public final class GitPollingStage implements Stage {
 
     /** Returns whether the registry is distributed between peers. */
     public boolean isByPeers() {
-        return settings.method() == ServicesYamlSyncSettings.Method.PEERS;
+        return settings.method() == DistributionSettings.Method.PEERS;
     }
 
     public RegistrySyncStatus status() {
         Optional<GitBranchPuller.Here> here = settings.git().flatMap(git -> pull.here());
         return new RegistrySyncStatus(
                 settings.method(),
-                settings.git().map(ServicesYamlSyncSettings.Git::branch),
+                settings.git().map(DistributionSettings.Git::branch),
                 here.map(GitBranchPuller.Here::commit),
                 here.map(GitBranchPuller.Here::at),
                 error.map(FetchException::reason),
@@ -175,7 +175,7 @@ public final class GitPollingStage implements Stage {
 
     private void read() {
         try {
-            settings = files.distribution().orElse(ServicesYamlSyncSettings.NONE);
+            settings = files.distribution().orElse(DistributionSettings.NONE);
         } catch (ConfigurationException mistakes) {
             // The registry's load reports the mistakes. Until they are fixed, the previous settings stay in force.
         }
@@ -220,7 +220,7 @@ public final class GitPollingStage implements Stage {
         });
     }
 
-    private void succeeded(GitBranchPuller.Look look, ServicesYamlSyncSettings.Git wanted, Runnable onCommit) {
+    private void succeeded(GitBranchPuller.Look look, DistributionSettings.Git wanted, Runnable onCommit) {
         lastSuccess = Optional.of(clock.instant());
         Optional<FetchException> was = error;
         error = Optional.empty();
@@ -241,7 +241,7 @@ public final class GitPollingStage implements Stage {
         }
     }
 
-    private void report(GitBranchPuller.Look.Fetched fetched, ServicesYamlSyncSettings.Git wanted) {
+    private void report(GitBranchPuller.Look.Fetched fetched, DistributionSettings.Git wanted) {
         String from = fetched.before().map(GitBranchPuller::shortened).orElse("none");
         String to = GitBranchPuller.shortened(fetched.commit());
         String branch = "branch " + wanted.branch();

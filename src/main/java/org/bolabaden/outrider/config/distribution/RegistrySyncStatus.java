@@ -3,7 +3,7 @@ package org.bolabaden.outrider.config.distribution;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.settings.ServicesYamlSyncSettings.Method;
+import org.bolabaden.outrider.config.registry.settings.DistributionSettings.Method;
 
 /**
  * How the registry last got to this node.

@@ -30,10 +30,10 @@ public record Backend(
         boolean local,
         Weight weight,
         Optional<URI> url,
-        UpstreamTls upstreamTls,
+        BackendTls upstreamTls,
         HealthCheckDefinition check,
         BackendProtocol wire,
-        Optional<ExistingHaproxyServerRef> followed) {
+        Optional<FollowedServer> followed) {
     /** Creates a backend that does not come from HAProxy. */
     public Backend(
             BackendId id,
@@ -42,7 +42,7 @@ public record Backend(
             boolean local,
             Weight weight,
             Optional<URI> url,
-            UpstreamTls upstreamTls,
+            BackendTls upstreamTls,
             HealthCheckDefinition check,
             BackendProtocol wire) {
         this(id, node, address, local, weight, url, upstreamTls, check, wire, Optional.empty());
@@ -56,7 +56,7 @@ public record Backend(
             boolean local,
             Weight weight,
             Optional<URI> url,
-            UpstreamTls upstreamTls,
+            BackendTls upstreamTls,
             HealthCheckDefinition check) {
         this(id, node, address, local, weight, url, upstreamTls, check, BackendProtocol.PLAIN);
     }
@@ -74,12 +74,12 @@ public record Backend(
 
     /** Returns true if a followed HAProxy has the server as a {@code backup}. */
     public boolean isBackup() {
-        return followed.filter(ExistingHaproxyServerRef::backup).isPresent();
+        return followed.filter(FollowedServer::backup).isPresent();
     }
 
     /** Returns true if the server is drained or in maintenance in a followed HAProxy. */
     public boolean isPaused() {
-        return followed.filter(ExistingHaproxyServerRef::paused).isPresent();
+        return followed.filter(FollowedServer::paused).isPresent();
     }
 
     /** Returns whether connections to the backend use TLS from the first byte. */

@@ -11,8 +11,8 @@ import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.checks.HttpStatusRanges;
 import org.bolabaden.outrider.config.registry.checks.HttpVersion;
 import org.bolabaden.outrider.config.registry.routes.ClientIpRequirements;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingHeaders;
-import org.bolabaden.outrider.config.registry.routes.NodeToNodeRequestSecret;
+import org.bolabaden.outrider.config.registry.routes.HopHeaders;
+import org.bolabaden.outrider.config.registry.routes.HopSecret;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
@@ -61,12 +61,12 @@ public final class DiscoveredServiceBackendFactory {
             boolean madeUp,
             Optional<HealthCheckDefinition.Http> check,
             boolean detour,
-            Optional<NodeToNodeRequestSecret> mark) {
+            Optional<HopSecret> mark) {
 
         private Map<String, String> headers() {
-            Map<String, String> headers = new LinkedHashMap<>(NodeForwardingHeaders.ofLastHop(host, terms, mark));
+            Map<String, String> headers = new LinkedHashMap<>(HopHeaders.ofLastHop(host, terms, mark));
             if (detour) {
-                headers.put(NodeForwardingHeaders.HEADER, NodeForwardingHeaders.FIRST);
+                headers.put(HopHeaders.HEADER, HopHeaders.FIRST);
             }
             return headers;
         }
@@ -97,7 +97,7 @@ public final class DiscoveredServiceBackendFactory {
                 local,
                 Weight.DEFAULT,
                 Optional.of(edge),
-                new UpstreamTls(ca, Optional.of(asked.host())),
+                new BackendTls(ca, Optional.of(asked.host())),
                 asked.path().isPresent() || asked.check().isPresent()
                         ? check(asked, patient)
                         : connection(edge, patient));

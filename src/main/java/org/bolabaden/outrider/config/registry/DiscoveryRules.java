@@ -5,9 +5,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
-import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
+import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.support.names.HostNameOrWildcard;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
  * The settings in services.yaml for services that are discovered in container labels.
@@ -25,7 +25,7 @@ public record DiscoveryRules(
         List<String> harmless,
         HealthCheckDefinition.Schedule schedule,
         Map<String, DiscoveredHostnameSettings> hosts,
-        Map<String, ReplicaTrafficPolicy> labelled,
+        Map<String, CopyPolicy> labelled,
         HealthCheckLabels checks) {
     /** The default rules: all names are shared, and checked on the default schedule. */
     public static final DiscoveryRules ALL =
@@ -44,7 +44,7 @@ public record DiscoveryRules(
             List<String> harmless,
             HealthCheckDefinition.Schedule schedule,
             Map<String, DiscoveredHostnameSettings> hosts,
-            Map<String, ReplicaTrafficPolicy> labelled) {
+            Map<String, CopyPolicy> labelled) {
         this(names, harmless, schedule, hosts, labelled, HealthCheckLabels.NONE);
     }
 
@@ -68,23 +68,23 @@ public record DiscoveryRules(
     }
 
     /** Returns true if services.yaml has an entry for that host. A pattern is shared only then. */
-    public boolean hasEntry(HostNameOrWildcard host) {
+    public boolean hasEntry(ClaimedHost host) {
         return hosts.containsKey(host.text());
     }
 
     /** Returns those of the hosts that lie below a pattern with an entry, sorted. They are not read if there is no such pattern. */
-    public List<HostNameOrWildcard> belowPatterns(Stream<String> names) {
-        List<HostNameOrWildcard> patterns = hosts.keySet().stream()
-                .map(HostNameOrWildcard::new)
-                .filter(HostNameOrWildcard::isPattern)
+    public List<ClaimedHost> belowPatterns(Stream<String> names) {
+        List<ClaimedHost> patterns = hosts.keySet().stream()
+                .map(ClaimedHost::new)
+                .filter(ClaimedHost::isPattern)
                 .toList();
         return patterns.isEmpty()
                 ? List.of()
                 : names.filter(name -> patterns.stream()
                                 .anyMatch(pattern ->
                                         pattern.covers(name) && !pattern.text().equals(name)))
-                        .map(HostNameOrWildcard::new)
-                        .filter(HostNameOrWildcard::isFull)
+                        .map(ClaimedHost::new)
+                        .filter(ClaimedHost::isFull)
                         .distinct()
                         .sorted()
                         .toList();
@@ -107,7 +107,7 @@ public record DiscoveryRules(
 
     /** Returns true if a label on this node keeps the host to it. {@link #takes} is then false, whatever services.yaml says. */
     public boolean isKeptByLabel(String host) {
-        return labelled.getOrDefault(host, ReplicaTrafficPolicy.UNSAID).staysAtHome();
+        return labelled.getOrDefault(host, CopyPolicy.UNSAID).staysAtHome();
     }
 
     /** Returns whether the user has listed the host, by its name or by a pattern other than a lone {@code *}. */

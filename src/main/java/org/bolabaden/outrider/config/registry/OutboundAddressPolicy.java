@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.config.registry.settings.ServicesYamlSandboxPolicy;
+import org.bolabaden.outrider.config.registry.settings.RegistryRights;
 import org.bolabaden.outrider.config.registry.values.LoopbackHostMatcher;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 
@@ -17,10 +17,10 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
  * @param rights the registry's current rights
  * @param isOwn tests whether a host is a name of this node, which costs a walk through the registry
  */
-public record OutboundAddressPolicy(Supplier<ServicesYamlSandboxPolicy> rights, Predicate<String> isOwn) {
+public record OutboundAddressPolicy(Supplier<RegistryRights> rights, Predicate<String> isOwn) {
     /** The rule that allows every address. */
     public static final OutboundAddressPolicy ANY =
-            new OutboundAddressPolicy(() -> ServicesYamlSandboxPolicy.EVERYTHING, host -> false);
+            new OutboundAddressPolicy(() -> RegistryRights.EVERYTHING, host -> false);
 
     /** The message of the exception that is thrown when a name has no allowed address. */
     public static final String LOOPBACK =
@@ -47,7 +47,7 @@ public record OutboundAddressPolicy(Supplier<ServicesYamlSandboxPolicy> rights, 
      * @throws UnknownHostException when no address is allowed, with {@link #LOOPBACK} as its message
      */
     public List<InetAddress> require(String host, List<InetAddress> found) throws UnknownHostException {
-        ServicesYamlSandboxPolicy may = rights.get();
+        RegistryRights may = rights.get();
         List<InetAddress> left = may.useLoopback() || found.stream().noneMatch(LoopbackHostMatcher::has)
                 ? found
                 : may.mayUse(isOwn.test(host), found);

@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
+import org.bolabaden.outrider.config.registry.routes.HopConfig;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 
@@ -28,7 +28,7 @@ public record Registry(
         Map<ServiceName, Service> services,
         boolean allowShrink,
         DiscoveryRules discovery,
-        NodeForwardingConfig forwarding,
+        HopConfig forwarding,
         Map<String, HaproxyBackendOverride> entries,
         ActionChoices defaultActions) {
     /** The registry before the first file has been read. */
@@ -46,14 +46,14 @@ public record Registry(
             Map<ServiceName, Service> services,
             boolean allowShrink,
             DiscoveryRules discovery,
-            NodeForwardingConfig forwarding) {
+            HopConfig forwarding) {
         this(version, nodes, services, allowShrink, discovery, forwarding, Map.of(), ActionChoices.NONE);
     }
 
     /** Creates a registry with the default rules for discovery. */
     public Registry(
             String version, Map<NodeName, Node> nodes, Map<ServiceName, Service> services, boolean allowShrink) {
-        this(version, nodes, services, allowShrink, DiscoveryRules.ALL, NodeForwardingConfig.NONE);
+        this(version, nodes, services, allowShrink, DiscoveryRules.ALL, HopConfig.NONE);
     }
 
     /**
@@ -67,7 +67,7 @@ public record Registry(
     }
 
     /** Returns this registry with the forwarding settings that this node's proxies need for discovered routes. */
-    public Registry with(NodeForwardingConfig other) {
+    public Registry with(HopConfig other) {
         return new Registry(version, nodes, services, allowShrink, discovery, other, entries, defaultActions);
     }
 

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
-import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
+import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
 import org.bolabaden.outrider.config.registry.values.MaintenanceWindow;
@@ -38,7 +38,7 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
  */
 public record Service(
         ServiceName name,
-        ServicesYamlSection section,
+        RegistrySection section,
         List<String> aliases,
         OptionalInt port,
         BalanceAlgorithm balance,
@@ -52,8 +52,8 @@ public record Service(
         Optional<List<String>> middlewares,
         Optional<DiscoveredRoute> route,
         Site site,
-        ReplicaTrafficPolicy copies,
-        Optional<ElectedActiveReplica> turn,
+        CopyPolicy copies,
+        Optional<ServiceTurn> turn,
         boolean namesBalance,
         Optional<Boolean> standbys,
         ActionChoices actions) {
@@ -70,7 +70,7 @@ public record Service(
     /** Creates a service whose copies share the clients as its route says, if it has one. */
     public Service(
             ServiceName name,
-            ServicesYamlSection section,
+            RegistrySection section,
             List<String> aliases,
             OptionalInt port,
             BalanceAlgorithm balance,
@@ -100,7 +100,7 @@ public record Service(
                 middlewares,
                 route,
                 site,
-                route.map(DiscoveredRoute::copies).orElse(ReplicaTrafficPolicy.UNSAID),
+                route.map(DiscoveredRoute::copies).orElse(CopyPolicy.UNSAID),
                 Optional.empty(),
                 false,
                 Optional.empty(),
@@ -110,19 +110,19 @@ public record Service(
     /** Creates a service for containers on several nodes, with nothing but their addresses. */
     public static Service ofContainers(
             ServiceName name,
-            ServicesYamlSection section,
+            RegistrySection section,
             OptionalInt port,
             List<Backend> backends,
-            ReplicaTrafficPolicy copies) {
+            CopyPolicy copies) {
         return ofContainers(name, section, port, backends, copies, false);
     }
 
     public static Service ofContainers(
             ServiceName name,
-            ServicesYamlSection section,
+            RegistrySection section,
             OptionalInt port,
             List<Backend> backends,
-            ReplicaTrafficPolicy copies,
+            CopyPolicy copies,
             boolean publicPort) {
         return new Service(
                 name,
@@ -150,7 +150,7 @@ public record Service(
     /** Creates the service for a backend of a followed HAProxy. Its hosts and ports are haproxy.cfg's business. */
     public static Service ofHaproxy(
             ServiceName name,
-            ServicesYamlSection section,
+            RegistrySection section,
             BalanceAlgorithm balance,
             List<Backend> backends,
             HaproxyBackendOverride entry,
@@ -171,7 +171,7 @@ public record Service(
                 Optional.empty(),
                 Optional.empty(),
                 Site.PLAIN,
-                ReplicaTrafficPolicy.UNSAID,
+                CopyPolicy.UNSAID,
                 Optional.empty(),
                 false,
                 standbys,
@@ -186,7 +186,7 @@ public record Service(
     /** Creates a service whose traffic is forwarded unchanged. */
     public Service(
             ServiceName name,
-            ServicesYamlSection section,
+            RegistrySection section,
             List<String> aliases,
             OptionalInt port,
             BalanceAlgorithm balance,
@@ -219,7 +219,7 @@ public record Service(
 
     /** Returns the host names and patterns that the service serves. A tcp service is matched by SNI. */
     public List<HostPattern> hosts() {
-        List<String> own = section == ServicesYamlSection.HTTP
+        List<String> own = section == RegistrySection.HTTP
                         && !isFollowed()
                         && site.reach().hosts().isEmpty()
                 ? List.of(name.value())
@@ -266,7 +266,7 @@ public record Service(
     }
 
     /** Returns this service with another choice among its copies. */
-    public Service with(ReplicaTrafficPolicy word, Optional<ElectedActiveReplica> chosen, List<Backend> inOrder) {
+    public Service with(CopyPolicy word, Optional<ServiceTurn> chosen, List<Backend> inOrder) {
         return new Service(
                 name,
                 section,
@@ -297,12 +297,12 @@ public record Service(
 
     /** Returns true if at most one backend may have sessions, so that those of all others are cut. */
     public boolean isExclusive() {
-        return primary.isPresent() || (section == ServicesYamlSection.TCP && copies.takesTurns());
+        return primary.isPresent() || (section == RegistrySection.TCP && copies.takesTurns());
     }
 
     /** Returns true if a node that boots has to ask the others which copy has the data. */
     public boolean isAskedAfterBoot() {
-        return turn.filter(ElectedActiveReplica::endsAtBoot).isPresent();
+        return turn.filter(ServiceTurn::endsAtBoot).isPresent();
     }
 
     /** Returns the settings of the Redis Sentinels that name the service's primary, if it has any. */
@@ -320,7 +320,7 @@ public record Service(
                                 && own.host().text().equalsIgnoreCase(text))
                         .isPresent()
                 || (site.reach().paths().isEmpty() && aliases.stream().anyMatch(text::equalsIgnoreCase))
-                || (section == ServicesYamlSection.HTTP
+                || (section == RegistrySection.HTTP
                         && site.reach().paths().isEmpty()
                         && site.reach().hosts().stream().anyMatch(text::equalsIgnoreCase));
     }

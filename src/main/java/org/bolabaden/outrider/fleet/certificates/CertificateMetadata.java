@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
  * @param issuers how many certificates follow it in its chain
  */
 public record CertificateMetadata(
-        CertificateDomains names,
+        CertificateNames names,
         Instant notBefore,
         Instant notAfter,
         String fingerprint,
@@ -26,7 +26,7 @@ public record CertificateMetadata(
 
     /** Creates the facts of a certificate that has no issuers in its chain. */
     public CertificateMetadata(
-            CertificateDomains names,
+            CertificateNames names,
             Instant notBefore,
             Instant notAfter,
             String fingerprint,

@@ -60,7 +60,7 @@ public final class NodeCertificateInventoryJson {
                             CertificateOrigin.Method.values(),
                             json.path("origin").asText())
                     .map(method -> new CertificateMetadata(
-                            new CertificateDomains(json.path("names")
+                            new CertificateNames(json.path("names")
                                     .valueStream()
                                     .map(JsonNode::asText)
                                     .toList()),

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.bolabaden.outrider.fleet.discovery.connectivity.ConsecutiveProbeFailures;
-import org.bolabaden.outrider.fleet.discovery.localroutes.RouteUpstreamContainer;
+import org.bolabaden.outrider.fleet.discovery.localroutes.RouteContainer;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
@@ -16,7 +16,7 @@ import org.bolabaden.outrider.support.observe.LowerCaseEnum;
  * What the checks of a container on this node show, if it does not serve. The request through Traefik says that something is wrong, and
  * the connection to the container's port says what. Immutable and pure.
  */
-record ContainerFailureDiagnosis(Kind kind, DiscoveredBackend name, RouteUpstreamContainer container) {
+record ContainerFailureDiagnosis(Kind kind, DiscoveredBackend name, RouteContainer container) {
 
     private static final int SERVER_ERROR = 500;
     private static final int BAD_GATEWAY = 502;
@@ -44,14 +44,14 @@ record ContainerFailureDiagnosis(Kind kind, DiscoveredBackend name, RouteUpstrea
     static Optional<ContainerFailureDiagnosis> of(
             DiscoveredBackend name, BackendHealth health, Function<Endpoint, ConsecutiveProbeFailures> ports) {
         return name.container()
-                .filter(own -> own.kind() == RouteUpstreamContainer.Kind.SERVERS)
+                .filter(own -> own.kind() == RouteContainer.Kind.SERVERS)
                 .flatMap(
                         own -> kind(own, health, own.ports().stream().map(ports).toList())
                                 .map(kind -> new ContainerFailureDiagnosis(kind, name, own)));
     }
 
     private static Optional<Kind> kind(
-            RouteUpstreamContainer own, BackendHealth health, List<ConsecutiveProbeFailures> ports) {
+            RouteContainer own, BackendHealth health, List<ConsecutiveProbeFailures> ports) {
         if (health.verdict().status() != BackendVerdict.Status.DOWN) {
             // Traefik answers a failed handshake with 500, which passes the check as an application's answer would.
             return own.tls() && health.answer() == SERVER_ERROR ? Optional.of(Kind.NO_TLS) : Optional.empty();

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.fleet.containerhealth;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
 import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.traefik.model.LabelConfigParser;
@@ -23,7 +23,7 @@ record ContainerFailureMessages(ContainerFailureDiagnosis symptom, List<Containe
         DiscoveredBackend name = symptom.name();
         boolean failsUnseen = symptom.kind() == ContainerFailureDiagnosis.Kind.NO_TLS;
         return new SiteRequestPathFault(
-                AdvertisedRoute.hostOf(name.route()),
+                NodeRoute.hostOf(name.route()),
                 Optional.of(name.backend().id().service().value()),
                 new RequestPathStepFault(
                         RequestPathStep.CONTAINER,

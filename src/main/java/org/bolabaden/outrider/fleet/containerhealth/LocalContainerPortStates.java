@@ -15,7 +15,7 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.connectivity.ConsecutiveProbeFailures;
 import org.bolabaden.outrider.fleet.discovery.connectivity.SyntheticProbeBackendFactory;
-import org.bolabaden.outrider.fleet.discovery.localroutes.RouteUpstreamContainer;
+import org.bolabaden.outrider.fleet.discovery.localroutes.RouteContainer;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
 import org.bolabaden.outrider.fleet.traefik.model.LabelConfigParser;
 import org.bolabaden.outrider.health.probe.ProbeResult;
@@ -26,7 +26,7 @@ final class LocalContainerPortStates {
     static final ServiceName SERVICE = new ServiceName("port.outrider.invalid");
 
     private final Map<Endpoint, ConsecutiveProbeFailures> streaks = new HashMap<>();
-    private final Map<BackendId, ScaleToZeroDetector> sleeps = new HashMap<>();
+    private final Map<BackendId, ScaleToZeroState> sleeps = new HashMap<>();
     private Map<Endpoint, List<DiscoveredBackend>> names = Map.of();
 
     /** Watches the ports of these containers from now on, and returns the checks that this needs. */
@@ -47,7 +47,7 @@ final class LocalContainerPortStates {
     }
 
     static List<Endpoint> ports(DiscoveredBackend name) {
-        return name.container().map(RouteUpstreamContainer::ports).orElse(List.of());
+        return name.container().map(RouteContainer::ports).orElse(List.of());
     }
 
     /**
@@ -112,7 +112,7 @@ final class LocalContainerPortStates {
                 .orElse(name.gone() ? ContainerProbeDecision.GONE : ContainerProbeDecision.ASK);
     }
 
-    private PassiveContainerHealth rules(DiscoveredBackend name, RouteUpstreamContainer own) {
+    private PassiveContainerHealth rules(DiscoveredBackend name, RouteContainer own) {
         return new PassiveContainerHealth(
                 name.isAsked() ? own : own.shielded(),
                 own.ports().stream().map(this::streak).toList(),
@@ -122,7 +122,7 @@ final class LocalContainerPortStates {
     /** Records that a request for the name is being sent. */
     void asking(DiscoveredBackend name) {
         if (name.container().filter(own -> rules(name, own).isClosed()).isPresent()) {
-            change(name, ScaleToZeroDetector::asked);
+            change(name, ScaleToZeroState::asked);
         }
     }
 
@@ -134,14 +134,14 @@ final class LocalContainerPortStates {
         change(
                 name,
                 sleep -> result.status() / 100 == 2 && maySleepUnseen(name)
-                        ? ScaleToZeroDetector.SLEEPS
+                        ? ScaleToZeroState.SLEEPS
                         : sleep.afterRequest(result));
         if (ports(name).isEmpty()) {
             // Count the container as dead, not asleep: Traefik lists no server for it, so no port check could show that
             // the request woke it.
-            change(name, sleep -> sleep.step() == ScaleToZeroDetector.Step.ANSWERED ? ScaleToZeroDetector.DEAD : sleep);
+            change(name, sleep -> sleep.step() == ScaleToZeroState.Step.ANSWERED ? ScaleToZeroState.DEAD : sleep);
         }
-        return sleep(name).step() == ScaleToZeroDetector.Step.ANSWERED;
+        return sleep(name).step() == ScaleToZeroState.Step.ANSWERED;
     }
 
     /**
@@ -159,12 +159,12 @@ final class LocalContainerPortStates {
         return sleep(name).sleeps();
     }
 
-    private ScaleToZeroDetector sleep(DiscoveredBackend name) {
-        return sleeps.getOrDefault(name.backend().id(), ScaleToZeroDetector.UNKNOWN);
+    private ScaleToZeroState sleep(DiscoveredBackend name) {
+        return sleeps.getOrDefault(name.backend().id(), ScaleToZeroState.UNKNOWN);
     }
 
-    private void change(DiscoveredBackend name, UnaryOperator<ScaleToZeroDetector> step) {
-        if (name.container().filter(RouteUpstreamContainer::mayWake).isPresent()) {
+    private void change(DiscoveredBackend name, UnaryOperator<ScaleToZeroState> step) {
+        if (name.container().filter(RouteContainer::mayWake).isPresent()) {
             sleeps.put(name.backend().id(), step.apply(sleep(name)));
         }
     }

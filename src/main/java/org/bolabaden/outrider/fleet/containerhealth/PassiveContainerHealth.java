@@ -2,7 +2,7 @@ package org.bolabaden.outrider.fleet.containerhealth;
 
 import java.util.List;
 import org.bolabaden.outrider.fleet.discovery.connectivity.ConsecutiveProbeFailures;
-import org.bolabaden.outrider.fleet.discovery.localroutes.RouteUpstreamContainer;
+import org.bolabaden.outrider.fleet.discovery.localroutes.RouteContainer;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.FailureReason.Kind;
 import org.bolabaden.outrider.health.probe.ProbeResult;
@@ -14,7 +14,7 @@ import org.bolabaden.outrider.support.names.HostName;
  * @param ports the recent results of the TCP checks of the container's ports
  */
 record PassiveContainerHealth(
-        RouteUpstreamContainer container, List<ConsecutiveProbeFailures> ports, ScaleToZeroDetector sleep) {
+        RouteContainer container, List<ConsecutiveProbeFailures> ports, ScaleToZeroState sleep) {
     // What Traefik answers for a service without a healthy server.
     private static final FailureReason NO_SERVER = new FailureReason(Kind.STATUS, "503");
 
@@ -28,7 +28,7 @@ record PassiveContainerHealth(
 
     /** Returns true if the port check of each of the container's servers has failed. */
     boolean isClosed() {
-        return container.kind() == RouteUpstreamContainer.Kind.SERVERS
+        return container.kind() == RouteContainer.Kind.SERVERS
                 && ports.stream().allMatch(port -> port.failures() > 0);
     }
 
@@ -48,7 +48,7 @@ record PassiveContainerHealth(
         if (!ports.stream().allMatch(port -> port.everPassed() || (byAddress && port.failedBy(Kind.REFUSED)))) {
             return blind();
         }
-        return switch (container.mayWake() ? sleep.step() : ScaleToZeroDetector.Step.DEAD) {
+        return switch (container.mayWake() ? sleep.step() : ScaleToZeroState.Step.DEAD) {
             case NOT_ASKED, ASKED -> ContainerProbeDecision.ASK;
             case ANSWERED -> ContainerProbeDecision.WELL;
             case DEAD -> dead();

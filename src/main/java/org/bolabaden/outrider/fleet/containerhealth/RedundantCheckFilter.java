@@ -64,7 +64,7 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
     private final LocalRouteHealthPublisher reported = new LocalRouteHealthPublisher(this::publish);
     private final Set<BackendId> suspected = new HashSet<>();
 
-    private final UnreadyReplicaFilter gate;
+    private final UnreadyCopyFilter gate;
     private final ContainerProbeDecider adviser;
     private List<DiscoveredBackend> copies = List.of();
     private @Nullable ExpeditedHealthCheckScheduler looks;
@@ -96,7 +96,7 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
         this.peers = peers;
         this.publisher = publisher;
         this.adviser = new ContainerProbeDecider(edges, own, health);
-        this.gate = new UnreadyReplicaFilter(
+        this.gate = new UnreadyCopyFilter(
                 id -> health.of(id)
                         .filter(known -> known.state().status() == BackendVerdict.Status.UP)
                         .isPresent(),
@@ -263,7 +263,7 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
             LocalContainerPortStates.ports(name)
                     .forEach(port -> looks().engine().probeSoon(new BackendId(LocalContainerPortStates.SERVICE, port)));
         }
-        boolean waking = own.sleeps(name) && ScaleToZeroDetector.isHeld(result);
+        boolean waking = own.sleeps(name) && ScaleToZeroState.isHeld(result);
         ProbeResult seen = InferredCheckResults.byRoundTrip(result, waking);
         if (result.passed() && own.advice(name) instanceof ContainerProbeDecision.Dead(FailureReason why)) {
             seen = health.of(backend.id())
@@ -305,7 +305,7 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
     }
 
     /** Returns what the owner of a discovered backend says of it, whether or not it has a twin. Never blocks. */
-    public Optional<ReplicaUnreadyReason> condition(BackendId backend) {
+    public Optional<CopyUnreadyReason> condition(BackendId backend) {
         return gate.condition(backend);
     }
 

@@ -15,15 +15,15 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.discovery.advertised.LocalOnlyRouter;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
-import org.bolabaden.outrider.fleet.discovery.advertised.PeerTraefikUrlValidator;
+import org.bolabaden.outrider.fleet.discovery.routes.LocalOnlyRouter;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
+import org.bolabaden.outrider.fleet.discovery.routes.PeerTraefikUrlValidator;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
-import org.bolabaden.outrider.fleet.discovery.hops.ClientIpForwardingAdvice;
+import org.bolabaden.outrider.fleet.discovery.hops.ClientIpRemedies;
 import org.bolabaden.outrider.fleet.discovery.hops.HopChangeEvents;
-import org.bolabaden.outrider.fleet.discovery.hops.HopProtocolSelector;
+import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
 import org.bolabaden.outrider.fleet.discovery.hops.HopToPeerEntryPoint;
-import org.bolabaden.outrider.fleet.discovery.hops.TraefikForwardingAdvice;
+import org.bolabaden.outrider.fleet.discovery.hops.TraefikHopRemedies;
 import org.bolabaden.outrider.fleet.discovery.services.AccessControlMismatch;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredServicesMergeResult;
@@ -31,7 +31,7 @@ import org.bolabaden.outrider.fleet.discovery.services.FleetWideRoute;
 import org.bolabaden.outrider.fleet.discovery.services.HealthCheckRateLimit;
 import org.bolabaden.outrider.fleet.discovery.services.RejectedHostClaimHandler;
 import org.bolabaden.outrider.fleet.discovery.services.RouteEvents;
-import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
+import org.bolabaden.outrider.fleet.ownership.AbsentNodes;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.observe.Event;
 
@@ -48,7 +48,7 @@ import org.bolabaden.outrider.support.observe.Event;
 public record ConfigWithDiscoveredServices(
         Configuration files,
         DiscoveredServicesMergeResult.Input known,
-        HopProtocolSelector choices,
+        HopChoices choices,
         DiscoveredServicesMergeResult shared,
         Configuration running,
         List<DiscoveredBackend> copies,
@@ -63,7 +63,7 @@ public record ConfigWithDiscoveredServices(
     public static ConfigWithDiscoveredServices of(
             Configuration files,
             DiscoveredServicesMergeResult.Input known,
-            HopProtocolSelector choices,
+            HopChoices choices,
             DiscoveredServicesMergeResult shared,
             Optional<ConfigWithDiscoveredServices> before,
             Instant now) {
@@ -97,8 +97,8 @@ public record ConfigWithDiscoveredServices(
         return of(
                 files,
                 new DiscoveredServicesMergeResult.Input(
-                        Map.of(), Map.of(), HopProbeSnapshot.NOTHING, "", DeadAndRenamedNodes.ALL_ALIVE),
-                HopProtocolSelector.of(files.settings(), files.registry(), Map.of(), HopProbeSnapshot.NOTHING),
+                        Map.of(), Map.of(), HopProbeSnapshot.NOTHING, "", AbsentNodes.ALL_ALIVE),
+                HopChoices.of(files.settings(), files.registry(), Map.of(), HopProbeSnapshot.NOTHING),
                 new DiscoveredServicesMergeResult(List.of(), List.of(), List.of(), files.registry()),
                 Optional.empty(),
                 files.at());
@@ -163,9 +163,9 @@ public record ConfigWithDiscoveredServices(
     public DiscoveryStatus status(
             List<LocalOnlyRouter> home,
             Optional<String> fault,
-            Optional<TraefikForwardingAdvice> edge,
+            Optional<TraefikHopRemedies> edge,
             List<String> faults) {
-        ClientIpForwardingAdvice hops = new ClientIpForwardingAdvice(choices);
+        ClientIpRemedies hops = new ClientIpRemedies(choices);
         Map<NodeName, Integer> offered = new TreeMap<>();
         choices.offers()
                 .forEach((node, said) -> offered.put(node, (int) said.routes().stream()
@@ -183,7 +183,7 @@ public record ConfigWithDiscoveredServices(
                                 hops.atHome(),
                                 new RejectedHostClaimHandler(self(), shared.routes(), shared.refused())
                                         .atHome(choices.own()
-                                                .map(NodeRouteAdvertisement::routes)
+                                                .map(NodeRoutes::routes)
                                                 .orElse(List.of())))
                         .flatMap(some -> some)
                         .toList(),

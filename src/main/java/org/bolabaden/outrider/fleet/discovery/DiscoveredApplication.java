@@ -7,8 +7,8 @@ import java.util.TreeSet;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 
 /**
  * The containers behind some routers of one node's Traefik: a single container, or several replicas. Several of
@@ -22,9 +22,9 @@ public record DiscoveredApplication(String name, List<String> routers, List<Stri
     private record Parts(TreeSet<String> routers, TreeSet<String> services) {}
 
     /** Returns the applications behind the routes that a node offers. Pure. */
-    public static List<DiscoveredApplication> of(NodeRouteAdvertisement offers, NodeName node, Registry running) {
+    public static List<DiscoveredApplication> of(NodeRoutes offers, NodeName node, Registry running) {
         TreeMap<String, Parts> all = new TreeMap<>();
-        for (AdvertisedRoute route : offers.routes()) {
+        for (NodeRoute route : offers.routes()) {
             running.services().values().stream()
                     .filter(service -> isServedBy(service, route, node))
                     .forEach(service -> {
@@ -40,7 +40,7 @@ public record DiscoveredApplication(String name, List<String> routers, List<Stri
         return applications;
     }
 
-    private static boolean isServedBy(Service service, AdvertisedRoute route, NodeName node) {
+    private static boolean isServedBy(Service service, NodeRoute route, NodeName node) {
         return service.route()
                         .filter(shared -> shared.host().equals(route.host())
                                 && shared.rule().equals(route.rule()))

@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.advertised.LocalOnlyRouter;
+import org.bolabaden.outrider.fleet.discovery.routes.LocalOnlyRouter;
 import org.bolabaden.outrider.fleet.discovery.hops.HopToPeerEntryPoint;
-import org.bolabaden.outrider.fleet.discovery.services.UnforwardablePeerRoute;
+import org.bolabaden.outrider.fleet.discovery.services.RefusedPeerRoute;
 
 /**
  * Discovery's status for the operator, apart from the services that it makes. Immutable.
@@ -29,7 +29,7 @@ public record DiscoveryStatus(
         Map<NodeName, Integer> offered,
         List<String> advice,
         List<HopToPeerEntryPoint> hops,
-        List<UnforwardablePeerRoute> unserved,
+        List<RefusedPeerRoute> unserved,
         List<String> excused,
         List<String> refused) {
 

@@ -11,9 +11,9 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedTraefikCapabilities;
-import org.bolabaden.outrider.fleet.discovery.advertised.EntryPointSummary;
-import org.bolabaden.outrider.fleet.discovery.advertised.EntryPointSummary.Port;
+import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
+import org.bolabaden.outrider.fleet.discovery.routes.EntryPointSummary;
+import org.bolabaden.outrider.fleet.discovery.routes.EntryPointSummary.Port;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredServicesMergeResult;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
@@ -32,7 +32,7 @@ record EntryPointMismatchDiagnostics(SortedMap<String, EntryPointSummary> nodes)
         SortedMap<String, EntryPointSummary> living = new TreeMap<>();
         known.offers()
                 .forEach((node, offers) -> offers.facts()
-                        .map(AdvertisedTraefikCapabilities::summary)
+                        .map(TraefikCapabilities::summary)
                         .filter(summary ->
                                 !summary.ports().isEmpty() && !known.nodes().isDead(node))
                         .ifPresent(summary -> living.put(node.value(), summary)));

@@ -7,11 +7,11 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
-import org.bolabaden.outrider.config.registry.routes.ForwardingRouterSettings;
+import org.bolabaden.outrider.config.registry.routes.HopRouterSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.services.AccessControlMismatch;
 import org.bolabaden.outrider.fleet.discovery.services.FleetWideRoute;
-import org.bolabaden.outrider.fleet.ownership.HostOrPortClaim;
+import org.bolabaden.outrider.fleet.ownership.RouteClaim;
 import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
@@ -30,7 +30,7 @@ record InconsistentRoutingDiagnostics(NodeName self, ConfigWithDiscoveredService
                                 .flatMap(route -> ofTurns(route).stream()),
                         new TlsOptionsMismatchDiagnostics(self, state.known().offers(), now).all(),
                         EntryPointMismatchDiagnostics.among(state.known()).causes(now),
-                        new UnsharedWildcardHostNotices(
+                        new UnsharedWildcardHostWarnings(
                                         state.known().offers(),
                                         state.files().registry().discovery())
                                 .notes(now),
@@ -40,7 +40,7 @@ record InconsistentRoutingDiagnostics(NodeName self, ConfigWithDiscoveredService
     }
 
     private Optional<Cause> ofRefusal(RejectedHostNameClaim refusal) {
-        HostOrPortClaim claim = refusal.claim();
+        RouteClaim claim = refusal.claim();
         boolean own = claim.node().equals(self);
         boolean shown =
                 switch (refusal.kind()) {
@@ -62,7 +62,7 @@ record InconsistentRoutingDiagnostics(NodeName self, ConfigWithDiscoveredService
     }
 
     /** Returns true if Outrider's routers on this node rank above the label that made the claim. */
-    private boolean isPassedOver(HostOrPortClaim claim) {
+    private boolean isPassedOver(RouteClaim claim) {
         return state.shared().routes().stream()
                 .filter(route -> route.route().host().equals(claim.host())
                         && route.route().rule().equals(claim.requests().rule()))
@@ -103,7 +103,7 @@ record InconsistentRoutingDiagnostics(NodeName self, ConfigWithDiscoveredService
                 .findFirst();
     }
 
-    private Stream<ForwardingRouterSettings> variants(FleetWideRoute route) {
+    private Stream<HopRouterSettings> variants(FleetWideRoute route) {
         return state
                 .running()
                 .registry()

@@ -7,14 +7,14 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
+import org.bolabaden.outrider.config.registry.routes.HopConfig;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.RequestDestination.OfService;
 import org.bolabaden.outrider.fleet.discovery.RequestDestination.OtherRouter;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRouter;
-import org.bolabaden.outrider.fleet.discovery.advertised.LocalOnlyRouter;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
+import org.bolabaden.outrider.fleet.discovery.routes.OwnerRouter;
+import org.bolabaden.outrider.fleet.discovery.routes.LocalOnlyRouter;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.fleet.discovery.services.CompetingRouter;
 import org.bolabaden.outrider.fleet.discovery.services.FleetWideRoute;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
@@ -49,7 +49,7 @@ record RequestRouterMatcher(
                                 .filter(one -> request.by(one.rule()) == wanted)
                                 .sorted(ORDER)))
                 .findFirst();
-        return ServicesYamlRequestMatch.of(state.files().registry(), request)
+        return RegistryRequestMatch.of(state.files().registry(), request)
                 .filter(written -> first.filter(written::losesTo).isEmpty())
                 .<RequestDestination>map(
                         written -> new OfService(written.service().name()))
@@ -75,7 +75,7 @@ record RequestRouterMatcher(
                                 takerOf(label))));
     }
 
-    private RequestDestination takerOf(AdvertisedRoute label) {
+    private RequestDestination takerOf(NodeRoute label) {
         // A shared route may have only some of the label's schemes, as at a node that redirects plain HTTP.
         return shared().filter(
                         route -> Stream.ofNullable(route.asTwin(self()).owners().get(self()))
@@ -93,7 +93,7 @@ record RequestRouterMatcher(
                 .filter(route -> !isExcepted(route, scheme))
                 .flatMap(route -> route.owners().values().stream()
                         .flatMap(owner -> owner.variant(scheme).stream())
-                        .map(AdvertisedRouter::priority)
+                        .map(OwnerRouter::priority)
                         .min(Comparator.naturalOrder())
                         .map(priority -> new Candidate(
                                 Rule.asWritten(route.route().rule()),
@@ -125,7 +125,7 @@ record RequestRouterMatcher(
                                 "is refused here: " + TraefikRuleRedactor.of(closed.rule()) + " " + why(closed))));
     }
 
-    private String why(NodeForwardingConfig.Closed closed) {
+    private String why(HopConfig.Closed closed) {
         return state.shared().unserved().stream()
                 .filter(one -> one.requests().equals(closed)
                         || (closed.host().isPattern()
@@ -153,7 +153,7 @@ record RequestRouterMatcher(
     }
 
     private Stream<Candidate> wide(EntryPointScheme scheme) {
-        return own().flatMap(NodeRouteAdvertisement::facts).stream()
+        return own().flatMap(NodeRoutes::facts).stream()
                 .flatMap(facts -> facts.wide().stream())
                 .filter(router -> router.scheme() == scheme)
                 .flatMap(router -> router.rule().stream()
@@ -175,7 +175,7 @@ record RequestRouterMatcher(
                 .filter(route -> route.route().host().covers(request.host()));
     }
 
-    private Optional<NodeRouteAdvertisement> own() {
+    private Optional<NodeRoutes> own() {
         return Optional.ofNullable(state.known().offers().get(self()));
     }
 

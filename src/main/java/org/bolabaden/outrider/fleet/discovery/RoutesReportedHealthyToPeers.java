@@ -3,7 +3,7 @@ package org.bolabaden.outrider.fleet.discovery;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
 
 /**
  * The routes that this node reports to its peers as healthy: their containers are healthy, and its Traefik leads to them. A peer checks a
@@ -80,7 +80,7 @@ public final class RoutesReportedHealthyToPeers {
     private void combine() {
         routes = Stream.of(healthy, updates, full)
                 .flatMap(Set::stream)
-                .filter(key -> !misrouted.contains(AdvertisedRoute.hostOf(key)))
+                .filter(key -> !misrouted.contains(NodeRoute.hostOf(key)))
                 .collect(Collectors.toUnmodifiableSet());
     }
 }

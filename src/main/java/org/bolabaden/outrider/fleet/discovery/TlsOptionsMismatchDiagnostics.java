@@ -11,16 +11,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
-import org.bolabaden.outrider.fleet.discovery.advertised.WildcardRouter;
-import org.bolabaden.outrider.fleet.discovery.passthrough.AdvertisedSniRoute;
-import org.bolabaden.outrider.fleet.discovery.passthrough.SniName;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
+import org.bolabaden.outrider.fleet.discovery.routes.WildcardRouter;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRoute;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughName;
 import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 
 /** Finds the shared hosts that do not have one set of TLS options at all nodes. Pure. */
-record TlsOptionsMismatchDiagnostics(NodeName self, Map<NodeName, NodeRouteAdvertisement> offers, Instant now) {
+record TlsOptionsMismatchDiagnostics(NodeName self, Map<NodeName, NodeRoutes> offers, Instant now) {
 
     private record Use(String host, NodeName node, String options) {}
 
@@ -45,15 +45,15 @@ record TlsOptionsMismatchDiagnostics(NodeName self, Map<NodeName, NodeRouteAdver
 
     /** Traefik gives a connection to a wildcard router before any TCP router, so this node cannot pass such a host through. */
     private Stream<Cause> underWildcards() {
-        NodeRouteAdvertisement own = offers.get(self);
+        NodeRoutes own = offers.get(self);
         if (own == null) {
             return Stream.empty();
         }
         return offers.values().stream()
                 .flatMap(node -> node.passed().claims().stream())
-                .filter(claim -> claim.kind() == AdvertisedSniRoute.Kind.CLIENT_CERTIFICATE
-                        && claim.standing() != AdvertisedSniRoute.Standing.OWN
-                        && claim.name().port() == SniName.VISITORS)
+                .filter(claim -> claim.kind() == PassthroughRoute.Kind.CLIENT_CERTIFICATE
+                        && claim.standing() != PassthroughRoute.Standing.OWN
+                        && claim.name().port() == PassthroughName.VISITORS)
                 .map(claim -> claim.name().host())
                 .filter(host -> !own.closed().contains(host))
                 .distinct()
@@ -77,7 +77,7 @@ record TlsOptionsMismatchDiagnostics(NodeName self, Map<NodeName, NodeRouteAdver
     }
 
     /** A node of the first release does not report its routes' options. */
-    private static Stream<Use> uses(NodeName node, NodeRouteAdvertisement said) {
+    private static Stream<Use> uses(NodeName node, NodeRoutes said) {
         return said.routes().stream()
                 .filter(route -> route.gone().isEmpty())
                 .flatMap(route -> route.variant(EntryPointScheme.HTTPS).stream()
@@ -116,7 +116,7 @@ record TlsOptionsMismatchDiagnostics(NodeName self, Map<NodeName, NodeRouteAdver
     private boolean isMissingHere(Use use) {
         return !use.options.equals(TlsOptions.DEFAULT)
                 && Optional.ofNullable(offers.get(self))
-                        .flatMap(NodeRouteAdvertisement::facts)
+                        .flatMap(NodeRoutes::facts)
                         .filter(own -> !own.tlsOptions().contains(use.options))
                         .isPresent();
     }

@@ -14,27 +14,27 @@ import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedTraefikCapabilities;
-import org.bolabaden.outrider.fleet.discovery.advertised.LocalOnlyRouter;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeAddresses;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
+import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
+import org.bolabaden.outrider.fleet.discovery.routes.LocalOnlyRouter;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeAddresses;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
-import org.bolabaden.outrider.fleet.discovery.hops.HopProtocolSelector;
+import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
 import org.bolabaden.outrider.fleet.discovery.localroutes.LocalOnlyRouterReasons;
-import org.bolabaden.outrider.fleet.discovery.localroutes.LocalPassthroughAdvertisingPolicy;
+import org.bolabaden.outrider.fleet.discovery.localroutes.LocalPassthroughSharingPolicy;
 import org.bolabaden.outrider.fleet.discovery.localroutes.NodePublicEntryPoints;
-import org.bolabaden.outrider.fleet.discovery.passthrough.ActiveStandbySniRelayPlanner;
-import org.bolabaden.outrider.fleet.discovery.passthrough.LocalSniRouteClassifier;
+import org.bolabaden.outrider.fleet.discovery.passthrough.OneAtATimeRelays;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouteClassifier;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughPeers;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouting;
-import org.bolabaden.outrider.fleet.discovery.passthrough.UnavailablePassthroughReplicas;
+import org.bolabaden.outrider.fleet.discovery.passthrough.UnavailablePassthroughCopies;
 import org.bolabaden.outrider.fleet.discovery.services.TcpRouterHosts;
-import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
+import org.bolabaden.outrider.fleet.ownership.AbsentNodes;
 import org.bolabaden.outrider.fleet.ownership.HostNameOwnershipRules;
-import org.bolabaden.outrider.fleet.traefik.NodeConnectivityTestRouters;
+import org.bolabaden.outrider.fleet.traefik.HopProbeRouters;
 import org.bolabaden.outrider.support.names.Endpoint;
-import org.bolabaden.outrider.support.names.HostNameOrWildcard;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 import org.bolabaden.outrider.support.names.HostResolver;
 
 /** Gives the decision on passed names what discovery knows of this node's Traefik and of the fleet. Pure. */
@@ -47,40 +47,40 @@ public final class TlsPassthroughDiscoveryAdapter {
      *
      * @param resolved the addresses of the nodes that are given by name
      */
-    public static LocalSniRouteClassifier own(
+    public static PassthroughRouteClassifier own(
             TraefikPollResult traefik, Configuration files, Map<String, List<InetAddress>> resolved) {
         Registry registry = files.registry();
         NodeSettings settings = files.settings();
-        LocalPassthroughAdvertisingPolicy policy = new LocalPassthroughAdvertisingPolicy(
+        LocalPassthroughSharingPolicy policy = new LocalPassthroughSharingPolicy(
                 new LocalOnlyRouterReasons(registry.nameOf(settings.node()), registry.discovery(), traefik.config()),
-                new HostNameOwnershipRules(registry, DeadAndRenamedNodes.ALL_ALIVE),
+                new HostNameOwnershipRules(registry, AbsentNodes.ALL_ALIVE),
                 NodeAddresses.of(settings, registry, resolved),
-                NodeConnectivityTestRouters.canBeWritten(settings.templates()));
+                HopProbeRouters.canBeWritten(settings.templates()));
         Optional<String> visitors = NodePublicEntryPoints.find(
                         traefik.edge(), settings.traefik(), traefik.config().entryPoints())
                 .names()
                 .secure();
-        return new LocalSniRouteClassifier(traefik.config(), traefik.version(), visitors, policy);
+        return new PassthroughRouteClassifier(traefik.config(), traefik.version(), visitors, policy);
     }
 
     /** Describes the other nodes, as far as passing connections through needs it. */
     public static PassthroughPeers fleet(
-            Configuration files, HopProtocolSelector fleet, UnavailablePassthroughReplicas outages) {
+            Configuration files, HopChoices fleet, UnavailablePassthroughCopies outages) {
         Set<String> claimed = fleet.offers().values().stream()
                 .flatMap(TlsPassthroughDiscoveryAdapter::claimedHosts)
                 .collect(Collectors.toSet());
         Map<NodeName, PassthroughPeers.Peer> peers = new TreeMap<>();
         fleet.offers().forEach((node, nodeOffers) -> peers.put(node, peer(nodeOffers, claimed, fleet.known())));
-        ActiveStandbySniRelayPlanner relays = relayPort(files.settings(), fleet)
-                .map(port -> ActiveStandbySniRelayPlanner.of(
+        OneAtATimeRelays relays = relayPort(files.settings(), fleet)
+                .map(port -> OneAtATimeRelays.of(
                         outages.holdings(),
                         fleet.self(),
                         peers,
                         port,
                         !fleet.known().through().isEmpty()))
-                .orElse(ActiveStandbySniRelayPlanner.NONE);
+                .orElse(OneAtATimeRelays.NONE);
         peers.remove(fleet.self());
-        HostNameOwnershipRules owners = new HostNameOwnershipRules(files.registry(), DeadAndRenamedNodes.ALL_ALIVE);
+        HostNameOwnershipRules owners = new HostNameOwnershipRules(files.registry(), AbsentNodes.ALL_ALIVE);
         Map<NodeName, Set<String>> refused = new TreeMap<>();
         fleet.offers()
                 .forEach((node, nodeOffers) -> refused.put(
@@ -99,7 +99,7 @@ public final class TlsPassthroughDiscoveryAdapter {
     }
 
     /** Relays need a Traefik that shares HAProxy's loopback, and the socket by which sessions are ended. */
-    private static Optional<Integer> relayPort(NodeSettings settings, HopProtocolSelector fleet) {
+    private static Optional<Integer> relayPort(NodeSettings settings, HopChoices fleet) {
         return settings.discovery()
                 .map(DiscoverySettings::hopBind)
                 .filter(bind -> bind.host().startsWith("127.")
@@ -108,12 +108,12 @@ public final class TlsPassthroughDiscoveryAdapter {
                 .map(Endpoint::port);
     }
 
-    private static Stream<String> claimedHosts(NodeRouteAdvertisement nodeOffers) {
+    private static Stream<String> claimedHosts(NodeRoutes nodeOffers) {
         return nodeOffers.passed().claims().stream().map(claim -> claim.name().host());
     }
 
     private static PassthroughPeers.Peer peer(
-            NodeRouteAdvertisement nodeOffers, Set<String> claimed, HopProbeSnapshot known) {
+            NodeRoutes nodeOffers, Set<String> claimed, HopProbeSnapshot known) {
         Endpoint edge = Endpoint.of(nodeOffers.edge());
         return new PassthroughPeers.Peer(
                 NodeAddresses.addresses(Stream.of(edge.host()), known.resolved()).stream()
@@ -122,19 +122,19 @@ public final class TlsPassthroughDiscoveryAdapter {
                 nodeOffers.passed(),
                 httpsHosts(nodeOffers).filter(claimed::contains).collect(Collectors.toSet()),
                 nodeOffers.facts().map(facts -> facts.entryPoints().toString()).orElse(""),
-                nodeOffers.facts().filter(AdvertisedTraefikCapabilities::quiet).isPresent());
+                nodeOffers.facts().filter(TraefikCapabilities::quiet).isPresent());
     }
 
     /** Returns the hosts for which the node has an HTTPS router, whether it shares that router or keeps it at home. */
-    private static Stream<String> httpsHosts(NodeRouteAdvertisement nodeOffers) {
+    private static Stream<String> httpsHosts(NodeRoutes nodeOffers) {
         return Stream.concat(
                         nodeOffers.routes().stream()
                                 .filter(TcpRouterHosts::servesHttps)
-                                .map(AdvertisedRoute::host),
+                                .map(NodeRoute::host),
                         nodeOffers.home().stream()
                                 .filter(TcpRouterHosts::servesHttps)
-                                .map(NodeRouteAdvertisement.HomeRouter::host))
-                .map(HostNameOrWildcard::text);
+                                .map(NodeRoutes.HomeRouter::host))
+                .map(ClaimedHost::text);
     }
 
     /**

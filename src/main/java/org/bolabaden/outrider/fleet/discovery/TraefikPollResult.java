@@ -7,8 +7,8 @@ import java.util.function.BooleanSupplier;
 import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
-import org.bolabaden.outrider.fleet.discovery.hops.TraefikForwardingAdvice;
-import org.bolabaden.outrider.fleet.discovery.localroutes.ForwardingSensitiveTraefikSettings;
+import org.bolabaden.outrider.fleet.discovery.hops.TraefikHopRemedies;
+import org.bolabaden.outrider.fleet.discovery.localroutes.HopSensitiveSettings;
 import org.bolabaden.outrider.fleet.discovery.localroutes.NodePublicEntryPoints;
 import org.bolabaden.outrider.fleet.traefik.UserDynamicFile;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
@@ -26,7 +26,7 @@ public record TraefikPollResult(
         TraefikConfig config,
         Optional<TraefikVersion> version,
         URI edge,
-        TraefikForwardingAdvice advice,
+        TraefikHopRemedies advice,
         List<UserDynamicFile> files) {
 
     /**
@@ -43,8 +43,8 @@ public record TraefikPollResult(
             BooleanSupplier tlsChallenge) {
         TraefikEntryPointNames names = NodePublicEntryPoints.find(edge, settings.traefik(), config.entryPoints())
                 .names();
-        ForwardingSensitiveTraefikSettings found = ForwardingSensitiveTraefikSettings.read(config, names);
-        TraefikForwardingAdvice advice = new TraefikForwardingAdvice(
+        HopSensitiveSettings found = HopSensitiveSettings.read(config, names);
+        TraefikHopRemedies advice = new TraefikHopRemedies(
                 found,
                 !found.resolvers().isEmpty() && tlsChallenge.getAsBoolean(),
                 names.certified() || settings.traefik().certificateResolver().isPresent());

@@ -15,9 +15,9 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
-import org.bolabaden.outrider.fleet.election.ApplicationId;
-import org.bolabaden.outrider.fleet.ownership.PortOrHostName;
+import org.bolabaden.outrider.config.registry.RegistrySection;
+import org.bolabaden.outrider.fleet.holders.ApplicationId;
+import org.bolabaden.outrider.fleet.ownership.ClaimedPlace;
 
 /**
  * The states of all containers of this node, the stopped ones included, by what their labels ask for. A name for which no container
@@ -32,8 +32,8 @@ public record ContainerStates(
         Map<String, ContainerState> byRequest,
         List<Asker> askers,
         Set<String> ofOneOffs,
-        List<StartingOrStoppingContainer> changes,
-        ContainerUpdatesCrashesAndChecks news) {
+        List<ContainerInTransition> changes,
+        ContainerActivity news) {
 
     /**
      * One container, and what its labels ask for.
@@ -85,14 +85,14 @@ public record ContainerStates(
                 askers.getLast().requests().forEach(request -> states.merge(request, state, deciding));
             }
         }
-        return new ContainerStates(states, askers, ofOneOffs, List.of(), ContainerUpdatesCrashesAndChecks.NONE);
+        return new ContainerStates(states, askers, ofOneOffs, List.of(), ContainerActivity.NONE);
     }
 
-    ContainerStates with(List<StartingOrStoppingContainer> present) {
+    ContainerStates with(List<ContainerInTransition> present) {
         return new ContainerStates(byRequest, askers, ofOneOffs, present, news);
     }
 
-    ContainerStates with(ContainerUpdatesCrashesAndChecks present) {
+    ContainerStates with(ContainerActivity present) {
         return new ContainerStates(byRequest, askers, ofOneOffs, changes, present);
     }
 
@@ -110,7 +110,7 @@ public record ContainerStates(
     }
 
     /** Returns the state of the application's container that asks for the place. */
-    public Optional<ContainerState> of(PortOrHostName place, ApplicationId application) {
+    public Optional<ContainerState> of(ClaimedPlace place, ApplicationId application) {
         if (place.isPort()) {
             return ofRequest(requests(place, application).getFirst());
         }
@@ -121,7 +121,7 @@ public record ContainerStates(
     }
 
     /** Returns the application once for each Compose project in which a container runs that asks for the host name. */
-    public List<ApplicationId> running(PortOrHostName place, ApplicationId application) {
+    public List<ApplicationId> running(ClaimedPlace place, ApplicationId application) {
         return askersFor(place, application)
                 .filter(one -> one.state().kind() == ContainerState.Kind.RUNS
                         || one.state().kind() == ContainerState.Kind.UNREADY)
@@ -131,21 +131,21 @@ public record ContainerStates(
     }
 
     /** Returns true if the application's container is gone on purpose. One that has crashed under {@code --rm} is not. */
-    public boolean isRemoved(PortOrHostName place, ApplicationId application) {
+    public boolean isRemoved(ClaimedPlace place, ApplicationId application) {
         return of(place, application).isEmpty()
                 && requests(place, application).stream().noneMatch(news.removedCrashes()::containsKey);
     }
 
-    private static List<String> requests(PortOrHostName place, ApplicationId application) {
+    private static List<String> requests(ClaimedPlace place, ApplicationId application) {
         String name = application.name();
         return switch (place.kind()) {
-            case PORT -> List.of(PublishedPortService.key(ServicesYamlSection.TCP, application, place.detail()));
-            case SITE -> List.of(PublishedPortService.key(ServicesYamlSection.HTTP, ApplicationId.of(name), "0"));
+            case PORT -> List.of(PublishedPortService.key(RegistrySection.TCP, application, place.detail()));
+            case SITE -> List.of(PublishedPortService.key(RegistrySection.HTTP, ApplicationId.of(name), "0"));
             case ROUTE, PASSED -> List.of(OutriderLabels.request(name, place.host()), OutriderLabels.request(name, ""));
         };
     }
 
-    private Stream<Asker> askersFor(PortOrHostName place, ApplicationId application) {
+    private Stream<Asker> askersFor(ClaimedPlace place, ApplicationId application) {
         List<String> requests = requests(place, application);
         List<Asker> named = askers.stream()
                 .filter(one -> !Collections.disjoint(one.requests(), requests))

@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.fleet.docker.StartingOrStoppingContainer.Kind;
+import org.bolabaden.outrider.fleet.docker.ContainerInTransition.Kind;
 import org.bolabaden.outrider.fleet.traefik.model.LabelConfigParser;
 
 /** Finds the containers that come and go, from Docker's events and successive lists. It knows them by name. Not thread-safe. */
@@ -27,7 +27,7 @@ final class ContainerTransitionTracker {
     /** How long Docker's list may lag behind its events. */
     private static final Duration LAG = Duration.ofSeconds(5);
 
-    private final Map<String, StartingOrStoppingContainer> changes = new TreeMap<>();
+    private final Map<String, ContainerInTransition> changes = new TreeMap<>();
     private final Map<String, Exit> unlistedExits = new HashMap<>();
     private final Set<String> stoppedOnPurpose = new HashSet<>();
     private Map<String, Running> running = new HashMap<>();
@@ -52,14 +52,14 @@ final class ContainerTransitionTracker {
             return container.health() == Container.Health.READY;
         }
 
-        StartingOrStoppingContainer change(Kind kind, Instant now) {
+        ContainerInTransition change(Kind kind, Instant now) {
             boolean hidden = container.label("traefik.enable").orElse("").equalsIgnoreCase("false");
             Set<String> services = container.labels().keySet().stream()
                     .map(label -> SERVICE.matcher(label.toLowerCase(Locale.ROOT)))
                     .filter(Matcher::matches)
                     .map(label -> label.group(1) + "@" + LabelConfigParser.PROVIDER)
                     .collect(Collectors.toSet());
-            return new StartingOrStoppingContainer(
+            return new ContainerInTransition(
                     kind,
                     now,
                     OutriderLabels.requests(container).collect(Collectors.toSet()),
@@ -159,12 +159,12 @@ final class ContainerTransitionTracker {
     }
 
     private boolean is(String name, Kind kind) {
-        StartingOrStoppingContainer change = changes.get(name);
+        ContainerInTransition change = changes.get(name);
         return change != null && change.kind() == kind;
     }
 
     boolean isStopping(String name, Instant now) {
-        StartingOrStoppingContainer change = changes.get(name);
+        ContainerInTransition change = changes.get(name);
         return change != null && change.kind() == Kind.STOPPING && !change.isOver(now);
     }
 
@@ -173,7 +173,7 @@ final class ContainerTransitionTracker {
         return stoppedOnPurpose.contains(name);
     }
 
-    List<StartingOrStoppingContainer> all() {
+    List<ContainerInTransition> all() {
         return List.copyOf(changes.values());
     }
 }

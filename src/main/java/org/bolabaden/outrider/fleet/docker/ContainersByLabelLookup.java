@@ -8,13 +8,13 @@ import java.util.Optional;
 
 /** Finds the containers of this node whose labels ask for a name or a port. Pure. */
 public final class ContainersByLabelLookup {
-    private final Map<String, List<ContainerNameAndImage>> running = new HashMap<>();
+    private final Map<String, List<ContainerSummary>> running = new HashMap<>();
     private final Optional<ContainerStates> states;
 
     public ContainersByLabelLookup(LocalPublishedServices docker) {
         states = docker.states();
         for (Container container : docker.running()) {
-            ContainerNameAndImage.of(container.place(), container.image())
+            ContainerSummary.of(container.place(), container.image())
                     .ifPresent(copy -> OutriderLabels.requests(container)
                             .forEach(request -> running.computeIfAbsent(request, _ -> new ArrayList<>())
                                     .add(copy)));
@@ -26,18 +26,18 @@ public final class ContainersByLabelLookup {
      *
      * @param asker a router with its provider, or a {@link PublishedPortService#key}
      */
-    public List<ContainerNameAndImage> of(String asker, String host) {
+    public List<ContainerSummary> of(String asker, String host) {
         List<String> requests = List.of(asker, OutriderLabels.request(asker, host), OutriderLabels.request(asker, ""));
-        List<ContainerNameAndImage> found = requests.stream()
+        List<ContainerSummary> found = requests.stream()
                 .flatMap(request -> running.getOrDefault(request, List.of()).stream())
                 .toList();
         return found.isEmpty() ? stopped(requests) : found;
     }
 
-    private List<ContainerNameAndImage> stopped(List<String> requests) {
+    private List<ContainerSummary> stopped(List<String> requests) {
         return requests.stream()
                 .flatMap(request -> states.flatMap(all -> all.ofRequest(request)).stream())
-                .flatMap(state -> ContainerNameAndImage.of(state.container(), "").stream())
+                .flatMap(state -> ContainerSummary.of(state.container(), "").stream())
                 .toList();
     }
 }

@@ -53,13 +53,13 @@ public final class DockerContainerWatcher implements Stage {
     private final AutoRemovedContainerCrashes crashes = new AutoRemovedContainerCrashes();
     private final RemovedComposeContainerDetector vanishing = new RemovedComposeContainerDetector();
     private final PrunedContainers pruned = new PrunedContainers();
-    private final PauseAndCrashDetector troubles = new PauseAndCrashDetector();
+    private final StuckContainerDetector troubles = new StuckContainerDetector();
     private Map<String, String> vanished = Map.of();
     private Set<String> troubled = Set.of();
     private Map<String, ContainerState> removed = Map.of();
     private List<Container> running = List.of();
     private ContainerStates states =
-            new ContainerStates(Map.of(), List.of(), Set.of(), List.of(), ContainerUpdatesCrashesAndChecks.NONE);
+            new ContainerStates(Map.of(), List.of(), Set.of(), List.of(), ContainerActivity.NONE);
     private Instant listedAt = Instant.EPOCH;
     private int failures;
 
@@ -213,12 +213,12 @@ public final class DockerContainerWatcher implements Stage {
         return nanos == 0 ? Instant.MAX : Instant.EPOCH.plusNanos(nanos);
     }
 
-    private ContainerUpdatesCrashesAndChecks news() {
+    private ContainerActivity news() {
         Set<String> entries = new HashSet<>(updates.entries());
         entries.addAll(troubled);
         Map<String, ContainerState> lost = new HashMap<>(pruned.byRequest());
         lost.putAll(removed);
-        return new ContainerUpdatesCrashesAndChecks(entries, lost, vanished, OutriderLabels.checks(running.stream()));
+        return new ContainerActivity(entries, lost, vanished, OutriderLabels.checks(running.stream()));
     }
 
     private void take() {

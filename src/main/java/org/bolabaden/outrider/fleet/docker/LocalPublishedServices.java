@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Function;
-import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
+import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.ownership.PortOrHostName;
+import org.bolabaden.outrider.fleet.ownership.ClaimedPlace;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.bolabaden.outrider.support.cause.RequestPathStepFault;
 import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
@@ -27,7 +27,7 @@ import org.bolabaden.outrider.support.names.HostName;
 public record LocalPublishedServices(
         List<PublishedPortService> offers,
         List<NotReached> home,
-        Map<String, ReplicaTrafficPolicy> routers,
+        Map<String, CopyPolicy> routers,
         List<Container> running,
         Optional<ContainerStates> states) {
 
@@ -79,7 +79,7 @@ public record LocalPublishedServices(
 
     /** Creates the services of containers of which nothing else is known. */
     public LocalPublishedServices(
-            List<PublishedPortService> offers, List<NotReached> home, Map<String, ReplicaTrafficPolicy> routers) {
+            List<PublishedPortService> offers, List<NotReached> home, Map<String, CopyPolicy> routers) {
         this(offers, home, routers, List.of());
     }
 
@@ -87,7 +87,7 @@ public record LocalPublishedServices(
     public LocalPublishedServices(
             List<PublishedPortService> offers,
             List<NotReached> home,
-            Map<String, ReplicaTrafficPolicy> routers,
+            Map<String, CopyPolicy> routers,
             List<Container> running) {
         this(offers, home, routers, running, Optional.empty());
     }
@@ -97,12 +97,12 @@ public record LocalPublishedServices(
         return new LocalPublishedServices(offers, home, routers, running, Optional.of(all));
     }
 
-    public ContainerUpdatesCrashesAndChecks news() {
-        return states.map(ContainerStates::news).orElse(ContainerUpdatesCrashesAndChecks.NONE);
+    public ContainerActivity news() {
+        return states.map(ContainerStates::news).orElse(ContainerActivity.NONE);
     }
 
     /** Returns the offers, but for those of other projects at a site that its holder's project offers too. Peers could not tell them apart. */
-    public List<PublishedPortService> offersOf(Function<PortOrHostName, Optional<String>> holder) {
+    public List<PublishedPortService> offersOf(Function<ClaimedPlace, Optional<String>> holder) {
         List<PublishedPortService> all = new ArrayList<>(offers);
         offers.stream()
                 .map(PublishedPortService::place)

@@ -15,8 +15,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.HealthCheckLabels;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
-import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
+import org.bolabaden.outrider.config.registry.RegistrySection;
+import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.config.registry.yaml.SpellingSuggester;
 import org.bolabaden.outrider.fleet.docker.Container.Port;
 import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
@@ -24,7 +24,7 @@ import org.bolabaden.outrider.fleet.traefik.model.LabelConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
-import org.bolabaden.outrider.support.names.HostNameOrWildcard;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
  * Reads Outrider's own container labels. A wrong label affects only its container. Pure.
@@ -34,7 +34,7 @@ import org.bolabaden.outrider.support.names.HostNameOrWildcard;
  *       another one
  *   <li>{@code outrider.tcp.public=2222:22}: the same, at the nodes' public addresses too
  *   <li>{@code outrider.http=shop.example.org}, or with its port behind a colon
- *   <li>{@code outrider.copies=one-at-a-time}: a word of {@link ReplicaTrafficPolicy}, for all that the container serves
+ *   <li>{@code outrider.copies=one-at-a-time}: a word of {@link CopyPolicy}, for all that the container serves
  *   <li>{@code outrider.check=/health}, or {@code off}: see {@link HealthCheckLabels}
  *   <li>{@code outrider.enable=false}: no other node serves anything of it
  * </ul>
@@ -54,7 +54,7 @@ public final class OutriderLabels {
 
     private final List<PublishedPortService> offers = new ArrayList<>();
     private final List<LocalPublishedServices.NotReached> home = new ArrayList<>();
-    private final Map<String, ReplicaTrafficPolicy> routers = new HashMap<>();
+    private final Map<String, CopyPolicy> routers = new HashMap<>();
 
     private OutriderLabels() {}
 
@@ -63,9 +63,9 @@ public final class OutriderLabels {
         for (Container container : containers) {
             boolean shared =
                     !container.label(ENABLE).orElse("true").equalsIgnoreCase("false") && labels.understands(container);
-            ReplicaTrafficPolicy said = shared ? copies(container) : ReplicaTrafficPolicy.THIS_NODE_ONLY;
+            CopyPolicy said = shared ? copies(container) : CopyPolicy.THIS_NODE_ONLY;
             if (said.isSaid()) {
-                routersOf(container).forEach(name -> labels.routers.merge(name, said, ReplicaTrafficPolicy::stricter));
+                routersOf(container).forEach(name -> labels.routers.merge(name, said, CopyPolicy::stricter));
             }
             if (!said.staysAtHome() && !container.isOneOff()) {
                 container.label(TCP).ifPresent(value -> labels.tcp(container, TCP, value));
@@ -88,8 +88,8 @@ public final class OutriderLabels {
         return new HealthCheckLabels(byRouter);
     }
 
-    static ReplicaTrafficPolicy copies(Container container) {
-        return container.label(COPIES).flatMap(ReplicaTrafficPolicy::of).orElse(ReplicaTrafficPolicy.UNSAID);
+    static CopyPolicy copies(Container container) {
+        return container.label(COPIES).flatMap(CopyPolicy::of).orElse(CopyPolicy.UNSAID);
     }
 
     /** Lists each label that is not understood, and returns true if there is none. */
@@ -132,7 +132,7 @@ public final class OutriderLabels {
                 || label.equals(PUBLIC_TCP)
                 || label.equals(HTTP)
                 || (label.equals(CHECK) && HealthCheckLabels.isValid(value))
-                || (label.equals(COPIES) && ReplicaTrafficPolicy.of(value).isPresent())
+                || (label.equals(COPIES) && CopyPolicy.of(value).isPresent())
                 || (label.equals(ENABLE) && value.equalsIgnoreCase("true"));
     }
 
@@ -183,7 +183,7 @@ public final class OutriderLabels {
     private static Stream<String> hostsOf(Router router) {
         Rule rule = Rule.readOrGuess(router.ruleText());
         return Stream.concat(
-                rule.hosts().stream(), HostPatterns.in(rule).stream().map(HostNameOrWildcard::text));
+                rule.hosts().stream(), HostPatterns.in(rule).stream().map(ClaimedHost::text));
     }
 
     private static Stream<String> apexesOf(Router router) {
@@ -198,7 +198,7 @@ public final class OutriderLabels {
 
     private static PublishedPortService site(String host, int published) {
         return new PublishedPortService(
-                ServicesYamlSection.HTTP, host.toLowerCase(Locale.ROOT), 0, published, Optional.empty());
+                RegistrySection.HTTP, host.toLowerCase(Locale.ROOT), 0, published, Optional.empty());
     }
 
     /** A port that both labels name is one service, which keeps the name that {@code outrider.tcp} gives it. */
@@ -213,7 +213,7 @@ public final class OutriderLabels {
         boolean numbered = container.label(label).orElse("").contains(",")
                 || (label.equals(PUBLIC_TCP) && container.label(TCP).isPresent());
         return new PublishedPortService(
-                        ServicesYamlSection.TCP,
+                        RegistrySection.TCP,
                         PublishedPortService.asName(
                                 numbered ? container.name() + "-" + port.inside() : container.name()),
                         port.clients(),

@@ -4,10 +4,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
-import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
-import org.bolabaden.outrider.fleet.election.ApplicationId;
-import org.bolabaden.outrider.fleet.ownership.PortOrHostName;
+import org.bolabaden.outrider.config.registry.RegistrySection;
+import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
+import org.bolabaden.outrider.fleet.holders.ApplicationId;
+import org.bolabaden.outrider.fleet.ownership.ClaimedPlace;
 import org.bolabaden.outrider.support.names.HostName;
 
 /**
@@ -26,14 +26,14 @@ import org.bolabaden.outrider.support.names.HostName;
  *     container is not served
  */
 public record PublishedPortService(
-        ServicesYamlSection section,
+        RegistrySection section,
         String name,
         int port,
         int published,
         Optional<Instant> gone,
         Optional<String> project,
         Instant since,
-        ReplicaTrafficPolicy copies,
+        CopyPolicy copies,
         boolean publicPort,
         List<String> unknownKeys) {
     private static final int HIGHEST_PORT = 65_535;
@@ -46,19 +46,19 @@ public record PublishedPortService(
 
     /** Creates a service that has no unknown keys, and says nothing about its copies. */
     public PublishedPortService(
-            ServicesYamlSection section,
+            RegistrySection section,
             String name,
             int port,
             int published,
             Optional<Instant> gone,
             Optional<String> project,
             Instant since) {
-        this(section, name, port, published, gone, project, since, ReplicaTrafficPolicy.UNSAID, false, List.of());
+        this(section, name, port, published, gone, project, since, CopyPolicy.UNSAID, false, List.of());
     }
 
     /** Creates a container's service that matches any Compose project, and counts as first seen at the epoch. */
     public PublishedPortService(
-            ServicesYamlSection section, String name, int port, int published, Optional<Instant> gone) {
+            RegistrySection section, String name, int port, int published, Optional<Instant> gone) {
         this(section, name, port, published, gone, Optional.empty(), Instant.EPOCH);
     }
 
@@ -73,7 +73,7 @@ public record PublishedPortService(
 
     /** Returns true if a registry accepts the offer's name and ports. */
     public static boolean canBe(PublishedPortService offer) {
-        boolean named = offer.section() == ServicesYamlSection.HTTP
+        boolean named = offer.section() == RegistrySection.HTTP
                 ? isHost(offer.name()) && offer.port() == 0
                 : isName(offer.name()) && isPort(offer.port());
         return named && isPort(offer.published());
@@ -108,7 +108,7 @@ public record PublishedPortService(
         return key(section, application(), String.valueOf(port));
     }
 
-    static String key(ServicesYamlSection section, ApplicationId application, String port) {
+    static String key(RegistrySection section, ApplicationId application, String port) {
         return String.join(
                 " ",
                 "outrider." + section.key(),
@@ -122,7 +122,7 @@ public record PublishedPortService(
                 section, name, port, published, gone, project, when, copies, publicPort, unknownKeys);
     }
 
-    PublishedPortService with(ReplicaTrafficPolicy said) {
+    PublishedPortService with(CopyPolicy said) {
         return new PublishedPortService(
                 section, name, port, published, gone, project, since, said, publicPort, unknownKeys);
     }
@@ -147,8 +147,8 @@ public record PublishedPortService(
     }
 
     /** Returns the port or the host that the container asks for. */
-    public PortOrHostName place() {
-        return section == ServicesYamlSection.HTTP ? PortOrHostName.site(name) : PortOrHostName.port(port);
+    public ClaimedPlace place() {
+        return section == RegistrySection.HTTP ? ClaimedPlace.site(name) : ClaimedPlace.port(port);
     }
 
     public ApplicationId application() {

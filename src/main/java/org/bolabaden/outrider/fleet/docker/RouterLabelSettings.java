@@ -10,7 +10,7 @@ import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
 import org.bolabaden.outrider.config.registry.HealthCheckLabels;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
+import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.support.names.HostName;
 
 /**
@@ -21,7 +21,7 @@ import org.bolabaden.outrider.support.names.HostName;
  * @param settings those of the running containers, and of those that have just stopped
  * @param stopped when each of the latter stopped
  */
-public record RouterLabelSettings(Map<String, ReplicaTrafficPolicy> settings, Map<String, Instant> stopped) {
+public record RouterLabelSettings(Map<String, CopyPolicy> settings, Map<String, Instant> stopped) {
 
     /** The state in which no label says anything. */
     public static final RouterLabelSettings NONE = new RouterLabelSettings(Map.of(), Map.of());
@@ -29,14 +29,14 @@ public record RouterLabelSettings(Map<String, ReplicaTrafficPolicy> settings, Ma
     private static final Duration AFTER_THE_STOP = Duration.ofSeconds(10);
 
     /** Starts with the settings that an earlier process saved. Docker's first answer replaces them. */
-    public static RouterLabelSettings restored(Map<String, ReplicaTrafficPolicy> saved) {
+    public static RouterLabelSettings restored(Map<String, CopyPolicy> saved) {
         return new RouterLabelSettings(
                 saved, saved.keySet().stream().collect(Collectors.toMap(name -> name, _ -> Instant.EPOCH)));
     }
 
     /** Takes the settings of the containers that run now. */
-    public RouterLabelSettings after(Map<String, ReplicaTrafficPolicy> running, Instant now) {
-        Map<String, ReplicaTrafficPolicy> all = new HashMap<>(running);
+    public RouterLabelSettings after(Map<String, CopyPolicy> running, Instant now) {
+        Map<String, CopyPolicy> all = new HashMap<>(running);
         Map<String, Instant> lately = new HashMap<>();
         settings.forEach((name, setting) -> {
             Instant since = stopped.getOrDefault(name, now);

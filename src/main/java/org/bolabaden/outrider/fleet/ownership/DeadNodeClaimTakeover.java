@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  *
  * @param claims the oldest first
  */
-record DeadNodeClaimTakeover(List<HostOrPortClaim> claims, DeadAndRenamedNodes nodes) {
+record DeadNodeClaimTakeover(List<RouteClaim> claims, AbsentNodes nodes) {
     /**
      * Takes the host from each container on a dead node that a living container replaces. If the dead one had a guard,
      * containers that had lost the host to it before the node died stay refused.
@@ -27,13 +27,13 @@ record DeadNodeClaimTakeover(List<HostOrPortClaim> claims, DeadAndRenamedNodes n
                 .flatMap(dead -> passOn(dead, heir(dead).orElseThrow()));
     }
 
-    boolean isReplaced(HostOrPortClaim claim) {
+    boolean isReplaced(RouteClaim claim) {
         return nodes.isDead(claim.node())
                 && living().noneMatch(claim::isTwinOf)
                 && heir(claim).isPresent();
     }
 
-    private Optional<HostOrPortClaim> heir(HostOrPortClaim dead) {
+    private Optional<RouteClaim> heir(RouteClaim dead) {
         return living().filter(claim -> rescues(claim, dead) || (!dead.isGuarded() && claim.yieldsTo(dead)))
                 .findFirst();
     }
@@ -42,7 +42,7 @@ record DeadNodeClaimTakeover(List<HostOrPortClaim> claims, DeadAndRenamedNodes n
      * Returns true if the container of {@code claim} started after the node of {@code dead} died, and takes over its
      * requests. A router for the whole host does not replace a guarded path, which it would open to everyone.
      */
-    private boolean rescues(HostOrPortClaim claim, HostOrPortClaim dead) {
+    private boolean rescues(RouteClaim claim, RouteClaim dead) {
         return isAfterDeath(claim, dead)
                 && (claim.competesWith(dead) || (claim.requests().all() && !dead.isGuarded()));
     }
@@ -52,7 +52,7 @@ record DeadNodeClaimTakeover(List<HostOrPortClaim> claims, DeadAndRenamedNodes n
      * containers that had lost to it are refused too: they are older than the replacement, and would otherwise win the
      * host.
      */
-    private Stream<RejectedHostNameClaim> passOn(HostOrPortClaim dead, HostOrPortClaim heir) {
+    private Stream<RejectedHostNameClaim> passOn(RouteClaim dead, RouteClaim heir) {
         Stream<RejectedHostNameClaim> keptOut = living().filter(claim -> dead.isGuarded() && !isAfterDeath(claim, dead))
                 .filter(claim -> claim.yieldsTo(dead) && !claim.isTwinOf(heir))
                 .map(claim -> RejectedHostNameClaim.contested(claim, heir, nodes));
@@ -63,17 +63,17 @@ record DeadNodeClaimTakeover(List<HostOrPortClaim> claims, DeadAndRenamedNodes n
      * Returns true if the container of {@code claim} appeared after the node of {@code dead} died. If twins of
      * {@code dead} are on dead nodes too, the last death counts.
      */
-    private boolean isAfterDeath(HostOrPortClaim claim, HostOrPortClaim dead) {
+    private boolean isAfterDeath(RouteClaim claim, RouteClaim dead) {
         return claims.stream()
                 .filter(twin -> twin.isTwinOf(dead) && nodes.isDead(twin.node()))
                 .allMatch(twin -> claim.since().isAfter(death(twin)));
     }
 
-    private Instant death(HostOrPortClaim claim) {
+    private Instant death(RouteClaim claim) {
         return Objects.requireNonNull(nodes.dead().get(claim.node()));
     }
 
-    private Stream<HostOrPortClaim> living() {
+    private Stream<RouteClaim> living() {
         return claims.stream().filter(claim -> claim.runs() && !nodes.isDead(claim.node()));
     }
 }

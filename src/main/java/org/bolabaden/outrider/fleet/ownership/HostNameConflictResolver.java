@@ -13,9 +13,9 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
  * host's name allow. An instance makes one decision.
  */
 final class HostNameConflictResolver {
-    private final List<HostOrPortClaim> left;
+    private final List<RouteClaim> left;
     private final List<NodeName> listed;
-    private final DeadAndRenamedNodes nodes;
+    private final AbsentNodes nodes;
     private final List<RejectedHostNameClaim> refused = new ArrayList<>();
 
     /**
@@ -24,7 +24,7 @@ final class HostNameConflictResolver {
      * @param claims the containers' claims to the host, the oldest first
      * @param listed the host's {@code nodes} in services.yaml
      */
-    HostNameConflictResolver(List<HostOrPortClaim> claims, List<NodeName> listed, DeadAndRenamedNodes nodes) {
+    HostNameConflictResolver(List<RouteClaim> claims, List<NodeName> listed, AbsentNodes nodes) {
         this.left = new ArrayList<>(claims);
         this.listed = listed;
         this.nodes = nodes;
@@ -34,7 +34,7 @@ final class HostNameConflictResolver {
         firstOfItsKind().ifPresent(this::keepOneKind);
         refuse(new DeadNodeClaimTakeover(running(), nodes).refusals());
         refuse(waitingForAGuardedOwner());
-        List<List<HostOrPortClaim>> groups = new ArrayList<>();
+        List<List<RouteClaim>> groups = new ArrayList<>();
         running().forEach(claim -> enter(claim, groups));
         List<NodeName> turns = turns(groups);
         groups.forEach(twins -> twins.sort(Comparator.comparing(claim -> turns.indexOf(claim.node()))));
@@ -45,9 +45,9 @@ final class HostNameConflictResolver {
      * Returns the claims of running containers, or all claims if no container runs. The claim of a container that is
      * gone would otherwise take requests from a running one.
      */
-    private List<HostOrPortClaim> running() {
-        List<HostOrPortClaim> running =
-                left.stream().filter(HostOrPortClaim::runs).toList();
+    private List<RouteClaim> running() {
+        List<RouteClaim> running =
+                left.stream().filter(RouteClaim::runs).toList();
         return running.isEmpty() ? List.copyOf(left) : running;
     }
 
@@ -55,8 +55,8 @@ final class HostNameConflictResolver {
      * Returns the oldest claim that still competes for the host. A stopped container with a guard still competes, so
      * that it does not lose the host during a restart.
      */
-    private Optional<HostOrPortClaim> firstOfItsKind() {
-        List<HostOrPortClaim> running = running();
+    private Optional<RouteClaim> firstOfItsKind() {
+        List<RouteClaim> running = running();
         return left.stream()
                 .filter(claim -> running.contains(claim) || (claim.isGuarded() && !isSucceeded(claim)))
                 .findFirst();
@@ -67,8 +67,8 @@ final class HostNameConflictResolver {
      * never share a host. The kind that had the host first wins, unless all its containers are on dead nodes and have
      * been replaced.
      */
-    private void keepOneKind(HostOrPortClaim first) {
-        List<HostOrPortClaim> kind = running().stream()
+    private void keepOneKind(RouteClaim first) {
+        List<RouteClaim> kind = running().stream()
                 .filter(claim -> claim.source() == first.source())
                 .toList();
         DeadNodeClaimTakeover succession = new DeadNodeClaimTakeover(running(), nodes);
@@ -90,10 +90,10 @@ final class HostNameConflictResolver {
     private Stream<RejectedHostNameClaim> waitingForAGuardedOwner() {
         return left.stream()
                 .filter(gone -> !gone.runs() && gone.isGuarded())
-                .filter(gone -> replacements(gone).allMatch(HostOrPortClaim::isGuarded))
+                .filter(gone -> replacements(gone).allMatch(RouteClaim::isGuarded))
                 .flatMap(gone -> left.stream()
                         .filter(claim -> claim.runs() && !claim.node().equals(gone.node()))
-                        .filter(claim -> HostOrPortClaim.OLDEST_FIRST.compare(claim, gone) > 0)
+                        .filter(claim -> RouteClaim.OLDEST_FIRST.compare(claim, gone) > 0)
                         .filter(claim -> !claim.letsInLike(gone) && losesTo(claim, gone))
                         .filter(claim -> gone.serves(EntryPointScheme.HTTPS) || !claim.serves(EntryPointScheme.HTTPS))
                         .filter(claim -> replacements(gone).noneMatch(claim::isTwinOf))
@@ -101,18 +101,18 @@ final class HostNameConflictResolver {
                                 claim, replacements(gone).findFirst().orElse(gone), nodes)));
     }
 
-    private Stream<HostOrPortClaim> replacements(HostOrPortClaim gone) {
+    private Stream<RouteClaim> replacements(RouteClaim gone) {
         return left.stream().filter(claim -> claim.runs() && replaces(claim, gone));
     }
 
-    private static boolean replaces(HostOrPortClaim claim, HostOrPortClaim gone) {
+    private static boolean replaces(RouteClaim claim, RouteClaim gone) {
         return claim.hasRuleOf(gone)
                 && (claim.isTwinOf(gone)
                         || claim.node().equals(gone.node())
                         || claim.since().isAfter(gone.gone().orElseThrow()));
     }
 
-    private boolean isSucceeded(HostOrPortClaim gone) {
+    private boolean isSucceeded(RouteClaim gone) {
         return left.stream()
                 .filter(claim -> claim.runs() && claim.source() != gone.source())
                 .allMatch(claim -> claim.since().isAfter(gone.gone().orElseThrow()));
@@ -129,8 +129,8 @@ final class HostNameConflictResolver {
      * <p>An older container that serves only plain HTTP takes only that from a younger claim. A node reports its routers
      * with one rule as one claim, though the one for HTTPS may belong to a container that nothing competes with.
      */
-    private void enter(HostOrPortClaim claim, List<List<HostOrPortClaim>> groups) {
-        Optional<HostOrPortClaim> plainHolder = groups.stream()
+    private void enter(RouteClaim claim, List<List<RouteClaim>> groups) {
+        Optional<RouteClaim> plainHolder = groups.stream()
                 .map(List::getFirst)
                 .filter(first -> claim.serves(EntryPointScheme.HTTPS) && !first.serves(EntryPointScheme.HTTPS))
                 .filter(first -> !joins(claim, first) && losesTo(claim, first))
@@ -140,7 +140,7 @@ final class HostNameConflictResolver {
             enter(claim.at(EntryPointScheme.HTTPS), groups);
             return;
         }
-        Optional<List<HostOrPortClaim>> twins =
+        Optional<List<RouteClaim>> twins =
                 groups.stream().filter(group -> joins(claim, group.getFirst())).findFirst();
         if (twins.isPresent()) {
             twins.get().add(claim);
@@ -155,11 +155,11 @@ final class HostNameConflictResolver {
                         () -> groups.add(new ArrayList<>(List.of(claim))));
     }
 
-    private boolean joins(HostOrPortClaim claim, HostOrPortClaim older) {
+    private boolean joins(RouteClaim claim, RouteClaim older) {
         return claim.isTwinOf(older) || (!listed.isEmpty() && claim.hasRuleOf(older) && claim.letsInLike(older));
     }
 
-    private boolean losesTo(HostOrPortClaim claim, HostOrPortClaim older) {
+    private boolean losesTo(RouteClaim claim, RouteClaim older) {
         return claim.hasRuleOf(older)
                 && (listed.isEmpty() ? claim.ranksLike(older) : !claim.isAtOtherSchemeThan(older));
     }
@@ -168,12 +168,12 @@ final class HostNameConflictResolver {
      * Returns the nodes in order of preference: as the host's {@code nodes} lists them, or else the oldest claim first.
      * It is one order for all rules of the host, so that they all lead to the same node.
      */
-    private List<NodeName> turns(List<List<HostOrPortClaim>> groups) {
+    private List<NodeName> turns(List<List<RouteClaim>> groups) {
         return groups.stream()
                 .flatMap(List::stream)
-                .sorted(Comparator.comparing((HostOrPortClaim claim) -> listed.indexOf(nodes.present(claim.node())))
-                        .thenComparing(HostOrPortClaim.OLDEST_FIRST))
-                .map(HostOrPortClaim::node)
+                .sorted(Comparator.comparing((RouteClaim claim) -> listed.indexOf(nodes.present(claim.node())))
+                        .thenComparing(RouteClaim.OLDEST_FIRST))
+                .map(RouteClaim::node)
                 .distinct()
                 .toList();
     }

@@ -10,7 +10,7 @@ import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.support.names.HostNameOrWildcard;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
  * The claims that serve their hosts, and those that were refused.
@@ -18,7 +18,7 @@ import org.bolabaden.outrider.support.names.HostNameOrWildcard;
  * @param served the claims that serve, the twins together; within each list in the order in which they take turns
  * @param refused the other claims, except those that are gone from a host which another claim serves
  */
-public record HostNameOwnership(List<List<HostOrPortClaim>> served, List<RejectedHostNameClaim> refused) {
+public record HostNameOwnership(List<List<RouteClaim>> served, List<RejectedHostNameClaim> refused) {
     public HostNameOwnership {
         served = List.copyOf(served);
         refused = List.copyOf(refused);
@@ -28,18 +28,18 @@ public record HostNameOwnership(List<List<HostOrPortClaim>> served, List<Rejecte
      * Returns the ages that a node's guarded claims inherit. A twin or a replacement of a guarded owner may be younger than a rival
      * that had lost to that owner. It takes an age just above the rival's, so that the name stays guarded when the owner is forgotten.
      */
-    public Map<HostOrPortClaim, Instant> inheritedAges(NodeName node) {
-        Map<HostOrPortClaim, Instant> ages = new HashMap<>();
+    public Map<RouteClaim, Instant> inheritedAges(NodeName node) {
+        Map<RouteClaim, Instant> ages = new HashMap<>();
         for (RejectedHostNameClaim refusal : refused) {
             if (refusal.kind() == RejectedHostNameClaim.Kind.CONTESTED) {
-                refusal.holder().filter(HostOrPortClaim::isGuarded).stream()
+                refusal.holder().filter(RouteClaim::isGuarded).stream()
                         .flatMap(holder -> served.stream()
                                 .flatMap(List::stream)
                                 .filter(holder::hasRuleOf)
                                 .filter(heir -> heir.host().equals(holder.host())))
                         .filter(heir -> heir.node().equals(node) && heir.runs() && heir.isGuarded())
                         .filter(heir -> !heir.letsInLike(refusal.claim())
-                                && HostOrPortClaim.OLDEST_FIRST.compare(heir, refusal.claim()) > 0)
+                                && RouteClaim.OLDEST_FIRST.compare(heir, refusal.claim()) > 0)
                         .forEach(heir -> ages.merge(
                                 heir,
                                 refusal.claim().since().minusMillis(1),
@@ -51,13 +51,13 @@ public record HostNameOwnership(List<List<HostOrPortClaim>> served, List<Rejecte
 
     /** Returns the claims by Traefik's labels, to the hosts that no container has won by {@code outrider.http}. */
     public HostNameOwnership ofTraefik() {
-        Set<HostNameOrWildcard> taken = served.stream()
+        Set<ClaimedHost> taken = served.stream()
                 .map(List::getFirst)
-                .filter(claim -> claim.source() == HostOrPortClaim.Source.OUTRIDER)
-                .map(HostOrPortClaim::host)
+                .filter(claim -> claim.source() == RouteClaim.Source.OUTRIDER)
+                .map(RouteClaim::host)
                 .collect(Collectors.toSet());
-        Predicate<HostOrPortClaim> counts =
-                claim -> claim.source() == HostOrPortClaim.Source.TRAEFIK && !taken.contains(claim.host());
+        Predicate<RouteClaim> counts =
+                claim -> claim.source() == RouteClaim.Source.TRAEFIK && !taken.contains(claim.host());
         return new HostNameOwnership(
                 served.stream().filter(twins -> counts.test(twins.getFirst())).toList(),
                 refused.stream().filter(refusal -> counts.test(refusal.claim())).toList());

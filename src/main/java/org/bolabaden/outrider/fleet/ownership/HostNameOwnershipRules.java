@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim.Kind;
 
@@ -26,19 +26,19 @@ import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim.Kind;
  *
  * @param files the registry of services.yaml
  */
-public record HostNameOwnershipRules(Registry files, DeadAndRenamedNodes nodes) {
+public record HostNameOwnershipRules(Registry files, AbsentNodes nodes) {
     /**
      * Decides the owners of all claimed hosts. The result depends neither on the order of the claims nor on the node
      * that asks.
      */
-    public HostNameOwnership of(Collection<HostOrPortClaim> claims) {
-        List<List<HostOrPortClaim>> served = new ArrayList<>();
+    public HostNameOwnership of(Collection<RouteClaim> claims) {
+        List<List<RouteClaim>> served = new ArrayList<>();
         List<RejectedHostNameClaim> refused = new ArrayList<>();
         claims.stream()
-                .sorted(HostOrPortClaim.OLDEST_FIRST)
-                .collect(Collectors.groupingBy(HostOrPortClaim::host, TreeMap::new, Collectors.toList()))
+                .sorted(RouteClaim.OLDEST_FIRST)
+                .collect(Collectors.groupingBy(RouteClaim::host, TreeMap::new, Collectors.toList()))
                 .forEach((host, all) -> {
-                    List<HostOrPortClaim> allowed = new ArrayList<>();
+                    List<RouteClaim> allowed = new ArrayList<>();
                     all.forEach(claim -> forbidden(claim).ifPresentOrElse(refused::add, () -> allowed.add(claim)));
                     HostNameOwnership ofHost =
                             new HostNameConflictResolver(allowed, listed(host.text()), nodes).decide();
@@ -53,7 +53,7 @@ public record HostNameOwnershipRules(Registry files, DeadAndRenamedNodes nodes) 
     public boolean isLeftToLabels(String host) {
         return files.discovery().takes(host)
                 && files.services().values().stream()
-                        .noneMatch(service -> service.section() == ServicesYamlSection.HTTP && service.isCalled(host));
+                        .noneMatch(service -> service.section() == RegistrySection.HTTP && service.isCalled(host));
     }
 
     /**
@@ -61,11 +61,11 @@ public record HostNameOwnershipRules(Registry files, DeadAndRenamedNodes nodes) 
      * if nothing does.
      */
     public Optional<String> whyNot(String host, NodeName node) {
-        return forbidden(HostOrPortClaim.published(host, node, Instant.EPOCH, Optional.empty()))
+        return forbidden(RouteClaim.published(host, node, Instant.EPOCH, Optional.empty()))
                 .map(RejectedHostNameClaim::reason);
     }
 
-    private Optional<RejectedHostNameClaim> forbidden(HostOrPortClaim claim) {
+    private Optional<RejectedHostNameClaim> forbidden(RouteClaim claim) {
         String host = claim.host().text();
         if (!isLeftToLabels(host)) {
             return Optional.of(RejectedHostNameClaim.of(

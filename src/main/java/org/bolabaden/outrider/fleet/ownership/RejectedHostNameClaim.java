@@ -10,7 +10,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
  * @param holder the claim that gets them instead; empty: services.yaml or the host's name decides
  * @param reason the cause and the remedy, for the user
  */
-public record RejectedHostNameClaim(HostOrPortClaim claim, Kind kind, Optional<HostOrPortClaim> holder, String reason) {
+public record RejectedHostNameClaim(RouteClaim claim, Kind kind, Optional<RouteClaim> holder, String reason) {
     /** The rule by which a claim is refused. */
     public enum Kind {
         /** services.yaml gives the host backends, or leaves it to each node. */
@@ -29,12 +29,12 @@ public record RejectedHostNameClaim(HostOrPortClaim claim, Kind kind, Optional<H
         SECOND_COPY
     }
 
-    public static RejectedHostNameClaim of(HostOrPortClaim claim, Kind kind, String reason) {
+    public static RejectedHostNameClaim of(RouteClaim claim, Kind kind, String reason) {
         return new RejectedHostNameClaim(claim, kind, Optional.empty(), reason);
     }
 
     /** Refuses a container without a guard the host that another node has for a guarded passed name. */
-    public static RejectedHostNameClaim guarded(HostOrPortClaim claim, NodeName holder) {
+    public static RejectedHostNameClaim guarded(RouteClaim claim, NodeName holder) {
         return of(
                 claim,
                 Kind.GUARDED,
@@ -43,7 +43,7 @@ public record RejectedHostNameClaim(HostOrPortClaim claim, Kind kind, Optional<H
                         + " another host name, or assign it to a node in services.yaml: " + owner(claim));
     }
 
-    static RejectedHostNameClaim replaced(HostOrPortClaim dead, HostOrPortClaim heir) {
+    static RejectedHostNameClaim replaced(RouteClaim dead, RouteClaim heir) {
         return new RejectedHostNameClaim(
                 dead,
                 Kind.REPLACED,
@@ -51,7 +51,7 @@ public record RejectedHostNameClaim(HostOrPortClaim claim, Kind kind, Optional<H
                 dead.node() + " is dead, so " + heir.description() + " serves " + dead.host());
     }
 
-    static RejectedHostNameClaim contested(HostOrPortClaim claim, HostOrPortClaim holder, DeadAndRenamedNodes nodes) {
+    static RejectedHostNameClaim contested(RouteClaim claim, RouteClaim holder, AbsentNodes nodes) {
         if (claim.hasRuleOf(holder)
                 && claim.application().equals(holder.application())
                 && !claim.letsInLike(holder)
@@ -73,9 +73,9 @@ public record RejectedHostNameClaim(HostOrPortClaim claim, Kind kind, Optional<H
                         + ", which keeps the name" + remedy);
     }
 
-    private static String unlikeAccess(HostOrPortClaim claim, HostOrPortClaim holder) {
-        HostOrPortClaim open = claim.isGuarded() ? holder : claim;
-        HostOrPortClaim guarded = claim.isGuarded() ? claim : holder;
+    private static String unlikeAccess(RouteClaim claim, RouteClaim holder) {
+        RouteClaim open = claim.isGuarded() ? holder : claim;
+        RouteClaim guarded = claim.isGuarded() ? claim : holder;
         return open.isGuarded()
                 ? "the copies of " + claim.host() + " on " + claim.description() + " and on " + holder.description()
                         + " differ in their access control: give both the same middleware labels, and run 'docker compose up -d'"
@@ -85,7 +85,7 @@ public record RejectedHostNameClaim(HostOrPortClaim claim, Kind kind, Optional<H
     }
 
     /** Refuses the part of a claim that is about plain HTTP. */
-    static RejectedHostNameClaim contestedForPlainHttp(HostOrPortClaim claim, HostOrPortClaim holder) {
+    static RejectedHostNameClaim contestedForPlainHttp(RouteClaim claim, RouteClaim holder) {
         return new RejectedHostNameClaim(
                 claim.at(EntryPointScheme.HTTP),
                 Kind.CONTESTED,
@@ -99,7 +99,7 @@ public record RejectedHostNameClaim(HostOrPortClaim claim, Kind kind, Optional<H
     }
 
     /** Returns the line that the user can add to services.yaml to give the host to this container's node. */
-    static String owner(HostOrPortClaim claim) {
+    static String owner(RouteClaim claim) {
         return "http: {" + claim.host().yamlKey() + ": {nodes: [" + claim.node() + "]}}";
     }
 }

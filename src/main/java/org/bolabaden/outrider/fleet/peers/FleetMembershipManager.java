@@ -18,7 +18,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.bolabaden.outrider.config.registry.Configuration;
-import org.bolabaden.outrider.config.registry.KnownNodeAddressesAndLiveness;
+import org.bolabaden.outrider.config.registry.KnownNodes;
 import org.bolabaden.outrider.config.registry.Node;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.RegistryVersion;
@@ -58,7 +58,7 @@ public final class FleetMembershipManager {
     /**
      * What the membership reads and uses.
      *
-     * @param machine reads the addresses of this machine, in the spelling of {@link KnownNodeAddressesAndLiveness#plain}
+     * @param machine reads the addresses of this machine, in the spelling of {@link KnownNodes#plain}
      * @param disk runs the writes of the state file, one after the other
      * @param changed is run when the roster has changed, and must not block
      */
@@ -109,7 +109,7 @@ public final class FleetMembershipManager {
                 .filter(peer -> !peer.node().couldBe(self))
                 .forEach(peer -> listed.putIfAbsent(
                         peer.node(),
-                        KnownNodeAddressesAndLiveness.plain(
+                        KnownNodes.plain(
                                 Endpoint.of(peer.url()).host())));
         if (!listed.equals(before.listed()) || !own.equals(before.ownEntry())) {
             readAddresses();
@@ -127,7 +127,7 @@ public final class FleetMembershipManager {
     }
 
     private static String host(Node node) {
-        return KnownNodeAddressesAndLiveness.plain(
+        return KnownNodes.plain(
                 node.address().orElse(node.name().value()));
     }
 
@@ -257,7 +257,7 @@ public final class FleetMembershipManager {
     }
 
     /** Returns what is known of the fleet's machines. It reads this machine's addresses anew. */
-    public KnownNodeAddressesAndLiveness known() {
+    public KnownNodes known() {
         readAddresses();
         MemberList now = roster;
         Map<NodeName, Set<String>> addresses = new HashMap<>(now.addresses());
@@ -269,7 +269,7 @@ public final class FleetMembershipManager {
         Set<NodeName> alive = new HashSet<>(inputs.fleet().get().alive());
         alive.addAll(callers.keySet());
         alive.add(self);
-        return new KnownNodeAddressesAndLiveness(addresses, callers, alive, now.removed());
+        return new KnownNodes(addresses, callers, alive, now.removed());
     }
 
     /** Returns the addresses of former nodes whose Traefik may still pass strangers' connections to this node. */

@@ -11,10 +11,10 @@ import org.bolabaden.outrider.config.registry.RegistryVersion;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.certificates.NodeCertificateInventory;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
-import org.bolabaden.outrider.fleet.election.RouteHolderElectionReport;
-import org.bolabaden.outrider.fleet.missing.MissingServicesReport;
+import org.bolabaden.outrider.fleet.holders.HolderReport;
+import org.bolabaden.outrider.fleet.gone.GoneReport;
 import org.bolabaden.outrider.fleet.routing.ContainerNamesByService;
 import org.bolabaden.outrider.fleet.routing.reports.HostOwnershipTimestampReport;
 import org.bolabaden.outrider.health.drain.DrainId;
@@ -65,7 +65,7 @@ public record NodeReport(
         LocalDrains drains,
         Map<DrainId, RemainingSessions> left,
         Map<NodeName, Boolean> sees,
-        Optional<NodeRouteAdvertisement> offers,
+        Optional<NodeRoutes> offers,
         List<PublishedPortService> containers,
         Map<String, String> deadProxies,
         Set<String> healthyRoutes,
@@ -73,10 +73,10 @@ public record NodeReport(
         Optional<RegistryVersion> edition,
         HostOwnershipTimestampReport ages,
         List<SiteRequestPathFault> faults,
-        MissingServicesReport gone,
+        GoneReport gone,
         List<String> addresses,
         Set<String> interfaces,
-        Optional<RouteHolderElectionReport> holders,
+        Optional<HolderReport> holders,
         List<AlertDeliveryReport> receivers,
         ContainerNamesByService runs,
         Set<String> ejected) {
@@ -121,7 +121,7 @@ public record NodeReport(
                 Optional.empty(),
                 HostOwnershipTimestampReport.NONE,
                 List.of(),
-                MissingServicesReport.NONE,
+                GoneReport.NONE,
                 List.of(),
                 Set.of(),
                 Optional.empty(),
@@ -141,7 +141,7 @@ public record NodeReport(
 
     /** Returns a copy with these offers, published services and dead proxies. */
     public NodeReport offering(
-            Optional<NodeRouteAdvertisement> now, List<PublishedPortService> published, Map<String, String> dead) {
+            Optional<NodeRoutes> now, List<PublishedPortService> published, Map<String, String> dead) {
         return NodeReportBuilder.of(this, copy -> {
             copy.offers = now;
             copy.containers = published;
@@ -170,7 +170,7 @@ public record NodeReport(
     }
 
     /** Returns a copy with these holders. */
-    public NodeReport keeping(RouteHolderElectionReport stored) {
+    public NodeReport keeping(HolderReport stored) {
         return NodeReportBuilder.of(this, copy -> copy.holders = Optional.of(stored));
     }
 
@@ -180,7 +180,7 @@ public record NodeReport(
     }
 
     /** Returns a copy with these gone names. */
-    public NodeReport missing(MissingServicesReport names) {
+    public NodeReport missing(GoneReport names) {
         return NodeReportBuilder.of(this, copy -> copy.gone = names);
     }
 

@@ -19,16 +19,16 @@ import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.KnownNodeAddressesAndLiveness;
+import org.bolabaden.outrider.config.registry.KnownNodes;
 import org.bolabaden.outrider.config.registry.RegistryVersion;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.certificates.NodeCertificateInventoryJson;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisementJson;
-import org.bolabaden.outrider.fleet.docker.ContainerNameAndImage;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutesJson;
+import org.bolabaden.outrider.fleet.docker.ContainerSummary;
 import org.bolabaden.outrider.fleet.docker.services.PublishedServicesJson;
-import org.bolabaden.outrider.fleet.missing.GoneReportJson;
-import org.bolabaden.outrider.fleet.missing.MissingServicesReport;
+import org.bolabaden.outrider.fleet.gone.GoneReportJson;
+import org.bolabaden.outrider.fleet.gone.GoneReport;
 import org.bolabaden.outrider.fleet.routing.ContainerNamesByService;
 import org.bolabaden.outrider.fleet.routing.reports.HostOwnershipTimestampReportJson;
 import org.bolabaden.outrider.fleet.routing.reports.RouteHolderElectionReportJson;
@@ -157,7 +157,7 @@ public record NodeReportJson(
                     .collect(Collectors.groupingBy(
                             Runs::service,
                             Collectors.flatMapping(
-                                    one -> ContainerNameAndImage.of(one.container, one.image.orElse("")).stream(),
+                                    one -> ContainerSummary.of(one.container, one.image.orElse("")).stream(),
                                     Collectors.toList()))));
         }
     }
@@ -197,7 +197,7 @@ public record NodeReportJson(
                 SiteHoldsJson.of(view.drains()),
                 sorted(view.left(), InForce::of),
                 peers,
-                view.offers().map(offers -> tree(offers, NodeRouteAdvertisementJson::write)),
+                view.offers().map(offers -> tree(offers, NodeRoutesJson::write)),
                 tree(view.ages(), HostOwnershipTimestampReportJson::write),
                 containers,
                 new TreeMap<>(view.deadProxies()),
@@ -205,7 +205,7 @@ public record NodeReportJson(
                 view.faults().stream().limit(MAX_FAULTS).map(FaultJson::of).toList(),
                 view.edition().map(RegistryVersion::toString),
                 view.certificates().map(held -> tree(held, NodeCertificateInventoryJson::write)),
-                view.gone().equals(MissingServicesReport.NONE)
+                view.gone().equals(GoneReport.NONE)
                         ? Optional.empty()
                         : Optional.of(GoneReportJson.of(view.gone())),
                 view.addresses().stream().limit(MAX_ADDRESSES).toList(),
@@ -278,7 +278,7 @@ public record NodeReportJson(
                 drainsOf(author),
                 left,
                 sees,
-                discovered.flatMap(NodeRouteAdvertisementJson::read),
+                discovered.flatMap(NodeRoutesJson::read),
                 PublishedServicesJson.read(containers),
                 Stream.of("HAProxy", "Traefik")
                         .filter(deadProxies::containsKey)
@@ -292,7 +292,7 @@ public record NodeReportJson(
                         .limit(MAX_FAULTS)
                         .flatMap(one -> one.toFault().stream())
                         .toList(),
-                gone.map(GoneReportJson::toReport).orElse(MissingServicesReport.NONE),
+                gone.map(GoneReportJson::toReport).orElse(GoneReport.NONE),
                 addresses.stream()
                         .limit(MAX_ADDRESSES)
                         .filter(HostName::isAddress)
@@ -300,7 +300,7 @@ public record NodeReportJson(
                 interfaces.stream()
                         .limit(MAX_INTERFACES)
                         .filter(HostName::isAddress)
-                        .map(KnownNodeAddressesAndLiveness::plain)
+                        .map(KnownNodes::plain)
                         .collect(Collectors.toSet()),
                 holders.map(RouteHolderElectionReportJson::toReport),
                 receivers.stream().map(AlertDeliveryReportJson::toReport).toList(),

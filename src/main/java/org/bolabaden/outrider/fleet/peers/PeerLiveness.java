@@ -1,14 +1,14 @@
 package org.bolabaden.outrider.fleet.peers;
 
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.fleet.discovery.hops.RespondingAndSilentPeers;
+import org.bolabaden.outrider.fleet.discovery.hops.PeerContact;
 
 /** Tells discovery which peers are alive, and when each of the others was last heard. Pure. */
 public final class PeerLiveness {
     private PeerLiveness() {}
 
-    public static RespondingAndSilentPeers of(Peers fleet) {
-        return new RespondingAndSilentPeers(
+    public static PeerContact of(Peers fleet) {
+        return new PeerContact(
                 fleet.alive(),
                 fleet.members().stream()
                         .filter(peer -> peer.contact() == Peer.Contact.DOWN)

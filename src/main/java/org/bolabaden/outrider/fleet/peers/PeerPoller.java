@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.fleet.peers.PollSchedule.Outcome;
 import org.bolabaden.outrider.fleet.peers.auth.AuthenticationInfoHeader;
 import org.bolabaden.outrider.fleet.peers.auth.PeerAuthHandshake;
@@ -55,7 +55,7 @@ final class PeerPoller implements AutoCloseable {
     private volatile Optional<Long> callsCountSince = Optional.empty();
     // The ETag of the last answer, which the peer need not send again.
     private volatile Optional<String> tag = Optional.empty();
-    private volatile Optional<NodeRouteAdvertisement> offers = Optional.empty();
+    private volatile Optional<NodeRoutes> offers = Optional.empty();
     private volatile Optional<NodeReport> lastReport = Optional.empty();
     private volatile Outcome lastOutcome = Outcome.FAILED;
     private volatile boolean closed;

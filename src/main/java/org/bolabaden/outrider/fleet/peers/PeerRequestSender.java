@@ -3,7 +3,7 @@ package org.bolabaden.outrider.fleet.peers;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.config.registry.KnownNodeAddressesAndLiveness;
+import org.bolabaden.outrider.config.registry.KnownNodes;
 import org.bolabaden.outrider.config.registry.PeerList;
 import org.bolabaden.outrider.config.registry.RegistryVersion;
 import org.bolabaden.outrider.config.registry.values.NodeName;
@@ -38,14 +38,14 @@ public record PeerRequestSender(
         if (!words.matches() || !HostName.isValid(words.group(1))) {
             return new PeerRequestSender(
                     Optional.empty(),
-                    KnownNodeAddressesAndLiveness.plain(source),
+                    KnownNodes.plain(source),
                     PeerList.PORT,
                     Optional.empty(),
                     false);
         }
         return new PeerRequestSender(
                 Optional.of(new NodeName(words.group(1))),
-                KnownNodeAddressesAndLiveness.plain(source),
+                KnownNodes.plain(source),
                 Integer.parseInt(words.group(2)),
                 RegistryVersion.read(words.group(3)),
                 words.group(4).equals(WITHDRAWN));

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.config.distribution.replication.ReplicationPeers;
-import org.bolabaden.outrider.config.registry.KnownNodeAddressesAndLiveness;
+import org.bolabaden.outrider.config.registry.KnownNodes;
 import org.bolabaden.outrider.config.registry.RegistryVersion;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
@@ -80,7 +80,7 @@ public final class PeerSecretsFetcher implements PeerCertificateSource, Replicat
     }
 
     @Override
-    public KnownNodeAddressesAndLiveness known() {
+    public KnownNodes known() {
         return peers.membership().known();
     }
 

@@ -14,11 +14,11 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
-import org.bolabaden.outrider.fleet.election.PeerElectionReports;
-import org.bolabaden.outrider.fleet.election.RouteHolderElectionReport;
-import org.bolabaden.outrider.fleet.missing.MissingServicesReport;
+import org.bolabaden.outrider.fleet.holders.PeerHolderReports;
+import org.bolabaden.outrider.fleet.holders.HolderReport;
+import org.bolabaden.outrider.fleet.gone.GoneReport;
 import org.bolabaden.outrider.fleet.routing.reports.HostOwnershipTimestampReport;
 import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
 import org.bolabaden.outrider.health.drain.Drain;
@@ -245,8 +245,8 @@ public final class Peers implements PeerDrainSupplier {
     }
 
     /** Returns the Traefik routes offered by each peer that was heard since this process began. */
-    public Map<NodeName, Optional<NodeRouteAdvertisement>> offers() {
-        Map<NodeName, Optional<NodeRouteAdvertisement>> all = new LinkedHashMap<>();
+    public Map<NodeName, Optional<NodeRoutes>> offers() {
+        Map<NodeName, Optional<NodeRoutes>> all = new LinkedHashMap<>();
         members.forEach((node, member) -> member.heardView().ifPresent(view -> all.put(node, view.offers())));
         return all;
     }
@@ -269,7 +269,7 @@ public final class Peers implements PeerDrainSupplier {
     public LatestPeerReports facts() {
         Map<NodeName, HostOwnershipTimestampReport> ages = new LinkedHashMap<>();
         members.forEach((node, member) -> member.heardView().ifPresent(view -> ages.put(node, view.ages())));
-        Map<NodeName, MissingServicesReport> gone = new LinkedHashMap<>();
+        Map<NodeName, GoneReport> gone = new LinkedHashMap<>();
         members.forEach((node, member) -> member.heardView().ifPresent(view -> gone.put(node, view.gone())));
         return new LatestPeerReports(
                         offers(),
@@ -285,10 +285,10 @@ public final class Peers implements PeerDrainSupplier {
                 .with(holders());
     }
 
-    private PeerElectionReports holders() {
-        Map<NodeName, Optional<RouteHolderElectionReport>> reports = new LinkedHashMap<>();
+    private PeerHolderReports holders() {
+        Map<NodeName, Optional<HolderReport>> reports = new LinkedHashMap<>();
         members.forEach((node, member) -> member.heardView().ifPresent(view -> reports.put(node, view.holders())));
-        return new PeerElectionReports(
+        return new PeerHolderReports(
                 reports,
                 those(member -> member.answersDirectly()
                         || (member.up() && member.relay().isPresent())),

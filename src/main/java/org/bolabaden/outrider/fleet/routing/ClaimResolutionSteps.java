@@ -9,27 +9,27 @@ import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.ConfigWithDiscoveredServices;
-import org.bolabaden.outrider.fleet.discovery.LocalAdvertisedRoutes;
+import org.bolabaden.outrider.fleet.discovery.LocalRoutes;
 import org.bolabaden.outrider.fleet.discovery.TlsPassthroughDiscoveryAdapter;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
-import org.bolabaden.outrider.fleet.discovery.hops.HopProtocolSelector;
-import org.bolabaden.outrider.fleet.discovery.hops.NodeRenameOrReaddressTracker;
-import org.bolabaden.outrider.fleet.discovery.passthrough.LocalSniRouteClassifier;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
+import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
+import org.bolabaden.outrider.fleet.discovery.hops.NodeMoves;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouteClassifier;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughReport;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouting;
-import org.bolabaden.outrider.fleet.discovery.passthrough.UnavailablePassthroughReplicas;
+import org.bolabaden.outrider.fleet.discovery.passthrough.UnavailablePassthroughCopies;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredServicesMergeResult;
 import org.bolabaden.outrider.fleet.discovery.services.FleetWideRoutes;
 import org.bolabaden.outrider.fleet.discovery.services.RouteServices;
 import org.bolabaden.outrider.fleet.docker.services.SavedContainersFile;
-import org.bolabaden.outrider.fleet.election.ElectionOutcome;
-import org.bolabaden.outrider.fleet.missing.FleetMissingServiceNotices;
-import org.bolabaden.outrider.fleet.missing.MissingServiceOutageDetector;
-import org.bolabaden.outrider.fleet.missing.MissingServices;
-import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
+import org.bolabaden.outrider.fleet.holders.HolderOutcome;
+import org.bolabaden.outrider.fleet.gone.GoneNotes;
+import org.bolabaden.outrider.fleet.gone.GoneServicesResult;
+import org.bolabaden.outrider.fleet.gone.GoneServices;
+import org.bolabaden.outrider.fleet.ownership.AbsentNodes;
 import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
 import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
-import org.bolabaden.outrider.fleet.routing.services.ElectedActiveBackendApplier;
+import org.bolabaden.outrider.fleet.routing.services.TurnApplier;
 import org.bolabaden.outrider.fleet.routing.services.HostNameOwners;
 import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
 import org.bolabaden.outrider.fleet.routing.services.RouteClaimOutcomes;
@@ -48,11 +48,11 @@ record ClaimResolutionSteps(
     private record Passed(List<PassthroughService> services) {}
 
     HostNameOwners owners(
-            HopProtocolSelector choices,
+            HopChoices choices,
             FleetRouteClaims claims,
-            DeadAndRenamedNodes nodes,
-            FleetMissingServiceNotices ledger,
-            ElectionOutcome holdings) {
+            AbsentNodes nodes,
+            GoneNotes ledger,
+            HolderOutcome holdings) {
         long forgotten = claims.forgotten(facts.now());
         return steps.of(
                 HostNameOwners.class,
@@ -62,10 +62,10 @@ record ClaimResolutionSteps(
     }
 
     ServicesFromOutriderLabels labelled(
-            FleetAdvertisedRoutes offers,
+            ReportedRoutes offers,
             HostNameOwners owners,
-            ElectionOutcome holdings,
-            FleetMissingServiceNotices ledger) {
+            HolderOutcome holdings,
+            GoneNotes ledger) {
         SavedContainersFile known = SavedContainersFile.binding(
                 offers.containers(), memory.ports, facts.own().freePorts());
         return steps.of(
@@ -77,11 +77,11 @@ record ClaimResolutionSteps(
 
     ConfigWithDiscoveredServices state(
             ServicesFromOutriderLabels labelled,
-            NodeRenameOrReaddressTracker moves,
-            HopProtocolSelector choices,
+            NodeMoves moves,
+            HopChoices choices,
             HostNameOwners owners,
-            LocalAdvertisedRoutes own,
-            ElectedActiveBackendApplier turns) {
+            LocalRoutes own,
+            TurnApplier turns) {
         DiscoveredServicesMergeResult.Input known = new DiscoveredServicesMergeResult.Input(
                 moves.offers(), own.containers(), choices.known(), facts.own().authorities(), turns.nodes());
         Registry registry = labelled.files().registry();
@@ -104,34 +104,34 @@ record ClaimResolutionSteps(
     }
 
     PassthroughRouting passed(
-            Optional<LocalSniRouteClassifier> ownNames,
-            FleetAdvertisedRoutes offers,
+            Optional<PassthroughRouteClassifier> ownNames,
+            ReportedRoutes offers,
             HostNameOwners owners,
             ServicesFromOutriderLabels labelled,
-            HopProtocolSelector choices,
-            ElectionOutcome holdings) {
+            HopChoices choices,
+            HolderOutcome holdings) {
         Set<DrainTarget> drained =
                 facts.drains().all().stream().map(Drain::target).collect(Collectors.toSet());
-        UnavailablePassthroughReplicas outages = new UnavailablePassthroughReplicas(
+        UnavailablePassthroughCopies outages = new UnavailablePassthroughCopies(
                 drained,
                 facts.links().dead().keySet(),
                 facts.passing().portTests().silent(),
                 owners.waiting(),
                 holdings);
-        Optional<PassthroughAdvertisement> dated =
-                Optional.ofNullable(offers.routes().get(members.self())).map(NodeRouteAdvertisement::passed);
+        Optional<PassthroughReport> dated =
+                Optional.ofNullable(offers.routes().get(members.self())).map(NodeRoutes::passed);
         Configuration all = labelled.files();
         Set<String> former = facts.peers().formerNodes();
         return steps.of(
                 PassthroughRouting.class,
                 List.of(ownNames, dated, all, choices, facts.passing(), outages, former),
                 () -> {
-                    PassthroughAdvertisement ranked = dated.orElse(PassthroughAdvertisement.NONE);
+                    PassthroughReport ranked = dated.orElse(PassthroughReport.NONE);
                     // A host that a container has won by outrider.http is not passed through, like one of
                     // services.yaml.
                     boolean taken = ranked.claims().stream()
                             .anyMatch(claim -> labelled.hasService(claim.name().host()));
-                    Optional<LocalSniRouteClassifier> names = taken
+                    Optional<PassthroughRouteClassifier> names = taken
                             ? facts.own()
                                     .traefik()
                                     .map(reading -> TlsPassthroughDiscoveryAdapter.own(
@@ -153,16 +153,16 @@ record ClaimResolutionSteps(
         return steps.of(Passed.class, List.of(passed, state), named).services();
     }
 
-    MissingServiceOutageDetector gone(
+    GoneServicesResult gone(
             FleetRouteClaims claims,
             ConfigWithDiscoveredServices state,
             HostNameOwners owners,
             ServicesFromOutriderLabels labelled,
             List<PassthroughService> passed,
-            FleetMissingServiceNotices ledger,
-            ElectionOutcome holdings) {
+            GoneNotes ledger,
+            HolderOutcome holdings) {
         Set<NodeName> unanswered = facts.peers().unanswered();
-        MissingServices before = memory.gone.names().orElse(MissingServices.NONE);
+        GoneServices before = memory.gone.names().orElse(GoneServices.NONE);
         List<Object> inputs = List.of(
                 claims,
                 state,
@@ -176,9 +176,9 @@ record ClaimResolutionSteps(
                 before,
                 memory.gone.expired(facts.now()));
         return steps.of(
-                MissingServiceOutageDetector.class,
+                GoneServicesResult.class,
                 inputs,
-                () -> MissingServiceOutageDetector.of(
+                () -> GoneServicesResult.of(
                         new RouteClaimOutcomes(state, owners, labelled, passed, holdings)
                                 .input(claims, files.registry(), facts.drains(), unanswered),
                         ledger,

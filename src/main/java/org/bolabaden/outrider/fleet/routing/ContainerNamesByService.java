@@ -6,19 +6,19 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.docker.ContainerNameAndImage;
+import org.bolabaden.outrider.fleet.docker.ContainerSummary;
 import org.bolabaden.outrider.fleet.docker.ContainersByLabelLookup;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
-import org.bolabaden.outrider.fleet.missing.RouteClaimOutcome;
+import org.bolabaden.outrider.fleet.gone.RouteClaimOutcome;
 
 /** Which containers stand behind one node's copies, by the service's name. It decides nothing, and is only shown. Pure. */
-public record ContainerNamesByService(Map<String, List<ContainerNameAndImage>> byService) {
+public record ContainerNamesByService(Map<String, List<ContainerSummary>> byService) {
     public static final ContainerNamesByService NONE = new ContainerNamesByService(Map.of());
 
     /** Finds the containers of this node's offers. A refused container stands behind no copy. */
     static ContainerNamesByService of(List<RouteClaimOutcome> own, LocalPublishedServices docker) {
         ContainersByLabelLookup asking = new ContainersByLabelLookup(docker);
-        Map<String, List<ContainerNameAndImage>> found = new HashMap<>();
+        Map<String, List<ContainerSummary>> found = new HashMap<>();
         for (RouteClaimOutcome copy : own) {
             copy.service()
                     .filter(_ -> !copy.refused())
@@ -28,12 +28,12 @@ public record ContainerNamesByService(Map<String, List<ContainerNameAndImage>> b
         found.values().removeIf(List::isEmpty);
         found.replaceAll((_, all) -> all.stream()
                 .distinct()
-                .sorted(Comparator.comparing(ContainerNameAndImage::name))
+                .sorted(Comparator.comparing(ContainerSummary::name))
                 .toList());
         return new ContainerNamesByService(found);
     }
 
-    public List<ContainerNameAndImage> behind(ServiceName service) {
+    public List<ContainerSummary> behind(ServiceName service) {
         return byService.getOrDefault(service.value(), List.of());
     }
 }

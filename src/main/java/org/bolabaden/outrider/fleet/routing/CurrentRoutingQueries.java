@@ -11,10 +11,10 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.ConfigWithDiscoveredServices;
 import org.bolabaden.outrider.fleet.discovery.DiscoveryStatus;
 import org.bolabaden.outrider.fleet.discovery.RequestDestination;
-import org.bolabaden.outrider.fleet.discovery.advertised.LocalOnlyRouter;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.routes.LocalOnlyRouter;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.fleet.discovery.hops.HaproxyToLocalTraefikHop;
-import org.bolabaden.outrider.fleet.discovery.passthrough.SniRouteStatus;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughStatus;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
 import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices.NotReached;
@@ -55,7 +55,7 @@ public final class CurrentRoutingQueries {
     }
 
     /** Returns this node's offers to its peers, or empty if discovery is off or Traefik was not read yet. */
-    public Optional<NodeRouteAdvertisement> own() {
+    public Optional<NodeRoutes> own() {
         return routing.get().report().offers();
     }
 
@@ -69,12 +69,12 @@ public final class CurrentRoutingQueries {
     }
 
     /** Returns the latest offers of every node, this one included. */
-    public Map<NodeName, NodeRouteAdvertisement> told() {
+    public Map<NodeName, NodeRoutes> told() {
         return routing.get().discovered().map(now -> now.saved().routes()).orElse(Map.of());
     }
 
     /** Returns the state of each name that any node passes through. */
-    public List<SniRouteStatus> passed() {
+    public List<PassthroughStatus> passed() {
         return routing.get().discovered().map(now -> now.passed().names()).orElse(List.of());
     }
 

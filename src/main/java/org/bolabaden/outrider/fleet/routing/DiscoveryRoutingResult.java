@@ -15,20 +15,20 @@ import org.bolabaden.outrider.fleet.discovery.ConfigWithDiscoveredServices;
 import org.bolabaden.outrider.fleet.discovery.RequestDestination;
 import org.bolabaden.outrider.fleet.discovery.TlsPassthroughDiscoveryAdapter;
 import org.bolabaden.outrider.fleet.discovery.TraefikPollResult;
-import org.bolabaden.outrider.fleet.discovery.advertised.LocalOnlyRouter;
+import org.bolabaden.outrider.fleet.discovery.routes.LocalOnlyRouter;
 import org.bolabaden.outrider.fleet.discovery.hops.AcmeChallengeRelayStatus;
-import org.bolabaden.outrider.fleet.discovery.hops.NodeRenameOrReaddressDiagnostics;
-import org.bolabaden.outrider.fleet.discovery.hops.TraefikForwardingAdvice;
+import org.bolabaden.outrider.fleet.discovery.hops.NodeMoveDiagnostics;
+import org.bolabaden.outrider.fleet.discovery.hops.TraefikHopRemedies;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouting;
 import org.bolabaden.outrider.fleet.discovery.services.AccessControlMismatch;
-import org.bolabaden.outrider.fleet.discovery.services.UndeclaredReplicaPoolNotices;
+import org.bolabaden.outrider.fleet.discovery.services.UndeclaredPoolWarnings;
 import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices.NotReached;
-import org.bolabaden.outrider.fleet.docker.faults.UnreachableAuthServerAdvice;
+import org.bolabaden.outrider.fleet.docker.faults.AuthServerRemedy;
 import org.bolabaden.outrider.fleet.docker.services.HostNameLabelConflicts;
 import org.bolabaden.outrider.fleet.docker.services.PeerContainers;
-import org.bolabaden.outrider.fleet.missing.RouteClaimOutcome;
+import org.bolabaden.outrider.fleet.gone.RouteClaimOutcome;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.fleet.routing.services.ServicesFromOutriderLabels;
 import org.bolabaden.outrider.support.cause.Cause;
@@ -42,7 +42,7 @@ public final class DiscoveryRoutingResult {
     private final FleetRoutingInput facts;
     private final ConfigWithDiscoveredServices state;
     private final ServicesFromOutriderLabels labelled;
-    private final UndeclaredReplicaPoolNotices.Present served;
+    private final UndeclaredPoolWarnings.Present served;
     private final PassthroughRouting passed;
     private final AcmeChallengeRelayStatus challenges;
     private final List<RouteClaimOutcome> ownCopies;
@@ -53,7 +53,7 @@ public final class DiscoveryRoutingResult {
             FleetRoutingInput facts,
             ConfigWithDiscoveredServices state,
             ServicesFromOutriderLabels labelled,
-            UndeclaredReplicaPoolNotices.Present served,
+            UndeclaredPoolWarnings.Present served,
             PassthroughRouting passed,
             AcmeChallengeRelayStatus challenges,
             List<RouteClaimOutcome> ownCopies,
@@ -134,7 +134,7 @@ public final class DiscoveryRoutingResult {
                         memory.gone.names().stream().flatMap(gone -> gone.causes(now)),
                         memory.pools.note(served, now).stream(),
                         labelled.taken().stream().map(port -> port.cause(now)),
-                        NodeRenameOrReaddressDiagnostics.of(memory.moves, now),
+                        NodeMoveDiagnostics.of(memory.moves, now),
                         FleetSizeLimit.of(
                                 state.copies().size() + passed.copies().size(), now)
                                 .stream())
@@ -191,7 +191,7 @@ public final class DiscoveryRoutingResult {
                 .filter(HostName::isAddress);
         return facts.own()
                 .traefik()
-                .flatMap(read -> new UnreachableAuthServerAdvice(containers(), read.config(), address).remedyFor(host));
+                .flatMap(read -> new AuthServerRemedy(containers(), read.config(), address).remedyFor(host));
     }
 
     /** Returns the routers of this node that no other node serves. */
@@ -200,7 +200,7 @@ public final class DiscoveryRoutingResult {
     }
 
     /** Returns the advice on the settings of this node's Traefik; empty if it was never read. */
-    Optional<TraefikForwardingAdvice> advice() {
+    Optional<TraefikHopRemedies> advice() {
         return facts.own().traefik().map(TraefikPollResult::advice);
     }
 

@@ -8,12 +8,12 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
-import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
+import org.bolabaden.outrider.config.registry.RegistrySection;
+import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.missing.MissingService;
-import org.bolabaden.outrider.fleet.missing.MissingServices;
-import org.bolabaden.outrider.fleet.missing.StoredRouteClaimKey;
+import org.bolabaden.outrider.fleet.gone.GoneService;
+import org.bolabaden.outrider.fleet.gone.GoneServices;
+import org.bolabaden.outrider.fleet.gone.RouteClaimKey;
 import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServicePlan;
@@ -29,7 +29,7 @@ public final class ExpectedServicesCalculator {
     /** Returns the plan without the services that have ended, and with a service without backends for each other gone name. */
     public static Plan of(Plan plan) {
         PlannedRouting routing = PlannedRouting.of(plan);
-        MissingServices gone = routing.gone();
+        GoneServices gone = routing.gone();
         if (gone.all().isEmpty()) {
             return plan;
         }
@@ -42,7 +42,7 @@ public final class ExpectedServicesCalculator {
         Map<ServiceName, ServicePlan> services = new LinkedHashMap<>(plan.services());
         services.keySet().removeAll(ended);
         gone.down().forEach((name, copies) -> {
-            if (!passedNames.contains(name) && !copies.stream().allMatch(MissingService::drained)) {
+            if (!passedNames.contains(name) && !copies.stream().allMatch(GoneService::drained)) {
                 services.putIfAbsent(
                         name, withoutBackends(name, copies.getFirst().name()));
             }
@@ -50,16 +50,16 @@ public final class ExpectedServicesCalculator {
         return plan.with(services).with(routing.with(passed));
     }
 
-    private static ServicePlan withoutBackends(ServiceName name, StoredRouteClaimKey gone) {
+    private static ServicePlan withoutBackends(ServiceName name, RouteClaimKey gone) {
         Service service = gone.port() == 0
                 ? Service.ofContainers(
-                        name, ServicesYamlSection.HTTP, OptionalInt.empty(), List.of(), ReplicaTrafficPolicy.UNSAID)
+                        name, RegistrySection.HTTP, OptionalInt.empty(), List.of(), CopyPolicy.UNSAID)
                 : Service.ofContainers(
                         name,
-                        ServicesYamlSection.TCP,
+                        RegistrySection.TCP,
                         OptionalInt.of(gone.port()),
                         List.of(),
-                        ReplicaTrafficPolicy.UNSAID);
+                        CopyPolicy.UNSAID);
         return new ServicePlan(service, List.of(), Optional.empty(), Map.of(), false);
     }
 }

@@ -11,28 +11,28 @@ import org.bolabaden.outrider.fleet.discovery.ConfigWithDiscoveredServices;
 import org.bolabaden.outrider.fleet.discovery.TraefikPollResult;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.hops.AcmeChallengeRelayStatus;
-import org.bolabaden.outrider.fleet.discovery.hops.HopProtocolSelector;
+import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeCaCertificates;
-import org.bolabaden.outrider.fleet.discovery.hops.NodeRenameOrReaddressTracker;
-import org.bolabaden.outrider.fleet.discovery.hops.TraefikForwardingAdvice;
-import org.bolabaden.outrider.fleet.discovery.passthrough.LocalSniRouteClassifier;
+import org.bolabaden.outrider.fleet.discovery.hops.NodeMoves;
+import org.bolabaden.outrider.fleet.discovery.hops.TraefikHopRemedies;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouteClassifier;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouting;
-import org.bolabaden.outrider.fleet.discovery.services.UndeclaredReplicaPoolNotices;
+import org.bolabaden.outrider.fleet.discovery.services.UndeclaredPoolWarnings;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
 import org.bolabaden.outrider.fleet.docker.RouterLabelSettings;
-import org.bolabaden.outrider.fleet.election.ElectionOutcome;
-import org.bolabaden.outrider.fleet.election.HostClaimPrecedence;
-import org.bolabaden.outrider.fleet.missing.FleetMissingServiceNotices;
-import org.bolabaden.outrider.fleet.missing.MissingServiceOutageDetector;
-import org.bolabaden.outrider.fleet.missing.MissingServices;
-import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
-import org.bolabaden.outrider.fleet.routing.names.RequestedHostsAndPorts;
+import org.bolabaden.outrider.fleet.holders.HolderOutcome;
+import org.bolabaden.outrider.fleet.holders.ClaimRank;
+import org.bolabaden.outrider.fleet.gone.GoneNotes;
+import org.bolabaden.outrider.fleet.gone.GoneServicesResult;
+import org.bolabaden.outrider.fleet.gone.GoneServices;
+import org.bolabaden.outrider.fleet.ownership.AbsentNodes;
+import org.bolabaden.outrider.fleet.routing.names.RequestedNames;
 import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
 import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
 import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
-import org.bolabaden.outrider.fleet.routing.services.ElectedActiveBackendApplier;
-import org.bolabaden.outrider.fleet.routing.services.ElectionCandidateCollector;
+import org.bolabaden.outrider.fleet.routing.services.TurnApplier;
+import org.bolabaden.outrider.fleet.routing.services.HolderCandidateCollector;
 import org.bolabaden.outrider.fleet.routing.services.HostNameOwners;
 import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
 import org.bolabaden.outrider.fleet.routing.services.ServicesFromOutriderLabels;
@@ -46,7 +46,7 @@ import org.bolabaden.outrider.fleet.routing.services.ServicesFromOutriderLabels;
  *   <li>This node's routers become its offers, as far as its labels share them.
  *   <li>The peers' offers are added, and rivals for a host get their stored ranks.
  *   <li>The hop to each node is chosen. The offers that count then become the {@link FleetRouteClaims} that the later steps read.
- *   <li>The stored holders of ports and of copies are brought up to date ({@link RouteHolderElectionState}).
+ *   <li>The stored holders of ports and of copies are brought up to date ({@link HolderState}).
  *   <li>Claims to host names compete, by Traefik's labels and by {@code outrider.http}.
  *   <li>The winners become services: first those of Outrider's labels, then those of Traefik's.
  *   <li>The names that cannot end their TLS here are passed through.
@@ -87,16 +87,16 @@ public final class FleetRoutingCalculator {
     public static RoutingDecision decide(FleetRoutingInput facts, PreviousRoutingState memory) {
         NodeSettings settings = facts.files().settings();
         if (settings.discovery().isEmpty()) {
-            RequestedHostsAndPorts names = RequestedHostsAndPorts.of(
-                    RequestedHostsAndPorts.written(facts.files().registry()));
+            RequestedNames names = RequestedNames.of(
+                    RequestedNames.written(facts.files().registry()));
             PlannedRouting planned = new PlannedRouting(
                     names,
                     List.of(),
                     List.of(),
-                    RouterCaAndDrainFilePlanner.none(settings),
+                    ProxyFilePlanner.none(settings),
                     false,
                     false,
-                    MissingServices.NONE);
+                    GoneServices.NONE);
             return new RoutingDecision(facts.files(), planned, LocalRoutingReport.NONE, Optional.empty(), memory);
         }
         return new FleetRoutingCalculator(facts, memory).decide();
@@ -116,42 +116,42 @@ public final class FleetRoutingCalculator {
     }
 
     private RoutingDecision decide() {
-        FleetAdvertisedRoutesCollector offering =
-                new FleetAdvertisedRoutesCollector(facts, memory, files, members, steps);
-        Optional<LocalSniRouteClassifier> ownNames = offering.ownNames();
+        ReportedRoutesCollector offering =
+                new ReportedRoutesCollector(facts, memory, files, members, steps);
+        Optional<PassthroughRouteClassifier> ownNames = offering.ownNames();
         LocalRouteClaims found = offering.own(ownNames);
         FleetRouteClaims before = offering.before();
-        FleetMissingServiceNotices ledger = offering.ledger(found, before);
-        RankedAdvertisedRoutes offers = offering.offers(found, before, ledger);
+        GoneNotes ledger = offering.ledger(found, before);
+        RankedRoutes offers = offering.offers(found, before, ledger);
         LocalRouteClaims own = found.rankedAs(offers.all(), members.self());
 
-        NodeRenameOrReaddressTracker moves = moves(offers.all());
-        DeadAndRenamedNodes nodes = moves.states(facts.links().dead());
-        HopProtocolSelector choices = choices(moves);
+        NodeMoves moves = moves(offers.all());
+        AbsentNodes nodes = moves.states(facts.links().dead());
+        HopChoices choices = choices(moves);
 
         FleetRouteClaims claims = claims(choices, offers.all());
-        RouteHolderElectionState held = holders(choices, claims, offers.ranks(), nodes, ledger);
-        ElectionOutcome holdings = held.holdings();
+        HolderState held = holders(choices, claims, offers.ranks(), nodes, ledger);
+        HolderOutcome holdings = held.holdings();
         ClaimResolutionSteps serving = new ClaimResolutionSteps(facts, memory, files, members, steps);
         HostNameOwners owners = serving.owners(choices, claims, nodes, ledger, holdings);
-        RouteHolderElectionState holders = held.promoting(owners.inheritedRanks(members.self()));
+        HolderState holders = held.promoting(owners.inheritedRanks(members.self()));
         ServicesFromOutriderLabels labelled = serving.labelled(offers.all(), owners, holdings, ledger);
         ConfigWithDiscoveredServices state = serving.state(
-                labelled, moves, choices, owners, own.traefik(), new ElectedActiveBackendApplier(holdings, nodes));
+                labelled, moves, choices, owners, own.traefik(), new TurnApplier(holdings, nodes));
         PassthroughRouting passed = serving.passed(ownNames, offers.all(), owners, labelled, choices, holdings);
         AcmeChallengeRelayStatus challenges = challenges(choices);
 
         List<PassthroughService> passedServices = serving.passedServices(passed, state);
-        MissingServiceOutageDetector gone =
+        GoneServicesResult gone =
                 serving.gone(claims, state, owners, labelled, passedServices, ledger, holdings);
         RoutingDecisionAssembler results = new RoutingDecisionAssembler(facts, files, members, steps);
         LocalRoutingReport report = results.report(own, passed, gone.ledger(), holders.report());
-        UndeclaredReplicaPoolNotices.Present served = steps.of(
-                UndeclaredReplicaPoolNotices.Present.class,
+        UndeclaredPoolWarnings.Present served = steps.of(
+                UndeclaredPoolWarnings.Present.class,
                 List.of(state, labelled, gone.ledger()),
                 () -> labelled.beside(state, gone.ledger()));
-        UndeclaredReplicaPoolNotices pools =
-                steps.of(UndeclaredReplicaPoolNotices.class, List.of(served), () -> memory.pools.after(served, now));
+        UndeclaredPoolWarnings pools =
+                steps.of(UndeclaredPoolWarnings.class, List.of(served), () -> memory.pools.after(served, now));
         SavedRouting saved = results.saved(holders.ledger(), offers.all(), report, labelled, pools, gone.ledger());
         PlannedRouting planned = new PlannedRouting(
                 results.names(choices, claims, owners, labelled, passed, gone.names()),
@@ -178,43 +178,43 @@ public final class FleetRoutingCalculator {
         return new RoutingDecision(state.running(), planned, report, Optional.of(details), next);
     }
 
-    private NodeRenameOrReaddressTracker moves(FleetAdvertisedRoutes offers) {
+    private NodeMoves moves(ReportedRoutes offers) {
         HopProbeSnapshot hops = facts.links().hops();
         Instant time = memory.moves.isAtRest() ? Instant.EPOCH : now;
         return steps.of(
-                NodeRenameOrReaddressTracker.class,
+                NodeMoves.class,
                 List.of(files, offers.routes(), hops, time),
                 () -> memory.moves.after(files, offers.routes(), hops, now));
     }
 
     /** HAProxy refuses a file that names a missing copy of the authorities, so there is no PROXY hop without that copy. */
-    private HopProtocolSelector choices(NodeRenameOrReaddressTracker moves) {
+    private HopChoices choices(NodeMoves moves) {
         boolean lacksCopy = NodeCaCertificates.isWanted(files.settings(), moves.hops())
                 && (facts.own().authorities().isEmpty() || !facts.own().authoritiesCopied());
         return steps.of(
-                HopProtocolSelector.class,
+                HopChoices.class,
                 List.of(files, moves.offers(), moves.hops(), lacksCopy),
-                () -> HopProtocolSelector.of(
+                () -> HopChoices.of(
                         files.settings(),
                         files.registry(),
                         moves.offers(),
                         lacksCopy ? moves.hops().withoutKey() : moves.hops()));
     }
 
-    private FleetRouteClaims claims(HopProtocolSelector choices, FleetAdvertisedRoutes offers) {
+    private FleetRouteClaims claims(HopChoices choices, ReportedRoutes offers) {
         return steps.of(
                 FleetRouteClaims.class,
                 List.of(choices.offers(), offers.containers()),
                 () -> FleetRouteClaims.of(choices.offers(), offers.containers()));
     }
 
-    private RouteHolderElectionState holders(
-            HopProtocolSelector choices,
+    private HolderState holders(
+            HopChoices choices,
             FleetRouteClaims claims,
-            List<HostClaimPrecedence> ranks,
-            DeadAndRenamedNodes nodes,
-            FleetMissingServiceNotices ledger) {
-        ElectionCandidateCollector contenders = new ElectionCandidateCollector(
+            List<ClaimRank> ranks,
+            AbsentNodes nodes,
+            GoneNotes ledger) {
+        HolderCandidateCollector contenders = new HolderCandidateCollector(
                 members.self(),
                 files.registry(),
                 claims,
@@ -232,8 +232,8 @@ public final class FleetRoutingCalculator {
                         steps);
     }
 
-    private AcmeChallengeRelayStatus challenges(HopProtocolSelector choices) {
-        Optional<TraefikForwardingAdvice> traefik = facts.own().traefik().map(TraefikPollResult::advice);
+    private AcmeChallengeRelayStatus challenges(HopChoices choices) {
+        Optional<TraefikHopRemedies> traefik = facts.own().traefik().map(TraefikPollResult::advice);
         return steps.of(
                 AcmeChallengeRelayStatus.class,
                 List.of(files, traefik, choices),

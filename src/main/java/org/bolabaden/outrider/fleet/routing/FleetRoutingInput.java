@@ -12,7 +12,7 @@ import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughObservedState;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
-import org.bolabaden.outrider.fleet.election.ActiveCopyEligibility;
+import org.bolabaden.outrider.fleet.holders.TurnEligibility;
 import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
 import org.bolabaden.outrider.health.drain.Drains;
 
@@ -33,7 +33,7 @@ public record FleetRoutingInput(
         Drains drains,
         Instant now,
         boolean recovering,
-        Map<ActiveCopyEligibility.Of, ActiveCopyEligibility> checked) {
+        Map<TurnEligibility.Of, TurnEligibility> checked) {
 
     /** Creates the facts of a node that has its state, or has never had any. */
     public FleetRoutingInput(

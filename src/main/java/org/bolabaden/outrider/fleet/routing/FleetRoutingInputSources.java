@@ -29,8 +29,8 @@ import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughStateCollec
 import org.bolabaden.outrider.fleet.docker.DockerContainerWatcher;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
-import org.bolabaden.outrider.fleet.election.ActiveCopyEligibility;
-import org.bolabaden.outrider.fleet.election.StoredRouteHolders;
+import org.bolabaden.outrider.fleet.holders.TurnEligibility;
+import org.bolabaden.outrider.fleet.holders.StoredHolders;
 import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.fleet.traefik.TraefikApi;
@@ -50,7 +50,7 @@ final class FleetRoutingInputSources implements AutoCloseable {
     final SettingsFromHaproxyConfig rendered;
     final BindablePorts ports;
     private final StateDirectoryLossRecovery recovery;
-    private final Deadline waitForRecords = Deadline.after(StoredRouteHolders.LONGEST_WAIT);
+    private final Deadline waitForRecords = Deadline.after(StoredHolders.LONGEST_WAIT);
     final TraefikPoller poller;
     final DockerContainerWatcher docker;
     final PeerConnectivityMonitor links;
@@ -163,7 +163,7 @@ final class FleetRoutingInputSources implements AutoCloseable {
     }
 
     /** Collects the present facts. It reads a file or two, and waits for no other program. */
-    FleetRoutingInput facts(PreviousRoutingState memory, Map<ActiveCopyEligibility.Of, ActiveCopyEligibility> checked) {
+    FleetRoutingInput facts(PreviousRoutingState memory, Map<TurnEligibility.Of, TurnEligibility> checked) {
         Configuration files = inputs.files().get();
         LatestPeerReports peers = inputs.peers().get();
         Optional<LocalPublishedServices> containers = docker.seen();

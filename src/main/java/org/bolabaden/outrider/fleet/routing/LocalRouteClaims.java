@@ -7,14 +7,14 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.routes.NodeToNodeRequestSecret;
+import org.bolabaden.outrider.config.registry.routes.HopSecret;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.LocalAdvertisedRoutes;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
-import org.bolabaden.outrider.fleet.discovery.passthrough.LocalSniRouteClassifier;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.LocalRoutes;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouteClassifier;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughReport;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
-import org.bolabaden.outrider.fleet.ownership.PortOrHostName;
+import org.bolabaden.outrider.fleet.ownership.ClaimedPlace;
 import org.bolabaden.outrider.fleet.ownership.StoppedContainerClaimRetention;
 import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
 
@@ -26,28 +26,28 @@ import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
  * @param begun when the node began without state, for ten minutes. Its containers may be yet to start so long
  */
 record LocalRouteClaims(
-        LocalAdvertisedRoutes traefik,
-        PassthroughAdvertisement passed,
+        LocalRoutes traefik,
+        PassthroughReport passed,
         List<PublishedPortService> containers,
         Optional<Instant> begun) {
 
     static LocalRouteClaims restored(
-            FleetAdvertisedRoutes saved, NodeName self, NodeToNodeRequestSecret mark, Instant now) {
-        Optional<NodeRouteAdvertisement> own =
+            ReportedRoutes saved, NodeName self, HopSecret mark, Instant now) {
+        Optional<NodeRoutes> own =
                 Optional.ofNullable(saved.routes().get(self));
-        PassthroughAdvertisement passed =
-                own.map(NodeRouteAdvertisement::passed).orElse(PassthroughAdvertisement.NONE);
+        PassthroughReport passed =
+                own.map(NodeRoutes::passed).orElse(PassthroughReport.NONE);
         return new LocalRouteClaims(
-                LocalAdvertisedRoutes.restored(own, mark),
-                PassthroughAdvertisement.NONE.with(passed.claims(), passed.stopped()),
+                LocalRoutes.restored(own, mark),
+                PassthroughReport.NONE.with(passed.claims(), passed.stopped()),
                 saved.containersOf(self),
                 saved.routes().isEmpty() && saved.containers().isEmpty() ? Optional.of(now) : Optional.empty());
     }
 
     /** Takes what Traefik and Docker have now. Until one has answered, the claims that an earlier process knew count. */
     LocalRouteClaims after(
-            LocalAdvertisedRoutes routes,
-            Optional<LocalSniRouteClassifier> names,
+            LocalRoutes routes,
+            Optional<PassthroughRouteClassifier> names,
             Optional<List<PublishedPortService>> running,
             StoppedContainerClaimRetention stopped) {
         return new LocalRouteClaims(
@@ -84,17 +84,17 @@ record LocalRouteClaims(
 
     private static Function<PublishedPortService, Stream<PublishedPortService>> sameAmong(
             List<PublishedPortService> all) {
-        Map<PortOrHostName, List<PublishedPortService>> byPlace =
+        Map<ClaimedPlace, List<PublishedPortService>> byPlace =
                 all.stream().collect(Collectors.groupingBy(PublishedPortService::place));
         return one -> byPlace.getOrDefault(one.place(), List.of()).stream().filter(one::isSameAs);
     }
 
     /** Returns the claims with the ranks that they have among the fleet's offers. */
-    LocalRouteClaims rankedAs(FleetAdvertisedRoutes all, NodeName self) {
-        Optional<NodeRouteAdvertisement> own = Optional.ofNullable(all.routes().get(self));
+    LocalRouteClaims rankedAs(ReportedRoutes all, NodeName self) {
+        Optional<NodeRoutes> own = Optional.ofNullable(all.routes().get(self));
         return new LocalRouteClaims(
-                own.map(NodeRouteAdvertisement::routes).map(traefik::ranked).orElse(traefik),
-                own.map(NodeRouteAdvertisement::passed).orElse(passed),
+                own.map(NodeRoutes::routes).map(traefik::ranked).orElse(traefik),
+                own.map(NodeRoutes::passed).orElse(passed),
                 all.containersOf(self),
                 begun);
     }
@@ -104,7 +104,7 @@ record LocalRouteClaims(
     }
 
     /** Returns the routes and passed names; empty if no process has read Traefik. */
-    Optional<NodeRouteAdvertisement> offers() {
+    Optional<NodeRoutes> offers() {
         return traefik.offers().map(said -> said.with(passed));
     }
 }

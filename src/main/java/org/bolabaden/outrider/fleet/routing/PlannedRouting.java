@@ -8,12 +8,12 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.discovery.passthrough.ActiveStandbySniRelay;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughReplicas;
-import org.bolabaden.outrider.fleet.missing.MissingServices;
-import org.bolabaden.outrider.fleet.routing.names.RequestedHostsAndPorts;
+import org.bolabaden.outrider.fleet.discovery.passthrough.OneAtATimeRelay;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughCopies;
+import org.bolabaden.outrider.fleet.gone.GoneServices;
+import org.bolabaden.outrider.fleet.routing.names.RequestedNames;
 import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
-import org.bolabaden.outrider.fleet.traefik.PlannedRouterCaAndDrainFiles;
+import org.bolabaden.outrider.fleet.traefik.PlannedProxyFiles;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.plan.FleetRoutingPlan;
 import org.bolabaden.outrider.plan.Plan;
@@ -31,24 +31,24 @@ import org.bolabaden.outrider.plan.Plan;
  * @param gone the names whose container or node is gone
  */
 public record PlannedRouting(
-        RequestedHostsAndPorts names,
+        RequestedNames names,
         List<PassthroughService> passed,
-        List<ActiveStandbySniRelay> relays,
-        PlannedRouterCaAndDrainFiles files,
+        List<OneAtATimeRelay> relays,
+        PlannedProxyFiles files,
         boolean awaitsNodes,
         boolean recovering,
-        MissingServices gone)
+        GoneServices gone)
         implements FleetRoutingPlan {
 
     /** The routing of a plan that is made without a routing decision. */
     public static final PlannedRouting NONE = new PlannedRouting(
-            RequestedHostsAndPorts.EMPTY,
+            RequestedNames.EMPTY,
             List.of(),
             List.of(),
-            PlannedRouterCaAndDrainFiles.NONE,
+            PlannedProxyFiles.NONE,
             false,
             false,
-            MissingServices.NONE);
+            GoneServices.NONE);
 
     /** Returns the routing that travels in the plan. */
     public static PlannedRouting of(Plan plan) {
@@ -63,7 +63,7 @@ public record PlannedRouting(
                                 relay.backend(),
                                 relay.name().serviceNames().getFirst(),
                                 relay.links().stream()
-                                        .map(ActiveStandbySniRelay.Link::node)
+                                        .map(OneAtATimeRelay.Link::node)
                                         .toList(),
                                 turn)))
                 .toList();
@@ -87,7 +87,7 @@ public record PlannedRouting(
     }
 
     /** Returns a copy with these small files. */
-    public PlannedRouting with(PlannedRouterCaAndDrainFiles others) {
+    public PlannedRouting with(PlannedProxyFiles others) {
         return new PlannedRouting(names, passed, relays, others, awaitsNodes, recovering, gone);
     }
 
@@ -102,8 +102,8 @@ public record PlannedRouting(
     }
 
     /** Returns the copies of all passed names, by their names as backends. */
-    public Map<BackendId, PassthroughReplicas.Copy> passedCopies() {
-        Map<BackendId, PassthroughReplicas.Copy> all = new HashMap<>();
+    public Map<BackendId, PassthroughCopies.Copy> passedCopies() {
+        Map<BackendId, PassthroughCopies.Copy> all = new HashMap<>();
         passed.forEach(one -> one.byBackend().forEach((backend, copy) -> all.put(backend.id(), copy)));
         return all;
     }

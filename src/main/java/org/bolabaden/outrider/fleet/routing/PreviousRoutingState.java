@@ -7,13 +7,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.Configuration;
-import org.bolabaden.outrider.config.registry.routes.NodeToNodeRequestSecret;
+import org.bolabaden.outrider.config.registry.routes.HopSecret;
 import org.bolabaden.outrider.fleet.discovery.ConfigWithDiscoveredServices;
-import org.bolabaden.outrider.fleet.discovery.hops.NodeRenameOrReaddressTracker;
-import org.bolabaden.outrider.fleet.discovery.services.UndeclaredReplicaPoolNotices;
+import org.bolabaden.outrider.fleet.discovery.hops.NodeMoves;
+import org.bolabaden.outrider.fleet.discovery.services.UndeclaredPoolWarnings;
 import org.bolabaden.outrider.fleet.docker.RouterLabelSettings;
-import org.bolabaden.outrider.fleet.missing.MissingService;
-import org.bolabaden.outrider.fleet.ownership.PortOrHostName;
+import org.bolabaden.outrider.fleet.gone.GoneService;
+import org.bolabaden.outrider.fleet.ownership.ClaimedPlace;
 import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
 
@@ -22,28 +22,28 @@ public final class PreviousRoutingState {
 
     final RouterLabelSettings labels;
     final LocalRouteClaims own;
-    final FleetAdvertisedRoutes offers;
-    final NodeRenameOrReaddressTracker moves;
+    final ReportedRoutes offers;
+    final NodeMoves moves;
     final Set<Integer> ports;
-    final UndeclaredReplicaPoolNotices pools;
-    final LabelErrorDebouncer faults;
+    final UndeclaredPoolWarnings pools;
+    final PendingLabelErrors faults;
     final Optional<ConfigWithDiscoveredServices> state;
     final RoutingStepCache.Kept results;
-    final MissingServicesState gone;
-    final RouteHolderElectionState holders;
+    final GoneState gone;
+    final HolderState holders;
 
     PreviousRoutingState(
             RouterLabelSettings labels,
             LocalRouteClaims own,
-            FleetAdvertisedRoutes offers,
-            NodeRenameOrReaddressTracker moves,
+            ReportedRoutes offers,
+            NodeMoves moves,
             Set<Integer> ports,
-            UndeclaredReplicaPoolNotices pools,
-            LabelErrorDebouncer faults,
+            UndeclaredPoolWarnings pools,
+            PendingLabelErrors faults,
             Optional<ConfigWithDiscoveredServices> state,
             RoutingStepCache.Kept results,
-            MissingServicesState gone,
-            RouteHolderElectionState holders) {
+            GoneState gone,
+            HolderState holders) {
         this.labels = labels;
         this.own = own;
         this.offers = offers;
@@ -63,22 +63,22 @@ public final class PreviousRoutingState {
      * @param mark becomes the mark of this node's requests, unless one was saved
      */
     public static PreviousRoutingState of(
-            SavedRouting saved, Configuration files, NodeToNodeRequestSecret mark, Instant now) {
+            SavedRouting saved, Configuration files, HopSecret mark, Instant now) {
         ConfiguredNodes members = ConfiguredNodes.of(files);
-        FleetAdvertisedRoutes offers = new FleetAdvertisedRoutes(
+        ReportedRoutes offers = new ReportedRoutes(
                 saved.routesFor(members.self()), saved.containers().services(), members.nodes(), Map.of(), Set.of());
         return new PreviousRoutingState(
                 RouterLabelSettings.restored(saved.labels()),
                 LocalRouteClaims.restored(offers, members.self(), mark, now),
                 offers,
-                NodeRenameOrReaddressTracker.NONE,
+                NodeMoves.NONE,
                 saved.containers().ports(),
-                new UndeclaredReplicaPoolNotices(saved.owners().pools()),
-                LabelErrorDebouncer.NONE,
+                new UndeclaredPoolWarnings(saved.owners().pools()),
+                PendingLabelErrors.NONE,
                 Optional.empty(),
                 RoutingStepCache.Kept.NONE,
-                MissingServicesState.restored(saved.gone()),
-                RouteHolderElectionState.restored(saved, members.self()));
+                GoneState.restored(saved.gone()),
+                HolderState.restored(saved, members.self()));
     }
 
     /** Returns this memory without the results that only save time, for a test that they do no more than that. */
@@ -92,14 +92,14 @@ public final class PreviousRoutingState {
         return !goneNames(name).isEmpty() || !holders.toForget(name).isEmpty();
     }
 
-    private List<MissingService> goneNames(String name) {
+    private List<GoneService> goneNames(String name) {
         return gone.names().map(known -> known.toForget(name)).orElse(List.of());
     }
 
     /** Returns this memory after {@code outrider forget}: the name's outage has ended, and its holder has given it up. */
     public PreviousRoutingState forgetting(String name, Instant now) {
-        List<MissingService> names = goneNames(name);
-        Set<PortOrHostName> places = new HashSet<>(holders.toForget(name));
+        List<GoneService> names = goneNames(name);
+        Set<ClaimedPlace> places = new HashSet<>(holders.toForget(name));
         names.forEach(one -> places.addAll(holders.toForget(
                 one.name().hasHost()
                         ? one.name().host()

@@ -7,7 +7,7 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.discovery.ConfigWithDiscoveredServices;
 import org.bolabaden.outrider.fleet.docker.ContainerStates;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
-import org.bolabaden.outrider.fleet.docker.StartingOrStoppingContainer;
+import org.bolabaden.outrider.fleet.docker.ContainerInTransition;
 import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
 import org.bolabaden.outrider.plan.Planner;
 
@@ -31,7 +31,7 @@ public record RoutingDecision(
     }
 
     /** Returns this node's containers that are coming or going. */
-    public List<StartingOrStoppingContainer> containerChanges() {
+    public List<ContainerInTransition> containerChanges() {
         return discovered
                 .flatMap(now -> now.facts().own().docker())
                 .flatMap(LocalPublishedServices::states)

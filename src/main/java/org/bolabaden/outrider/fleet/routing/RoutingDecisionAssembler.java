@@ -13,28 +13,28 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.DeadNodesAndPoolsStateFile;
+import org.bolabaden.outrider.fleet.discovery.OwnersFile;
 import org.bolabaden.outrider.fleet.discovery.TraefikPollResult;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
-import org.bolabaden.outrider.fleet.discovery.advertised.PeerTraefikUrlValidator;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
+import org.bolabaden.outrider.fleet.discovery.routes.PeerTraefikUrlValidator;
 import org.bolabaden.outrider.fleet.discovery.hops.AcmeChallengeRelayStatus;
-import org.bolabaden.outrider.fleet.discovery.hops.HopProtocolSelector;
+import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeCaCertificates;
-import org.bolabaden.outrider.fleet.discovery.hops.NodeRenameOrReaddressTracker;
-import org.bolabaden.outrider.fleet.discovery.localroutes.TraefikRouterErrorAdvisor;
+import org.bolabaden.outrider.fleet.discovery.hops.NodeMoves;
+import org.bolabaden.outrider.fleet.discovery.localroutes.RouterErrorRemedies;
 import org.bolabaden.outrider.fleet.discovery.localroutes.UnloadedTraefikFileDetector;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouting;
-import org.bolabaden.outrider.fleet.discovery.services.UndeclaredReplicaPoolNotices;
+import org.bolabaden.outrider.fleet.discovery.services.UndeclaredPoolWarnings;
 import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
 import org.bolabaden.outrider.fleet.docker.faults.DroppedRouters;
-import org.bolabaden.outrider.fleet.election.RouteHolderElectionReport;
-import org.bolabaden.outrider.fleet.election.StoredRouteHolders;
-import org.bolabaden.outrider.fleet.missing.FleetMissingServiceNotices;
-import org.bolabaden.outrider.fleet.missing.MissingServices;
+import org.bolabaden.outrider.fleet.holders.HolderReport;
+import org.bolabaden.outrider.fleet.holders.StoredHolders;
+import org.bolabaden.outrider.fleet.gone.GoneNotes;
+import org.bolabaden.outrider.fleet.gone.GoneServices;
 import org.bolabaden.outrider.fleet.routing.names.ContainerRequestedHosts;
-import org.bolabaden.outrider.fleet.routing.names.MissingServiceRetention;
-import org.bolabaden.outrider.fleet.routing.names.RequestedHostsAndPorts;
+import org.bolabaden.outrider.fleet.routing.names.GoneNameRetention;
+import org.bolabaden.outrider.fleet.routing.names.RequestedNames;
 import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
 import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
 import org.bolabaden.outrider.fleet.routing.reports.HostOwnershipTimestampReport;
@@ -42,7 +42,7 @@ import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.fleet.routing.services.HostNameOwners;
 import org.bolabaden.outrider.fleet.routing.services.ServicesFromOutriderLabels;
-import org.bolabaden.outrider.fleet.traefik.PlannedRouterCaAndDrainFiles;
+import org.bolabaden.outrider.fleet.traefik.PlannedProxyFiles;
 import org.bolabaden.outrider.fleet.traefik.UserDynamicFile;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
@@ -63,11 +63,11 @@ record RoutingDecisionAssembler(
     LocalRoutingReport report(
             LocalRouteClaims own,
             PassthroughRouting passed,
-            FleetMissingServiceNotices gone,
-            RouteHolderElectionReport holders) {
+            GoneNotes gone,
+            HolderReport holders) {
 
         // The peers keep this node's last offers meanwhile. New ones would lack the leases that it has granted.
-        Optional<NodeRouteAdvertisement> routes =
+        Optional<NodeRoutes> routes =
                 facts.recovering() ? Optional.empty() : own.traefik().offers();
         return steps.of(
                 LocalRoutingReport.class,
@@ -81,15 +81,15 @@ record RoutingDecisionAssembler(
     }
 
     SavedRouting saved(
-            StoredRouteHolders holders,
-            FleetAdvertisedRoutes offers,
+            StoredHolders holders,
+            ReportedRoutes offers,
             LocalRoutingReport report,
             ServicesFromOutriderLabels labelled,
-            UndeclaredReplicaPoolNotices pools,
-            FleetMissingServiceNotices gone) {
-        DeadNodesAndPoolsStateFile owners = new DeadNodesAndPoolsStateFile(
+            UndeclaredPoolWarnings pools,
+            GoneNotes gone) {
+        OwnersFile owners = new OwnersFile(
                 Optional.of(members.self()), facts.links().dead(), pools.told());
-        Map<NodeName, NodeRouteAdvertisement> routes = new TreeMap<>(offers.routes());
+        Map<NodeName, NodeRoutes> routes = new TreeMap<>(offers.routes());
         report.offers().ifPresent(own -> routes.put(members.self(), own));
         return new SavedRouting(
                 routes,
@@ -100,29 +100,29 @@ record RoutingDecisionAssembler(
                 holders);
     }
 
-    RequestedHostsAndPorts names(
-            HopProtocolSelector choices,
+    RequestedNames names(
+            HopChoices choices,
             FleetRouteClaims claims,
             HostNameOwners owners,
             ServicesFromOutriderLabels labelled,
             PassthroughRouting passed,
-            MissingServices gone) {
+            GoneServices gone) {
         Optional<TraefikConfig> traefik = facts.own().traefik().map(TraefikPollResult::config);
         return steps.of(
-                RequestedHostsAndPorts.class,
+                RequestedNames.class,
                 List.of(files, traefik, choices, claims, owners, labelled, passed.names(), gone),
-                () -> RequestedHostsAndPorts.of(Stream.concat(
-                        RequestedHostsAndPorts.written(files.registry()),
-                        new MissingServiceRetention(gone, claims)
+                () -> RequestedNames.of(Stream.concat(
+                        RequestedNames.written(files.registry()),
+                        new GoneNameRetention(gone, claims)
                                 .among(new ContainerRequestedHosts(choices, owners, labelled, passed.names())
                                         .all(claims, traefik)))));
     }
 
     /** Returns why names that this node's labels and files ask for have no working router in its Traefik. */
-    List<SiteRequestPathFault> labelFaults(HopProtocolSelector choices) {
+    List<SiteRequestPathFault> labelFaults(HopChoices choices) {
         Optional<TraefikConfig> traefik = facts.own().traefik().map(TraefikPollResult::config);
         TraefikEntryPointNames visitors =
-                choices.own().map(NodeRouteAdvertisement::entryPoints).orElse(TraefikEntryPointNames.UNKNOWN);
+                choices.own().map(NodeRoutes::entryPoints).orElse(TraefikEntryPointNames.UNKNOWN);
         List<Container> running =
                 facts.own().docker().map(LocalPublishedServices::running).orElse(List.of());
         List<UserDynamicFile> provided =
@@ -134,7 +134,7 @@ record RoutingDecisionAssembler(
         Supplier<LabelFaults> found = () -> new LabelFaults(traefik.stream()
                 .flatMap(config -> Stream.of(
                         new DroppedRouters(members.self(), running, config).all(),
-                        new TraefikRouterErrorAdvisor(members.self(), config, visitors, labelled).all(),
+                        new RouterErrorRemedies(members.self(), config, visitors, labelled).all(),
                         new UnloadedTraefikFileDetector(members.self(), provided, config).all()))
                 .flatMap(List::stream)
                 .toList());
@@ -142,29 +142,29 @@ record RoutingDecisionAssembler(
                 .all();
     }
 
-    PlannedRouterCaAndDrainFiles ownFiles(
-            HopProtocolSelector choices,
-            NodeRenameOrReaddressTracker moves,
+    PlannedProxyFiles ownFiles(
+            HopChoices choices,
+            NodeMoves moves,
             AcmeChallengeRelayStatus challenges,
             PassthroughRouting passed) {
         if (facts.recovering()) {
-            return PlannedRouterCaAndDrainFiles.NONE;
+            return PlannedProxyFiles.NONE;
         }
         String authorities = facts.own().authorities();
         OptionalInt relayPort = facts.own().relayPort();
         boolean holding =
                 facts.drains().holds().stream().anyMatch(hold -> !hold.held().isEmpty());
         return steps.of(
-                PlannedRouterCaAndDrainFiles.class,
+                PlannedProxyFiles.class,
                 List.of(files, choices, moves.hops(), challenges, relayPort, passed, authorities, holding),
-                () -> new RouterCaAndDrainFilePlanner(files.settings())
+                () -> new ProxyFilePlanner(files.settings())
                         .hop(choices.with(moves.hops()), holding)
                         .challenges(challenges, relayPort)
                         .passed(passed)
                         .with(NodeCaCertificates.wantedCopy(files.settings(), moves.hops(), authorities)));
     }
 
-    boolean awaitsNodes(NodeRenameOrReaddressTracker moves) {
+    boolean awaitsNodes(NodeMoves moves) {
         return steps.of(Awaited.class, List.of(files, moves, facts.peers().offers()), () -> {
                     Set<NodeName> answered = new HashSet<>(moves.offers().keySet());
                     answered.addAll(facts.peers().offers().keySet());

@@ -16,18 +16,18 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Stage;
-import org.bolabaden.outrider.config.registry.routes.NodeToNodeRequestSecret;
+import org.bolabaden.outrider.config.registry.routes.HopSecret;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.fleet.discovery.ConfigWithDiscoveredServices;
 import org.bolabaden.outrider.fleet.discovery.RoutesReportedHealthyToPeers;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeLivenessProbeTarget;
 import org.bolabaden.outrider.fleet.discovery.hops.PeerConnectivityMonitor;
-import org.bolabaden.outrider.fleet.discovery.hops.RespondingAndSilentPeers;
+import org.bolabaden.outrider.fleet.discovery.hops.PeerContact;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
 import org.bolabaden.outrider.fleet.docker.Container;
-import org.bolabaden.outrider.fleet.election.ActiveCopyEligibility;
-import org.bolabaden.outrider.fleet.election.StoredRouteHolders;
+import org.bolabaden.outrider.fleet.holders.TurnEligibility;
+import org.bolabaden.outrider.fleet.holders.StoredHolders;
 import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
 import org.bolabaden.outrider.fleet.routing.reports.PendingLongPolls;
 import org.bolabaden.outrider.fleet.routing.saved.RoutingStateStore;
@@ -88,9 +88,9 @@ public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
     public record Inputs(
             Supplier<Configuration> files,
             Supplier<LatestPeerReports> peers,
-            Supplier<RespondingAndSilentPeers> contact,
+            Supplier<PeerContact> contact,
             Supplier<Drains> drains,
-            Function<RoutingDecision, Map<ActiveCopyEligibility.Of, ActiveCopyEligibility>> checked,
+            Function<RoutingDecision, Map<TurnEligibility.Of, TurnEligibility>> checked,
             Supplier<Optional<String>> authoritiesFault,
             RouterWriter routers,
             TraefikPoller.Planning snapshots,
@@ -128,7 +128,7 @@ public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
         PreviousRoutingState memory = PreviousRoutingState.of(
                 disk.last(),
                 inputs.files().get(),
-                sources.rendered.mark().orElseGet(NodeToNodeRequestSecret::random),
+                sources.rendered.mark().orElseGet(HopSecret::random),
                 clock.instant());
         RoutingDecision first = FleetRoutingCalculator.decide(sources.facts(memory, Map.of()), memory);
         first.discovered().stream()
@@ -216,7 +216,7 @@ public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
     private RoutingDecision decide(PreviousRoutingState memory) {
         synchronized (deciding) {
             RoutingDecision before = routing.get();
-            Map<ActiveCopyEligibility.Of, ActiveCopyEligibility> checked =
+            Map<TurnEligibility.Of, TurnEligibility> checked =
                     inputs.checked().apply(before);
             RoutingDecision next = FleetRoutingCalculator.decide(sources.facts(memory, checked), memory);
             next.discovered().stream()
@@ -238,7 +238,7 @@ public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
 
     /** A node that has given its turn away must still know that after a crash, so the holders are saved before any peer hears of them. */
     private void publish(RoutingDecision next) {
-        StoredRouteHolders holders = next.memory().holders.ledger();
+        StoredHolders holders = next.memory().holders.ledger();
         if (holders.equals(routing.get().memory().holders.ledger())) {
             routing.set(next);
             return;
@@ -298,7 +298,7 @@ public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
         return view;
     }
 
-    public Optional<NodeRouteAdvertisement> own() {
+    public Optional<NodeRoutes> own() {
         return view.own();
     }
 

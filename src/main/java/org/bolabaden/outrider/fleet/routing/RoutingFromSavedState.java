@@ -3,7 +3,7 @@ package org.bolabaden.outrider.fleet.routing;
 import java.time.Instant;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.routes.NodeToNodeRequestSecret;
+import org.bolabaden.outrider.config.registry.routes.HopSecret;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshotFile;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeCaCertificates;
@@ -44,7 +44,7 @@ public final class RoutingFromSavedState {
                 Drains.NONE,
                 now);
         return FleetRoutingCalculator.decide(
-                        facts, PreviousRoutingState.of(saved, files, NodeToNodeRequestSecret.random(), now))
+                        facts, PreviousRoutingState.of(saved, files, HopSecret.random(), now))
                 .running()
                 .registry();
     }

@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingHeaders;
-import org.bolabaden.outrider.config.registry.routes.NodeToNodeRequestSecret;
+import org.bolabaden.outrider.config.registry.routes.HopHeaders;
+import org.bolabaden.outrider.config.registry.routes.HopSecret;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.support.files.FileContent;
@@ -18,20 +18,20 @@ import org.bolabaden.outrider.support.files.FileContent;
 final class SettingsFromHaproxyConfig {
     private static final Pattern KEY = Pattern.compile("var\\(txn\\.to\\),field\\(1,/\\) -m str ([0-9a-f]{32}) ");
     private static final Pattern MARK =
-            Pattern.compile("proxy-authenticate \"" + NodeForwardingHeaders.MARK_PREFIX + "([0-9a-f]{32})\"");
+            Pattern.compile("proxy-authenticate \"" + HopHeaders.MARK_PREFIX + "([0-9a-f]{32})\"");
     private static final Pattern PORT = Pattern.compile("(?m)^ +bind \\S*:([0-9]{1,5})(?: |$)");
 
     static final SettingsFromHaproxyConfig NONE = new SettingsFromHaproxyConfig("");
 
     private final Optional<String> hopKey;
-    private final Optional<NodeToNodeRequestSecret> mark;
+    private final Optional<HopSecret> mark;
     private final Set<Integer> ports;
 
     private SettingsFromHaproxyConfig(String text) {
         this.hopKey = KEY.matcher(text).results().map(found -> found.group(1)).findFirst();
         this.mark = MARK.matcher(text)
                 .results()
-                .map(found -> new NodeToNodeRequestSecret(found.group(1)))
+                .map(found -> new HopSecret(found.group(1)))
                 .findFirst();
         this.ports = PORT.matcher(text)
                 .results()
@@ -59,7 +59,7 @@ final class SettingsFromHaproxyConfig {
         return hopKey;
     }
 
-    Optional<NodeToNodeRequestSecret> mark() {
+    Optional<HopSecret> mark() {
         return mark;
     }
 

@@ -9,17 +9,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.routes.ForwardingRouterSettings;
+import org.bolabaden.outrider.config.registry.routes.HopRouterSettings;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouting;
-import org.bolabaden.outrider.fleet.discovery.passthrough.SniName;
-import org.bolabaden.outrider.fleet.election.ElectionOutcome;
-import org.bolabaden.outrider.fleet.ownership.PortOrHostName;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughName;
+import org.bolabaden.outrider.fleet.holders.HolderOutcome;
+import org.bolabaden.outrider.fleet.ownership.ClaimedPlace;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
 
 /** Tells of the {@code one-at-a-time} names with several copies whose connections this node cannot end when the turn passes. Pure. */
-record UnclosedFailoverConnectionWarnings(Configuration running, PassthroughRouting passed, ElectionOutcome holdings) {
+record UnclosedFailoverConnectionWarnings(Configuration running, PassthroughRouting passed, HolderOutcome holdings) {
     Stream<Cause> causes(Instant now) {
         return holdings.byPlace().entrySet().stream()
                 .filter(held -> held.getValue().copies().standsIn()
@@ -32,15 +32,15 @@ record UnclosedFailoverConnectionWarnings(Configuration running, PassthroughRout
                 .stream();
     }
 
-    private Optional<String> why(PortOrHostName place) {
+    private Optional<String> why(ClaimedPlace place) {
         return switch (place.kind()) {
             case PORT -> Optional.empty();
-            case PASSED -> SniName.of(place).flatMap(passed::whyLasting);
+            case PASSED -> PassthroughName.of(place).flatMap(passed::whyLasting);
             case SITE -> Optional.of("with outrider.http, the proxy connects straight to the copy's port");
             case ROUTE ->
                 running.registry().services().values().stream()
                         .filter(service -> service.copies().standsIn()
-                                && PortOrHostName.of(service).equals(place))
+                                && ClaimedPlace.of(service).equals(place))
                         .filter(service -> !service.route().orElseThrow().variants().stream()
                                 .allMatch(variant -> canEnd(service, variant)))
                         .findFirst()
@@ -51,9 +51,9 @@ record UnclosedFailoverConnectionWarnings(Configuration running, PassthroughRout
         };
     }
 
-    private boolean canEnd(Service service, ForwardingRouterSettings variant) {
+    private boolean canEnd(Service service, HopRouterSettings variant) {
         return running.settings().haproxy().socket().isPresent()
-                && variant.hopKind() != ForwardingRouterSettings.HopKind.HEADERS
+                && variant.hopKind() != HopRouterSettings.HopKind.HEADERS
                 && running.registry()
                         .forwarding()
                         .listener()
@@ -61,8 +61,8 @@ record UnclosedFailoverConnectionWarnings(Configuration running, PassthroughRout
                         .isPresent();
     }
 
-    private static Cause cause(PortOrHostName place, String why, Instant now) {
-        boolean tcp = place.kind() == PortOrHostName.Kind.PASSED;
+    private static Cause cause(ClaimedPlace place, String why, Instant now) {
+        boolean tcp = place.kind() == ClaimedPlace.Kind.PASSED;
         return new Cause(
                 CauseKind.LASTING_SESSIONS,
                 place.host(),

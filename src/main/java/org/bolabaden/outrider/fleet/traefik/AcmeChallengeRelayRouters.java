@@ -2,7 +2,7 @@ package org.bolabaden.outrider.fleet.traefik;
 
 import java.util.List;
 import java.util.Map;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingHeaders;
+import org.bolabaden.outrider.config.registry.routes.HopHeaders;
 import org.bolabaden.outrider.fleet.traefik.model.ConfigElementKind;
 import org.bolabaden.outrider.support.names.Endpoint;
 
@@ -44,8 +44,8 @@ public record AcmeChallengeRelayRouters(List<String> entryPoints, Endpoint relay
     public String text() {
         String header = oldRules ? "Headers" : "Header";
         String ofNode = marked
-                ? " && " + header + "Regexp(`" + NodeForwardingHeaders.MARK + "`, `^"
-                        + NodeForwardingHeaders.MARK_PREFIX + "`)"
+                ? " && " + header + "Regexp(`" + HopHeaders.MARK + "`, `^"
+                        + HopHeaders.MARK_PREFIX + "`)"
                 : "";
         String path = "PathPrefix(`" + PATH + "`) && ";
         String ofVisitor = path + "!(" + header + "Regexp(`" + HEADER + "`, `.`)" + ofNode + ")";

@@ -149,8 +149,8 @@ public record PassthroughRouters(
                         "HostSNI(`%s`) || (HostSNI(`%s`) && ClientIP(`%s`))"
                                 .formatted(
                                         entryPointTest(proof.getKey()),
-                                        NodeConnectivityTestRouters.SOURCE,
-                                        NodeConnectivityTestRouters.MADE_UP),
+                                        HopProbeRouters.SOURCE,
+                                        HopProbeRouters.MADE_UP),
                         PROOF_PRIORITY,
                         proof.getValue(),
                         Optional.empty()));
@@ -190,7 +190,7 @@ public record PassthroughRouters(
                                 "ipAllowList",
                                 Map.of(
                                         "sourceRange",
-                                        List.of(NodeConnectivityTestRouters.MADE_UP),
+                                        List.of(HopProbeRouters.MADE_UP),
                                         "rejectStatusCode",
                                         421)));
     }

@@ -67,7 +67,7 @@ final class TraefikSnapshotReader {
                     edge,
                     ApiAuthHeaderFinder.of(provided),
                     api -> read(api, settings, provided),
-                    status -> ApiRouterRefusalAdvice.explain(
+                    status -> ApiRouterRemedies.explain(
                             status, before.running().orElse(TraefikConfig.EMPTY), provided)));
             api().ifPresent(health::succeeded);
             if (edge.isPresent()) {

@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.support.names.HostNameOrWildcard;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
  * The part of a drain that gives a site's visitors the maintenance page. The drain of a node or a backend has none, and neither has one
@@ -26,7 +26,7 @@ public record MaintenancePageSettings(String site, Optional<String> message, Str
                 message,
                 service.route()
                         .map(DiscoveredRoute::host)
-                        .map(HostNameOrWildcard::text)
+                        .map(ClaimedHost::text)
                         .orElse(""),
                 service.route().map(DiscoveredRoute::rule).orElse(""));
     }

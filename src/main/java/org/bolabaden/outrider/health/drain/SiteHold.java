@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
+import org.bolabaden.outrider.config.registry.routes.HopConfig;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.yaml.DurationText;
@@ -28,7 +28,7 @@ public record SiteHold(
         List<ServiceName> locked,
         List<ServiceName> held,
         Optional<Instant> until,
-        Optional<NodeForwardingConfig.Listener> wayBack,
+        Optional<HopConfig.Listener> wayBack,
         Optional<Limit> limit) {
     /** How many requests may wait at once. Each takes one of HAProxy's connections, and 64 kB. */
     public static final int MAX_WAITING = 1_000;
@@ -80,7 +80,7 @@ public record SiteHold(
     }
 
     /** Returns a copy that can hold the requests of these services. */
-    public SiteHold holding(List<ServiceName> services, Optional<NodeForwardingConfig.Listener> way) {
+    public SiteHold holding(List<ServiceName> services, Optional<HopConfig.Listener> way) {
         return new SiteHold(id, by, locked, services, until, way, limit);
     }
 

@@ -10,9 +10,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Configuration;
-import org.bolabaden.outrider.config.registry.ExistingHaproxyServerRef;
+import org.bolabaden.outrider.config.registry.FollowedServer;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
@@ -85,9 +85,9 @@ public final class EarlyMarkDownPolicies implements ProbeListener, Stage {
         }
         EarlyMarkDownPolicy guard = guards.computeIfAbsent(backend.id(), _ -> new EarlyMarkDownPolicy());
         boolean copied = backend.followed()
-                .filter(server -> server.checking() != ExistingHaproxyServerRef.Checking.AS_WRITTEN)
+                .filter(server -> server.checking() != FollowedServer.Checking.AS_WRITTEN)
                 .isPresent();
-        return guard.holdsBack(backend.check(), result, service.section() == ServicesYamlSection.HTTP, fall)
+        return guard.holdsBack(backend.check(), result, service.section() == RegistrySection.HTTP, fall)
                 && report.state() == HaproxyServerReport.State.UP
                 && report.check()
                         .filter(check -> copied

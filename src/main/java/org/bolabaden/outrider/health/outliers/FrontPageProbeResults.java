@@ -17,7 +17,7 @@ import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.checks.HttpStatusRanges;
 import org.bolabaden.outrider.config.registry.checks.HttpVersion;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingHeaders;
+import org.bolabaden.outrider.config.registry.routes.HopHeaders;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
@@ -143,7 +143,7 @@ record FrontPageProbeResults(Instant asked, Map<BackendId, String> failing, Set<
                         path(service),
                         host,
                         service.route()
-                                .map(route -> NodeForwardingHeaders.ofLastHop(
+                                .map(route -> HopHeaders.ofLastHop(
                                         route.askedName(),
                                         route.variants().getFirst().terms(),
                                         route.mark()))

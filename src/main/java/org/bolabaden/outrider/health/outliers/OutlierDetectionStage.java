@@ -17,10 +17,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Configuration;
-import org.bolabaden.outrider.config.registry.ExistingHaproxyServerRef;
+import org.bolabaden.outrider.config.registry.FollowedServer;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
@@ -223,7 +223,7 @@ public final class OutlierDetectionStage implements Stage, DiagnosticsProvider {
     }
 
     private static boolean isSite(BackendsInRotation.@Nullable Members service) {
-        return service != null && service.service().section() == ServicesYamlSection.HTTP && !service.exclusive();
+        return service != null && service.service().section() == RegistrySection.HTTP && !service.exclusive();
     }
 
     private void count(BackendsInRotation rotation, Instant now) {
@@ -318,7 +318,7 @@ public final class OutlierDetectionStage implements Stage, DiagnosticsProvider {
                 .flatMap(members -> members.service().backends().stream())
                 .filter(backend -> backend.id().equals(id))
                 .flatMap(backend -> backend.followed().stream())
-                .map(ExistingHaproxyServerRef::fullName)
+                .map(FollowedServer::fullName)
                 .findFirst();
     }
 

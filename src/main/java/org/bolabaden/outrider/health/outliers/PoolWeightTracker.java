@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.routes.ForwardingRouterSettings;
+import org.bolabaden.outrider.config.registry.routes.HopRouterSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.health.weights.LocalQueueingEvidence;
 import org.bolabaden.outrider.health.weights.LocalQueueingEvidence.Spread;
@@ -183,7 +183,7 @@ final class PoolWeightTracker {
         Service service = facts.twins().service();
         if (facts.hasLabels()) {
             return service.route().orElseThrow().variants().getFirst().hopKind()
-                            == ForwardingRouterSettings.HopKind.HEADERS
+                            == HopRouterSettings.HopKind.HEADERS
                     ? Spread.BY_LOAD_TOGETHER
                     : Spread.BY_LOAD;
         }
@@ -217,11 +217,11 @@ final class PoolWeightTracker {
         if (facts.twinsFillUp()) {
             return new LocalQueueingEvidence(LocalQueueingEvidence.Finding.NO_ROOM, "", spread(facts, now));
         }
-        wantsRace = queue.wantsRace(now) && LocalAndRemoteProbeLatency.canTell(facts.twins());
+        wantsRace = queue.wantsRace(now) && ComparedLatency.canTell(facts.twins());
         return queue.finding(now).with(spread(facts, now));
     }
 
-    /** Returns true if the last step asks for a {@link LocalAndRemoteProbeLatency}. */
+    /** Returns true if the last step asks for a {@link ComparedLatency}. */
     boolean wantsRace() {
         return wantsRace && !isShared();
     }
@@ -231,7 +231,7 @@ final class PoolWeightTracker {
         return fillsUp || isShared();
     }
 
-    void take(LocalAndRemoteProbeLatency race, Instant now) {
+    void take(ComparedLatency race, Instant now) {
         queue.take(race, now);
     }
 

@@ -34,7 +34,7 @@ public final class PoolWeightTrackers {
     private final PerServiceExceptionGuard faults;
     private final ProxyRequestCounterDeltas<BackendId> haproxy = new ProxyRequestCounterDeltas<>();
     private final Map<ServiceName, PoolWeightTracker> pools = new HashMap<>();
-    private final Map<ServiceName, CompletableFuture<LocalAndRemoteProbeLatency>> races = new HashMap<>();
+    private final Map<ServiceName, CompletableFuture<ComparedLatency>> races = new HashMap<>();
     private int raceNumber;
 
     PoolWeightTrackers(OutlierDetectionStage.Inputs inputs, PerServiceExceptionGuard faults) {
@@ -91,7 +91,7 @@ public final class PoolWeightTrackers {
                         now);
                 if (pool.wantsRace()) {
                     races.computeIfAbsent(
-                            service, _ -> LocalAndRemoteProbeLatency.run(twins, inputs.prober(), raceNumber++));
+                            service, _ -> ComparedLatency.run(twins, inputs.prober(), raceNumber++));
                 }
             }
         });
@@ -116,7 +116,7 @@ public final class PoolWeightTrackers {
     }
 
     private void endRace(ServiceName service, PoolWeightTracker pool, Instant now) {
-        CompletableFuture<LocalAndRemoteProbeLatency> race = races.get(service);
+        CompletableFuture<ComparedLatency> race = races.get(service);
         if (race != null && race.isDone()) {
             races.keySet().remove(service);
             pool.take(race.join(), now);

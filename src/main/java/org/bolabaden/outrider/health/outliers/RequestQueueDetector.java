@@ -10,7 +10,7 @@ import org.bolabaden.outrider.health.weights.LocalQueueingEvidence.Finding;
  * Tells whether requests queue at this node's copy behind Traefik. Time is an argument, and nothing here does I/O.
  *
  * <p>Traefik counts a request only when it has ended, and cannot tell a wait from a heavy page or a long poll. So long times only raise a
- * suspicion. A {@link LocalAndRemoteProbeLatency} decides: a queue also holds up Outrider's request, and the same request shows whether another copy has
+ * suspicion. A {@link ComparedLatency} decides: a queue also holds up Outrider's request, and the same request shows whether another copy has
  * room. Where the front page is not in the queue, or a login answers first, {@link LatencyTrend} finds the queue some seconds later.
  */
 final class RequestQueueDetector {
@@ -39,7 +39,7 @@ final class RequestQueueDetector {
 
     private final LatencyTrend times;
     private Optional<Instant> suspectedSince = Optional.empty();
-    private Optional<LocalAndRemoteProbeLatency> last = Optional.empty();
+    private Optional<ComparedLatency> last = Optional.empty();
     private Instant racedAt = Instant.MIN;
     private Duration pause = FIRST_PAUSE;
     private double timeAtRace;
@@ -112,7 +112,7 @@ final class RequestQueueDetector {
         return losses > 0 && losses < neededLosses();
     }
 
-    void take(LocalAndRemoteProbeLatency race, Instant now) {
+    void take(ComparedLatency race, Instant now) {
         boolean slow = !race.isRefused() && Math.min(race.own(), race.twin()) > TWINS_WAIT && !times.areSteady();
         allBusy = slow && race.own() <= 1.3 * race.twin();
         noRoom = allBusy || (slow && !hasRoom(race));
@@ -148,14 +148,14 @@ final class RequestQueueDetector {
     }
 
     /** A front page may be much heavier than the other pages. Then it takes as long as in the race before. */
-    private boolean hasRoom(LocalAndRemoteProbeLatency race) {
+    private boolean hasRoom(ComparedLatency race) {
         return race.twin() <= TWINS_WAIT + 2 * times.low()
                 || last.filter(before -> Math.abs(race.twin() / before.twin() - 1) < 0.1)
                         .isPresent();
     }
 
     LocalQueueingEvidence finding(Instant now) {
-        Optional<LocalAndRemoteProbeLatency> race =
+        Optional<ComparedLatency> race =
                 last.filter(_ -> racedAt.plus(LONGEST_PAUSE).plus(FRESH).isAfter(now));
         if (race.isPresent() && losses >= neededLosses()) {
             return new LocalQueueingEvidence(Finding.PROVEN, words(race.get()));
@@ -171,7 +171,7 @@ final class RequestQueueDetector {
                 .orElse(new LocalQueueingEvidence(Finding.DOUBTED, ""));
     }
 
-    private static String words(LocalAndRemoteProbeLatency race) {
+    private static String words(ComparedLatency race) {
         return "its front page " + (race.isRefused() ? "was refused" : "took " + millis(race.own()) + " or more")
                 + ", and took " + millis(race.twin()) + " at another copy";
     }

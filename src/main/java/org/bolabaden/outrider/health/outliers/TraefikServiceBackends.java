@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.routes.ForwardingRouterSettings;
+import org.bolabaden.outrider.config.registry.routes.HopRouterSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.jspecify.annotations.Nullable;
@@ -83,7 +83,7 @@ final class TraefikServiceBackends {
                 .route()
                 .map(route ->
                         second ? route.variants().getLast() : route.variants().getFirst())
-                .filter(variant -> variant.hopKind() == ForwardingRouterSettings.HopKind.HEADERS)
+                .filter(variant -> variant.hopKind() == HopRouterSettings.HopKind.HEADERS)
                 .map(_ -> members(service).map(Backend::id).collect(Collectors.toSet()))
                 .filter(backends -> !backends.isEmpty());
     }
@@ -109,7 +109,7 @@ final class TraefikServiceBackends {
         return !parts.contains("http")
                 && service.route()
                         .filter(route ->
-                                route.variants().getFirst().hopKind() == ForwardingRouterSettings.HopKind.PROXY_POOL)
+                                route.variants().getFirst().hopKind() == HopRouterSettings.HopKind.PROXY_POOL)
                         .isPresent();
     }
 

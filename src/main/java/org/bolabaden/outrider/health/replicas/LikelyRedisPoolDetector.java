@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.support.names.Endpoint;
 
@@ -42,7 +42,7 @@ public final class LikelyRedisPoolDetector {
 
     /** Returns true if anything suggests that a tcp service is a Redis, be it a pool or not. */
     public static boolean mayBeRedis(Service service) {
-        return service.section() == ServicesYamlSection.TCP
+        return service.section() == RegistrySection.TCP
                 && (hasName(service) || hasPort(service) || service.primary().isPresent());
     }
 
@@ -98,7 +98,7 @@ public final class LikelyRedisPoolDetector {
 
     /** A check that demands a role keeps the backends of the other role out. */
     private static boolean isPool(Service service) {
-        return service.section() == ServicesYamlSection.TCP
+        return service.section() == RegistrySection.TCP
                 && service.primary().isEmpty()
                 && service.readsOf().isEmpty()
                 && serving(service).count() > 1

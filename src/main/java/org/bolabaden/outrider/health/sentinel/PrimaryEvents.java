@@ -9,7 +9,7 @@ import org.bolabaden.outrider.health.sentinel.decision.Failover;
 import org.bolabaden.outrider.health.sentinel.decision.Failover.Kind;
 import org.bolabaden.outrider.health.sentinel.decision.FailoverHistory;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;
-import org.bolabaden.outrider.health.sentinel.decision.PrimaryDetector;
+import org.bolabaden.outrider.health.sentinel.decision.PrimaryState;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Event;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +22,7 @@ public final class PrimaryEvents {
 
     /** Returns the events for a failover or conflict that a signal began or ended, before a decision is in force. */
     public static List<Event> seen(PrimaryTracker.Step step) {
-        PrimaryDetector after = step.after();
+        PrimaryState after = step.after();
         ServiceName service = after.followed().service();
         Optional<Failover> was = step.before().timeline().current();
         Optional<Failover> is = after.timeline().current();
@@ -83,11 +83,11 @@ public final class PrimaryEvents {
      *
      * @param before the state that was in force; null if the service is new
      */
-    public static Optional<Event> published(@Nullable PrimaryDetector before, PrimaryDetector after) {
+    public static Optional<Event> published(@Nullable PrimaryState before, PrimaryState after) {
         Primary was = before == null ? new Primary.Unknown(java.util.Set.of(), "") : before.primary();
         ServiceName service = after.followed().service();
         String from = Optional.ofNullable(before)
-                .flatMap(PrimaryDetector::offeredAt)
+                .flatMap(PrimaryState::offeredAt)
                 .map(Endpoint::toString)
                 .orElse(NO_PRIMARY);
         Primary is = after.primary();

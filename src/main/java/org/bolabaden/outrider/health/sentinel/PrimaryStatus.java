@@ -13,12 +13,12 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.sentinel.decision.Failover;
 import org.bolabaden.outrider.health.sentinel.decision.LastRoleReplies;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;
-import org.bolabaden.outrider.health.sentinel.decision.PrimaryDetector;
-import org.bolabaden.outrider.health.sentinel.decision.PrimaryTrackingConfig;
-import org.bolabaden.outrider.health.sentinel.decision.RoleCommandPrimaryDetector;
+import org.bolabaden.outrider.health.sentinel.decision.PrimaryState;
+import org.bolabaden.outrider.health.sentinel.decision.TrackedService;
+import org.bolabaden.outrider.health.sentinel.decision.RolePrimaryState;
 import org.bolabaden.outrider.health.sentinel.decision.Sentinel;
-import org.bolabaden.outrider.health.sentinel.decision.SentinelPrimaryDetector;
-import org.bolabaden.outrider.health.sentinel.decision.StaticPrimaryDetector;
+import org.bolabaden.outrider.health.sentinel.decision.SentinelPrimaryState;
+import org.bolabaden.outrider.health.sentinel.decision.StaticPrimaryState;
 import org.bolabaden.outrider.health.sentinel.replies.Epoch;
 import org.bolabaden.outrider.health.sentinel.replies.MinReplicas;
 import org.bolabaden.outrider.health.sentinel.replies.RedisRole;
@@ -86,27 +86,27 @@ public record PrimaryStatus(
             BackendId backend, boolean up, String role, Optional<Endpoint> of, Optional<String> reason) {}
 
     static PrimaryStatus of(
-            PrimaryDetector detector,
+            PrimaryState detector,
             List<RedisConnectionStatus> sentinels,
             List<RedisConnectionStatus> servers,
             Map<Endpoint, Optional<MinReplicas>> minReplicas) {
-        PrimaryTrackingConfig followed = detector.followed();
+        TrackedService followed = detector.followed();
         return new PrimaryStatus(
                 followed.service(),
                 switch (detector) {
-                    case SentinelPrimaryDetector tracker -> "sentinel";
-                    case RoleCommandPrimaryDetector byRole -> "role";
-                    case StaticPrimaryDetector byHand -> "by hand";
+                    case SentinelPrimaryState tracker -> "sentinel";
+                    case RolePrimaryState byRole -> "role";
+                    case StaticPrimaryState byHand -> "by hand";
                 },
                 Optional.of(followed.master()).filter(name -> !name.isEmpty()),
                 detector.primary(),
-                detector instanceof SentinelPrimaryDetector tracker ? sentinels(tracker, sentinels) : List.of(),
+                detector instanceof SentinelPrimaryState tracker ? sentinels(tracker, sentinels) : List.of(),
                 servers(detector, servers),
                 detector.offeredAt().flatMap(address -> minReplicas.getOrDefault(address, Optional.empty())),
                 detector.timeline().all());
     }
 
-    private static List<OfSentinel> sentinels(SentinelPrimaryDetector tracker, List<RedisConnectionStatus> reached) {
+    private static List<OfSentinel> sentinels(SentinelPrimaryState tracker, List<RedisConnectionStatus> reached) {
         return reached.stream()
                 .filter(one -> one.services().contains(tracker.followed().service()))
                 .sorted(Comparator.comparing(RedisConnectionStatus::address))
@@ -128,15 +128,15 @@ public record PrimaryStatus(
                 reach.reason());
     }
 
-    private static List<OfServer> servers(PrimaryDetector detector, List<RedisConnectionStatus> reached) {
+    private static List<OfServer> servers(PrimaryState detector, List<RedisConnectionStatus> reached) {
         Set<Endpoint> asked = new HashSet<>();
         List<OfServer> all = new ArrayList<>();
         Optional<LastRoleReplies> roles =
                 switch (detector) {
-                    case SentinelPrimaryDetector tracker ->
+                    case SentinelPrimaryState tracker ->
                         Optional.of(tracker.reports().roles());
-                    case RoleCommandPrimaryDetector byRole -> Optional.of(byRole.roles());
-                    case StaticPrimaryDetector byHand -> Optional.empty();
+                    case RolePrimaryState byRole -> Optional.of(byRole.roles());
+                    case StaticPrimaryState byHand -> Optional.empty();
                 };
         reached.stream()
                 .filter(one -> one.services().contains(detector.followed().service()))

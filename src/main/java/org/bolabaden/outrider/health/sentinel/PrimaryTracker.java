@@ -15,16 +15,16 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.sentinel.decision.LastPrimaryDecision;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;
-import org.bolabaden.outrider.health.sentinel.decision.PrimaryDetector;
+import org.bolabaden.outrider.health.sentinel.decision.PrimaryState;
 import org.bolabaden.outrider.health.sentinel.decision.PrimaryStateFile;
-import org.bolabaden.outrider.health.sentinel.decision.PrimaryTrackingConfig;
-import org.bolabaden.outrider.health.sentinel.decision.RoleCommandPrimaryDetector;
+import org.bolabaden.outrider.health.sentinel.decision.TrackedService;
+import org.bolabaden.outrider.health.sentinel.decision.RolePrimaryState;
 import org.bolabaden.outrider.health.sentinel.decision.SavedPrimary;
 import org.bolabaden.outrider.health.sentinel.decision.SentinelObservation;
 import org.bolabaden.outrider.health.sentinel.decision.SentinelObservationMessage;
-import org.bolabaden.outrider.health.sentinel.decision.SentinelPrimaryDetector;
+import org.bolabaden.outrider.health.sentinel.decision.SentinelPrimaryState;
 import org.bolabaden.outrider.health.sentinel.decision.SinglePrimaryService;
-import org.bolabaden.outrider.health.sentinel.decision.StaticPrimaryDetector;
+import org.bolabaden.outrider.health.sentinel.decision.StaticPrimaryState;
 import org.bolabaden.outrider.health.sentinel.replies.MinReplicas;
 import org.bolabaden.outrider.health.sentinel.risks.FailoverReadiness;
 import org.bolabaden.outrider.health.sentinel.sessions.RedisConnectionStatus;
@@ -33,10 +33,10 @@ import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Event;
 import org.jspecify.annotations.Nullable;
 
-/** Holds one {@link PrimaryDetector} for each service that has a primary. Safe for use by several threads. */
+/** Holds one {@link PrimaryState} for each service that has a primary. Safe for use by several threads. */
 public final class PrimaryTracker {
     private final Map<ServiceName, SavedPrimary> remembered;
-    private volatile Map<ServiceName, PrimaryDetector> finders = Map.of();
+    private volatile Map<ServiceName, PrimaryState> finders = Map.of();
 
     /**
      * Creates a tracker without services.
@@ -49,7 +49,7 @@ public final class PrimaryTracker {
 
     /** Replaces the tracked services. A decision is kept while its service and its source stay the same. */
     public synchronized void follow(Collection<SinglePrimaryService> watches, Instant now) {
-        Map<ServiceName, PrimaryDetector> next = new HashMap<>();
+        Map<ServiceName, PrimaryState> next = new HashMap<>();
         for (SinglePrimaryService watch : watches) {
             next.put(watch.service(), follow(watch, finders.get(watch.service()), now));
         }
@@ -57,35 +57,35 @@ public final class PrimaryTracker {
         remembered.clear();
     }
 
-    private PrimaryDetector follow(SinglePrimaryService watch, @Nullable PrimaryDetector before, Instant now) {
+    private PrimaryState follow(SinglePrimaryService watch, @Nullable PrimaryState before, Instant now) {
         return switch (watch.source()) {
             case PrimaryDetectionMethod.Sentinels sentinels -> {
-                PrimaryTrackingConfig followed = PrimaryTrackingConfig.of(watch, sentinels.settings());
+                TrackedService followed = TrackedService.of(watch, sentinels.settings());
                 SavedPrimary old = remembered(watch.service(), SavedPrimary.bySentinels(followed.master()));
-                yield before instanceof SentinelPrimaryDetector known
+                yield before instanceof SentinelPrimaryState known
                         ? known.following(followed)
-                        : SentinelPrimaryDetector.begin(followed, old.standing(), old.timeline(), now);
+                        : SentinelPrimaryState.begin(followed, old.standing(), old.timeline(), now);
             }
             case PrimaryDetectionMethod.ByRole _ -> {
-                PrimaryTrackingConfig followed = withoutSentinels(watch);
+                TrackedService followed = withoutSentinels(watch);
                 SavedPrimary old = remembered(watch.service(), SavedPrimary.BY_ROLE);
-                yield before instanceof RoleCommandPrimaryDetector known
+                yield before instanceof RolePrimaryState known
                         ? known.following(followed)
-                        : RoleCommandPrimaryDetector.begin(followed, old.standing(), old.timeline(), now);
+                        : RolePrimaryState.begin(followed, old.standing(), old.timeline(), now);
             }
             case PrimaryDetectionMethod.Named named ->
-                new StaticPrimaryDetector(
+                new StaticPrimaryState(
                         withoutSentinels(watch),
                         named.backend(),
-                        before instanceof StaticPrimaryDetector known
+                        before instanceof StaticPrimaryState known
                                         && known.backend().equals(named.backend())
                                 ? known.since()
                                 : now);
         };
     }
 
-    private static PrimaryTrackingConfig withoutSentinels(SinglePrimaryService watch) {
-        return new PrimaryTrackingConfig(watch.service(), "", List.of(), watch.listed(), Optional.empty());
+    private static TrackedService withoutSentinels(SinglePrimaryService watch) {
+        return new TrackedService(watch.service(), "", List.of(), watch.listed(), Optional.empty());
     }
 
     private SavedPrimary remembered(ServiceName service, String source) {
@@ -113,13 +113,13 @@ public final class PrimaryTracker {
         change(service, detector -> detector.forgetting().next(new SentinelObservation.Ticked(now)));
     }
 
-    private synchronized Optional<Step> change(ServiceName service, UnaryOperator<PrimaryDetector> change) {
-        PrimaryDetector before = finders.get(service);
+    private synchronized Optional<Step> change(ServiceName service, UnaryOperator<PrimaryState> change) {
+        PrimaryState before = finders.get(service);
         if (before == null) {
             return Optional.empty();
         }
-        PrimaryDetector after = change.apply(before);
-        Map<ServiceName, PrimaryDetector> next = new HashMap<>(finders);
+        PrimaryState after = change.apply(before);
+        Map<ServiceName, PrimaryState> next = new HashMap<>(finders);
         next.put(service, after);
         finders = Map.copyOf(next);
         return Optional.of(new Step(before, after));
@@ -131,7 +131,7 @@ public final class PrimaryTracker {
     }
 
     /** One service's detector before and after a signal. */
-    public record Step(PrimaryDetector before, PrimaryDetector after) {
+    public record Step(PrimaryState before, PrimaryState after) {
         /**
          * Returns true if the signal changed something to act on: the saved decision, the primary in use, or whether
          * the servers need fast polling.
@@ -145,7 +145,7 @@ public final class PrimaryTracker {
     }
 
     /** The detectors of all services with a primary, at one moment. */
-    public record Snapshot(Map<ServiceName, PrimaryDetector> finders) {
+    public record Snapshot(Map<ServiceName, PrimaryState> finders) {
         public Snapshot {
             finders = Map.copyOf(finders);
         }
@@ -203,7 +203,7 @@ public final class PrimaryTracker {
         /** Returns what the next failover depends on, for each service with Sentinels. */
         List<FailoverReadiness> readiness(SentinelConnector connector) {
             return finders.values().stream()
-                    .flatMap(detector -> detector instanceof SentinelPrimaryDetector tracker
+                    .flatMap(detector -> detector instanceof SentinelPrimaryState tracker
                             ? Stream.of(FailoverReadiness.of(tracker, connector))
                             : Stream.empty())
                     .toList();
@@ -213,7 +213,7 @@ public final class PrimaryTracker {
         public PrimaryStateFile memory() {
             Map<ServiceName, SavedPrimary> all = new HashMap<>();
             finders.forEach((service, detector) -> {
-                if (!(detector instanceof StaticPrimaryDetector)) {
+                if (!(detector instanceof StaticPrimaryState)) {
                     all.put(service, SavedPrimary.of(detector));
                 }
             });

@@ -11,9 +11,9 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.sentinel.decision.FailoverDecision;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;
-import org.bolabaden.outrider.health.sentinel.decision.PrimaryDetector;
+import org.bolabaden.outrider.health.sentinel.decision.PrimaryState;
 import org.bolabaden.outrider.health.sentinel.decision.Sentinel;
-import org.bolabaden.outrider.health.sentinel.decision.SentinelPrimaryDetector;
+import org.bolabaden.outrider.health.sentinel.decision.SentinelPrimaryState;
 import org.bolabaden.outrider.health.sentinel.replies.Epoch;
 import org.bolabaden.outrider.health.sentinel.replies.MinReplicas;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelId;
@@ -55,7 +55,7 @@ public final class PrimaryWarnings {
                 problems.put(List.of("unknown", service), new Wrong(UNKNOWN, event));
             }
             minReplicas(service, detector, minReplicas).ifPresent(events::add);
-            if (detector instanceof SentinelPrimaryDetector tracker) {
+            if (detector instanceof SentinelPrimaryState tracker) {
                 quorum(service, tracker, now, problems).ifPresent(events::add);
                 disagreements(service, tracker, problems);
                 if (tracker.refusesTheNamed() && tracker.ruling() instanceof FailoverDecision.Keep keep) {
@@ -88,7 +88,7 @@ public final class PrimaryWarnings {
 
     /** Notes a missing majority of the Sentinels, and returns an event when the majority is back. */
     private Optional<Event> quorum(
-            ServiceName service, SentinelPrimaryDetector tracker, Instant now, Map<List<Object>, Wrong> problems) {
+            ServiceName service, SentinelPrimaryState tracker, Instant now, Map<List<Object>, Wrong> problems) {
         List<Object> topic = List.of("quorum", service);
         if (!tracker.majorityAt().plus(NO_QUORUM).isAfter(now)) {
             Event event = Event.warn("sentinel_no_quorum")
@@ -106,7 +106,7 @@ public final class PrimaryWarnings {
 
     /** Notes each counted Sentinel that names another primary, or a later epoch, than the majority does. */
     private static void disagreements(
-            ServiceName service, SentinelPrimaryDetector tracker, Map<List<Object>, Wrong> problems) {
+            ServiceName service, SentinelPrimaryState tracker, Map<List<Object>, Wrong> problems) {
         Map<SentinelId, Sentinel> sentinels = new HashMap<>(tracker.heard());
         sentinels.keySet().retainAll(tracker.roster().members());
         Map<Map.Entry<Endpoint, Epoch>, Long> counts = sentinels.values().stream()
@@ -128,7 +128,7 @@ public final class PrimaryWarnings {
     }
 
     private Optional<Event> minReplicas(
-            ServiceName service, PrimaryDetector detector, Map<Endpoint, Optional<MinReplicas>> known) {
+            ServiceName service, PrimaryState detector, Map<Endpoint, Optional<MinReplicas>> known) {
         Optional<MinReplicas> found =
                 detector.offeredAt().flatMap(address -> known.getOrDefault(address, Optional.empty()));
         if (found.isEmpty() || found.get().set() || !minReplicasReported.begins(service)) {

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.health.sentinel.replies.PrimarySettingsAndState;
+import org.bolabaden.outrider.health.sentinel.replies.PrimaryInfo;
 import org.bolabaden.outrider.health.sentinel.replies.RedisInfoReply;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Event;
@@ -31,7 +31,7 @@ final class RedisDataLossDetector {
     private record Seen(Endpoint primary, RedisInfoReply info) {}
 
     /** Compares each primary with its last report, and returns the new restart and persistence events. */
-    List<Event> look(PrimaryTracker.Snapshot snapshot, Map<Endpoint, PrimarySettingsAndState> facts, Instant now) {
+    List<Event> look(PrimaryTracker.Snapshot snapshot, Map<Endpoint, PrimaryInfo> facts, Instant now) {
         seen.keySet().retainAll(snapshot.services());
         warned.retain(snapshot.services());
         losses.keySet().retainAll(snapshot.services());
@@ -39,7 +39,7 @@ final class RedisDataLossDetector {
         List<Event> events = new ArrayList<>();
         snapshot.finders()
                 .forEach((service, detector) -> detector.offeredAt().ifPresent(primary -> {
-                    PrimarySettingsAndState known = facts.getOrDefault(primary, PrimarySettingsAndState.NONE);
+                    PrimaryInfo known = facts.getOrDefault(primary, PrimaryInfo.NONE);
                     known.info()
                             .flatMap(info -> restart(service, new Seen(primary, info), now))
                             .ifPresent(events::add);

@@ -9,7 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.health.sentinel.decision.PrimaryDetector;
+import org.bolabaden.outrider.health.sentinel.decision.PrimaryState;
 import org.bolabaden.outrider.health.sentinel.sessions.RedisConnectionStatus;
 import org.bolabaden.outrider.support.observe.DynamicLabelMeters;
 
@@ -88,7 +88,7 @@ public final class SentinelMetrics {
         return counts;
     }
 
-    private static Tags master(ServiceName service, PrimaryDetector detector) {
+    private static Tags master(ServiceName service, PrimaryState detector) {
         String master = detector.followed().master();
         return Tags.of("master", master.isEmpty() ? service.value() : master);
     }

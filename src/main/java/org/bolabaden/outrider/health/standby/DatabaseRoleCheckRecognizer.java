@@ -5,7 +5,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.health.followed.HaproxyServerReport;
 import org.bolabaden.outrider.health.probe.FailureReason;
@@ -50,7 +50,7 @@ public final class DatabaseRoleCheckRecognizer {
             case HealthCheckDefinition.Http http
             when namesRole(http.request().path() + " " + http.expect().body().orElse("")) -> Optional.of(true);
             case HealthCheckDefinition.Http http
-            when asksPatroni(http) && service.section() == ServicesYamlSection.TCP -> Optional.of(true);
+            when asksPatroni(http) && service.section() == RegistrySection.TCP -> Optional.of(true);
             default -> Optional.empty();
         });
     }

@@ -35,7 +35,7 @@ final class BusyBackendDetector {
     private static final Duration SILENCE = Duration.ofSeconds(3);
     private static final int PEERS_ASKED = 4;
 
-    private final BusyOrDeadProber checks;
+    private final BusyBackendProber checks;
     private final InstantSource clock;
     private final Map<BackendId, BackendHealth> health;
     private final Map<BackendId, Answer> answers = new ConcurrentHashMap<>();
@@ -59,7 +59,7 @@ final class BusyBackendDetector {
         UNKNOWN
     }
 
-    BusyBackendDetector(BusyOrDeadProber checks, InstantSource clock, Map<BackendId, BackendHealth> health) {
+    BusyBackendDetector(BusyBackendProber checks, InstantSource clock, Map<BackendId, BackendHealth> health) {
         this.checks = checks;
         this.clock = clock;
         this.health = health;

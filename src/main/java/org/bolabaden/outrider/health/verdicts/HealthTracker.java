@@ -110,7 +110,7 @@ public final class HealthTracker implements ProbeListener, Stage {
             Consumer<BackendVerdictChange> listener,
             ReachabilityCheck reachability,
             ReducedCheckFrequencyPolicy pacing,
-            BusyOrDeadProber extra) {
+            BusyBackendProber extra) {
         this.judgement = judgement;
         this.clock = clock;
         this.random = random;

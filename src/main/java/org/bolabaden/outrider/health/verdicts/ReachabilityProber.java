@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Stage;
-import org.bolabaden.outrider.health.probe.LocalAddressesAndGateways;
+import org.bolabaden.outrider.health.probe.LocalNetwork;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.probe.engine.ProbeEngine;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -40,7 +40,7 @@ public final class ReachabilityProber implements ReachabilityCheck, Stage {
     private final AtomicBoolean wanted = new AtomicBoolean();
     private final PeriodicWorker worker;
     private Deadline nextLook = Deadline.after(LOOK);
-    private volatile LocalAddressesAndGateways network = LocalAddressesAndGateways.UNKNOWN.readAgain();
+    private volatile LocalNetwork network = LocalNetwork.UNKNOWN.readAgain();
 
     /** Creates the checker, which calls no supplier before the first check has failed. */
     public ReachabilityProber(

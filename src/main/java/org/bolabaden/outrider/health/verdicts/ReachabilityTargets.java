@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.PeerList;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.UpstreamTls;
+import org.bolabaden.outrider.config.registry.BackendTls;
 import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.settings.HealthCheckDampingSettings.IsolationGuard;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
@@ -75,7 +75,7 @@ public final class ReachabilityTargets {
                 false,
                 Weight.DEFAULT,
                 Optional.empty(),
-                UpstreamTls.DEFAULT,
+                BackendTls.DEFAULT,
                 ASKED);
     }
 }

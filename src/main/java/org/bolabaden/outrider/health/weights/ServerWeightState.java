@@ -99,7 +99,7 @@ final class ServerWeightState {
         }
         double failures =
                 Math.max(suspicion.isPresent() ? TRIAL_FAILURES : 0, failing ? errors.rate() - 2 * peers.failing() : 0);
-        LatencyAndErrorCost cost = LatencyAndErrorCost.of(slow ? times.mean() : peers.time(), failures, peers);
+        RequestCost cost = RequestCost.of(slow ? times.mean() : peers.time(), failures, peers);
         move(cost, suspicion.isPresent(), step);
         if (isWhole()) {
             boolean passing = slow && lowered.isPresent() && loweredFor < PASSING + PASSING_REQUESTS / step.fullRate();
@@ -133,7 +133,7 @@ final class ServerWeightState {
         return backlog && peers.scatter() < 1.2 && step.caution() < 1.5 ? WITH_A_BACKLOG : step.caution();
     }
 
-    private void move(LatencyAndErrorCost cost, boolean atOnce, Step step) {
+    private void move(RequestCost cost, boolean atOnce, Step step) {
         WeightFeedbackLoop.Pull pull = new WeightFeedbackLoop.Pull(
                 cost.deserved(),
                 least(cost.isMostlyFailures(), step),
@@ -150,7 +150,7 @@ final class ServerWeightState {
      * Returns the change of the share that evens out its queue and its peers' within two steps. Its own queue counts only up to what
      * arrives in 0.4 s, so that a hopeless server does not drown the others.
      */
-    private double relief(LatencyAndErrorCost cost, Step step) {
+    private double relief(RequestCost cost, Step step) {
         PoolRequestTotals peers = cost.peers();
         double expected = step.fullRate() * Math.min(peers.unloaded(), loop.level() * cost.time());
         double own = Math.min(queue.beyond(expected), Math.max(4, 0.4 * step.fullRate()));
@@ -160,7 +160,7 @@ final class ServerWeightState {
                 / Math.max(6, step.fullRate() * (2 * step.delay() + peers.unloaded() / 2));
     }
 
-    private String why(LatencyAndErrorCost cost, Optional<String> suspicion) {
+    private String why(RequestCost cost, Optional<String> suspicion) {
         if (cost.isMostlyFailures()) {
             return suspicion
                     .map(evidence -> ReducedWeight.ON_TRIAL + evidence)

@@ -21,7 +21,7 @@ import org.bolabaden.outrider.report.api.connections.CliSocketServer;
 import org.bolabaden.outrider.report.api.connections.ConnectionCountLimit;
 import org.bolabaden.outrider.report.api.connections.ConnectionTimeouts;
 import org.bolabaden.outrider.report.api.connections.SocketFile;
-import org.bolabaden.outrider.report.stages.SidecarComponents;
+import org.bolabaden.outrider.report.stages.Stages;
 import org.bolabaden.outrider.support.internals.PreTlsConnectionCountingServer;
 import org.bolabaden.outrider.support.internals.UnixSocketServer;
 import org.bolabaden.outrider.support.internals.VertxHttpInternals;
@@ -48,14 +48,14 @@ public class ApiHttpServer implements AutoCloseable {
     private static final long LOOK_MILLIS = 1_000;
 
     private final Vertx vertx;
-    private final SidecarComponents stages;
+    private final Stages stages;
     private final ConnectionTimeouts connections;
     private final ConnectionTimeouts commands;
     private volatile Optional<ReloadingTlsFiles> files = Optional.empty();
     private Optional<HttpServer> server = Optional.empty();
     private Optional<CliSocketServer> socket = Optional.empty();
 
-    ApiHttpServer(Vertx vertx, SidecarComponents stages, ConnectionTimeouts connections) {
+    ApiHttpServer(Vertx vertx, Stages stages, ConnectionTimeouts connections) {
         this.vertx = vertx;
         this.stages = stages;
         this.connections = connections;

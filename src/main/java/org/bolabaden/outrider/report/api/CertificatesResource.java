@@ -18,12 +18,12 @@ import java.util.Optional;
 import org.bolabaden.outrider.apply.certificates.CertificateWithKey;
 import org.bolabaden.outrider.config.registry.settings.CertificateSettings;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
-import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
+import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
 import org.bolabaden.outrider.fleet.certificates.CertificateOrigin;
 import org.bolabaden.outrider.report.api.access.WriteAccess;
 import org.bolabaden.outrider.report.api.json.CertificatesJson;
-import org.bolabaden.outrider.report.stages.SidecarComponents;
+import org.bolabaden.outrider.report.stages.Stages;
 import org.bolabaden.outrider.support.observe.PrintableText;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
@@ -40,10 +40,10 @@ import org.jspecify.annotations.Nullable;
 public class CertificatesResource {
     private static final int LONGEST_NAME = 253;
 
-    private final SidecarComponents stages;
+    private final Stages stages;
     private final WriteAccess guard;
 
-    CertificatesResource(SidecarComponents stages, WriteAccess guard) {
+    CertificatesResource(Stages stages, WriteAccess guard) {
         this.stages = stages;
         this.guard = guard;
     }
@@ -74,12 +74,12 @@ public class CertificatesResource {
         Optional<String> wanted = Optional.ofNullable(name)
                 .filter(text -> !text.isEmpty())
                 .map(text -> HostPattern.parse(text).orElse(text).toLowerCase(Locale.ROOT));
-        List<CertificateDomains> renewing = stages.orderer().renew(wanted);
+        List<CertificateNames> renewing = stages.orderer().renew(wanted);
         if (renewing.isEmpty()) {
             throw new ClientErrorException(whyNot(wanted), Response.Status.CONFLICT);
         }
         return new CertificatesJson.Renewals(
-                renewing.stream().map(CertificateDomains::names).toList());
+                renewing.stream().map(CertificateNames::names).toList());
     }
 
     private String whyNot(Optional<String> name) {

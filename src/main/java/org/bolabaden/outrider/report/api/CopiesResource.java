@@ -11,8 +11,8 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import org.bolabaden.outrider.report.api.access.WriteAccess;
-import org.bolabaden.outrider.report.siteprobes.ContainerProbeResult;
-import org.bolabaden.outrider.report.stages.SidecarComponents;
+import org.bolabaden.outrider.report.frontdoor.ContainerProbeResult;
+import org.bolabaden.outrider.report.stages.Stages;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
@@ -21,7 +21,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Produces(MediaType.APPLICATION_JSON)
 @Tag(name = "Copies Resource")
 public class CopiesResource {
-    private final SidecarComponents stages;
+    private final Stages stages;
     private final WriteAccess guard;
 
     /**
@@ -33,7 +33,7 @@ public class CopiesResource {
     @RegisterForReflection
     public record CopyTrial(String outcome, String text) {}
 
-    CopiesResource(SidecarComponents stages, WriteAccess guard) {
+    CopiesResource(Stages stages, WriteAccess guard) {
         this.stages = stages;
         this.guard = guard;
     }

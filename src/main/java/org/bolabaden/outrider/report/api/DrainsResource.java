@@ -28,7 +28,7 @@ import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.report.api.access.WriteAccess;
 import org.bolabaden.outrider.report.api.json.DrainsJson;
 import org.bolabaden.outrider.report.stages.OperatorCommandExecutor;
-import org.bolabaden.outrider.report.stages.SidecarComponents;
+import org.bolabaden.outrider.report.stages.Stages;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -48,11 +48,11 @@ public class DrainsResource {
     private static final String TARGET = "A node, a service, or SERVICE/HOST:PORT";
     private static final String KIND = "node, service or backend, where a name could be more than one of them";
 
-    private final SidecarComponents stages;
+    private final Stages stages;
     private final OperatorCommandExecutor operator;
     private final WriteAccess guard;
 
-    DrainsResource(SidecarComponents stages, OperatorCommandExecutor operator, WriteAccess guard) {
+    DrainsResource(Stages stages, OperatorCommandExecutor operator, WriteAccess guard) {
         this.stages = stages;
         this.operator = operator;
         this.guard = guard;

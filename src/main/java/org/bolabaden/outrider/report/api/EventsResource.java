@@ -13,7 +13,7 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.report.api.access.CallerResolver;
-import org.bolabaden.outrider.report.stages.SidecarComponents;
+import org.bolabaden.outrider.report.stages.Stages;
 import org.bolabaden.outrider.support.observe.EventJson;
 import org.bolabaden.outrider.support.observe.EventLog;
 import org.bolabaden.outrider.support.observe.RecordedEvent;
@@ -28,10 +28,10 @@ import org.jboss.resteasy.reactive.RestStreamElementType;
 @Path("/api/v1/events")
 @Tag(name = "Events Resource")
 public class EventsResource {
-    private final SidecarComponents stages;
+    private final Stages stages;
     private final EventStreamLimit readers;
 
-    EventsResource(SidecarComponents stages, EventStreamLimit readers) {
+    EventsResource(Stages stages, EventStreamLimit readers) {
         this.stages = stages;
         this.readers = readers;
     }

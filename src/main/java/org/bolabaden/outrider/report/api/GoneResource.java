@@ -10,10 +10,10 @@ import jakarta.ws.rs.core.Context;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.missing.MissingServices;
+import org.bolabaden.outrider.fleet.gone.GoneServices;
 import org.bolabaden.outrider.report.api.access.WriteAccess;
 import org.bolabaden.outrider.report.stages.OperatorCommandExecutor;
-import org.bolabaden.outrider.report.stages.SidecarComponents;
+import org.bolabaden.outrider.report.stages.Stages;
 import org.bolabaden.outrider.support.observe.PrintableText;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
@@ -27,11 +27,11 @@ public class GoneResource {
     private static final int MAX_NAMED = 10;
     private static final int LONGEST_NAME = 253;
 
-    private final SidecarComponents stages;
+    private final Stages stages;
     private final OperatorCommandExecutor operator;
     private final WriteAccess guard;
 
-    GoneResource(SidecarComponents stages, OperatorCommandExecutor operator, WriteAccess guard) {
+    GoneResource(Stages stages, OperatorCommandExecutor operator, WriteAccess guard) {
         this.stages = stages;
         this.operator = operator;
         this.guard = guard;
@@ -53,7 +53,7 @@ public class GoneResource {
         }
     }
 
-    private static String listed(MissingServices gone) {
+    private static String listed(GoneServices gone) {
         List<ServiceName> names = List.copyOf(gone.down().keySet());
         String first = names.stream().limit(MAX_NAMED).map(ServiceName::value).collect(Collectors.joining(", "));
         return names.isEmpty()

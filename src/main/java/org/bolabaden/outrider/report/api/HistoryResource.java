@@ -27,8 +27,8 @@ import org.bolabaden.outrider.report.history.Incident;
 import org.bolabaden.outrider.report.history.LatencyWeightSeries;
 import org.bolabaden.outrider.report.history.ObservationReport;
 import org.bolabaden.outrider.report.history.Uptime;
-import org.bolabaden.outrider.report.stages.SidecarComponents;
-import org.bolabaden.outrider.report.verdict.Verdict;
+import org.bolabaden.outrider.report.stages.Stages;
+import org.bolabaden.outrider.report.overview.Overview;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
@@ -39,7 +39,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 public class HistoryResource {
     private static final int MAX = 1_000;
 
-    private final SidecarComponents stages;
+    private final Stages stages;
 
     /** The uptimes of services and of nodes, by name. */
     @RegisterForReflection
@@ -53,7 +53,7 @@ public class HistoryResource {
     @RegisterForReflection
     public record ServerPoints(String backend, List<LatencyWeightSeries.SeriesPoint> points) {}
 
-    HistoryResource(SidecarComponents stages) {
+    HistoryResource(Stages stages) {
         this.stages = stages;
     }
 
@@ -155,7 +155,7 @@ public class HistoryResource {
     @APIResponse(responseCode = "200", description = "The uptimes")
     @APIResponse(responseCode = "404", description = "No such service or node")
     public Uptimes uptime(@QueryParam("about") Optional<String> about) {
-        Verdict verdict = stages.overview();
+        Overview verdict = stages.overview();
         Optional<String> name = about.map(this::fullName);
         return new Uptimes(
                 each(verdict.services().keySet(), name, stages.history()::ofService),
@@ -182,7 +182,7 @@ public class HistoryResource {
                         : found.target().toString();
             case DrainTargetParser.Ambiguous _ -> written;
             case DrainTargetParser.Unknown unknown -> {
-                Verdict verdict = stages.overview();
+                Overview verdict = stages.overview();
                 if (!verdict.nodes().containsKey(written)
                         && !verdict.services().containsKey(written)
                         && stages.history().incidents(Optional.of(written), 1).isEmpty()) {

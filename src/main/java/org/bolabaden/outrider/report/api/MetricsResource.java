@@ -13,7 +13,7 @@ import java.io.OutputStreamWriter;
 import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
-import org.bolabaden.outrider.report.stages.SidecarComponents;
+import org.bolabaden.outrider.report.stages.Stages;
 import org.bolabaden.outrider.support.observe.PrometheusTextWriter;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
@@ -26,10 +26,10 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Path("/metrics")
 @Tag(name = "Metrics Resource")
 public class MetricsResource {
-    private final SidecarComponents stages;
+    private final Stages stages;
     private final CollectorRegistry meters;
 
-    MetricsResource(SidecarComponents stages, CollectorRegistry meters) {
+    MetricsResource(Stages stages, CollectorRegistry meters) {
         this.stages = stages;
         this.meters = meters;
     }

@@ -12,7 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.report.api.json.OverviewJson;
-import org.bolabaden.outrider.report.stages.SidecarComponents;
+import org.bolabaden.outrider.report.stages.Stages;
 import org.bolabaden.outrider.support.files.Sha256;
 import org.bolabaden.outrider.support.observe.HtmlEscaper;
 import org.eclipse.microprofile.openapi.annotations.Operation;
@@ -26,11 +26,11 @@ public class PageResource {
 
     private final StatusPageAssets files;
 
-    private final SidecarComponents stages;
+    private final Stages stages;
     private final String policy;
     private final String document;
 
-    PageResource(StatusPageAssets files, SidecarComponents stages) {
+    PageResource(StatusPageAssets files, Stages stages) {
         this.stages = stages;
         this.files = files;
         // The style is inlined in the document, so that the first paint waits for no other request.

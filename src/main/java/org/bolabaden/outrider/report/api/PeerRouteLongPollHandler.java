@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.NodeReportJson;
 import org.bolabaden.outrider.fleet.peers.PeerReportCollector;
 import org.bolabaden.outrider.fleet.routing.RoutingDecisionLoop;
 import org.bolabaden.outrider.fleet.routing.reports.PendingLongPolls;
-import org.bolabaden.outrider.report.stages.SidecarComponents;
+import org.bolabaden.outrider.report.stages.Stages;
 import org.bolabaden.outrider.support.observe.MemoizedResult;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +38,7 @@ class PeerRouteLongPollHandler {
     // Hashing a thousand routes for each poll would cost more than answering it.
     private final MemoizedResult<String> ownEnd = new MemoizedResult<>();
 
-    PeerRouteLongPollHandler(Vertx vertx, SidecarComponents stages) {
+    PeerRouteLongPollHandler(Vertx vertx, Stages stages) {
         this.vertx = vertx;
         this.discovery = stages.discovery();
         this.waiting = discovery.waiters();
@@ -84,11 +84,11 @@ class PeerRouteLongPollHandler {
         return '"' + content + end(view.offers(), view.healthyRoutes());
     }
 
-    private boolean knows(@Nullable String tag, Optional<NodeRouteAdvertisement> offers, Set<String> healthyRoutes) {
+    private boolean knows(@Nullable String tag, Optional<NodeRoutes> offers, Set<String> healthyRoutes) {
         return tag != null && tag.endsWith(ownEnd.of(List.of(offers, healthyRoutes), () -> end(offers, healthyRoutes)));
     }
 
-    private static String end(Optional<NodeRouteAdvertisement> offers, Set<String> healthyRoutes) {
+    private static String end(Optional<NodeRoutes> offers, Set<String> healthyRoutes) {
         return "-" + Integer.toHexString(31 * offers.hashCode() + healthyRoutes.hashCode()) + '"';
     }
 }

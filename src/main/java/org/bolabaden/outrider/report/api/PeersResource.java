@@ -28,7 +28,7 @@ import org.bolabaden.outrider.fleet.peers.ProbeRequestCountExchange;
 import org.bolabaden.outrider.fleet.peers.auth.AuthenticationInfoHeader;
 import org.bolabaden.outrider.report.api.access.PeerAuthentication;
 import org.bolabaden.outrider.report.api.json.PeerJson;
-import org.bolabaden.outrider.report.stages.SidecarComponents;
+import org.bolabaden.outrider.report.stages.Stages;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -45,14 +45,14 @@ public class PeersResource {
     private static final int NOT_MODIFIED = 304;
     private static final int FORBIDDEN = 403;
 
-    private final SidecarComponents stages;
+    private final Stages stages;
     private final PeerAuthentication authentication;
     // The serialised reports are cached for all peers, which poll every two seconds while a report rarely changes.
     private final Map<NodeName, Written> written = new ConcurrentHashMap<>();
 
     private record Written(NodeReport view, String body, String tag) {}
 
-    PeersResource(SidecarComponents stages, PeerAuthentication authentication) {
+    PeersResource(Stages stages, PeerAuthentication authentication) {
         this.stages = stages;
         this.authentication = authentication;
     }

@@ -11,7 +11,7 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.drain.DrainTargetParser;
 import org.bolabaden.outrider.report.api.access.WriteAccess;
 import org.bolabaden.outrider.report.stages.OperatorCommandExecutor;
-import org.bolabaden.outrider.report.stages.SidecarComponents;
+import org.bolabaden.outrider.report.stages.Stages;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
@@ -20,11 +20,11 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Path("/api/v1/primaries")
 @Tag(name = "Primaries Resource")
 public class PrimariesResource {
-    private final SidecarComponents stages;
+    private final Stages stages;
     private final OperatorCommandExecutor operator;
     private final WriteAccess guard;
 
-    PrimariesResource(SidecarComponents stages, OperatorCommandExecutor operator, WriteAccess guard) {
+    PrimariesResource(Stages stages, OperatorCommandExecutor operator, WriteAccess guard) {
         this.stages = stages;
         this.operator = operator;
         this.guard = guard;

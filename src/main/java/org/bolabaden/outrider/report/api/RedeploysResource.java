@@ -28,7 +28,7 @@ import org.bolabaden.outrider.health.drain.SiteHold;
 import org.bolabaden.outrider.report.api.access.WriteAccess;
 import org.bolabaden.outrider.report.stages.OperatorCommandExecutor;
 import org.bolabaden.outrider.report.stages.RedeployHolds;
-import org.bolabaden.outrider.report.stages.SidecarComponents;
+import org.bolabaden.outrider.report.stages.Stages;
 import org.bolabaden.outrider.support.observe.PrintableText;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
@@ -79,7 +79,7 @@ public class RedeploysResource {
         T take() throws RedeployHolds.RefusedException, InterruptedException;
     }
 
-    RedeploysResource(SidecarComponents stages, OperatorCommandExecutor operator, WriteAccess guard) {
+    RedeploysResource(Stages stages, OperatorCommandExecutor operator, WriteAccess guard) {
         this.holds = new RedeployHolds(stages, operator);
         this.guard = guard;
     }

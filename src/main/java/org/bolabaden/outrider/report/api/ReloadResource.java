@@ -13,7 +13,7 @@ import org.bolabaden.outrider.report.api.access.WriteAccess;
 import org.bolabaden.outrider.report.api.json.StatusJson;
 import org.bolabaden.outrider.report.stages.ForceReloadOptions;
 import org.bolabaden.outrider.report.stages.OperatorCommandExecutor;
-import org.bolabaden.outrider.report.stages.SidecarComponents;
+import org.bolabaden.outrider.report.stages.Stages;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jboss.resteasy.reactive.ResponseStatus;
 
@@ -22,11 +22,11 @@ import org.jboss.resteasy.reactive.ResponseStatus;
 @Produces(MediaType.APPLICATION_JSON)
 @Tag(name = "Reload Resource")
 public class ReloadResource {
-    private final SidecarComponents stages;
+    private final Stages stages;
     private final OperatorCommandExecutor operator;
     private final WriteAccess guard;
 
-    ReloadResource(SidecarComponents stages, OperatorCommandExecutor operator, WriteAccess guard) {
+    ReloadResource(Stages stages, OperatorCommandExecutor operator, WriteAccess guard) {
         this.stages = stages;
         this.operator = operator;
         this.guard = guard;

@@ -18,7 +18,7 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.peers.auth.EncryptedKeyExchange;
 import org.bolabaden.outrider.fleet.peers.auth.PeerHmacKey;
 import org.bolabaden.outrider.report.api.access.PeerAuthentication;
-import org.bolabaden.outrider.report.stages.SidecarComponents;
+import org.bolabaden.outrider.report.stages.Stages;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
@@ -27,10 +27,10 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Path("/api/v1/local/certificates")
 @Tag(name = "Peers Resource")
 public class SealedCertificateResource {
-    private final SidecarComponents stages;
+    private final Stages stages;
     private final PeerAuthentication authentication;
 
-    SealedCertificateResource(SidecarComponents stages, PeerAuthentication authentication) {
+    SealedCertificateResource(Stages stages, PeerAuthentication authentication) {
         this.stages = stages;
         this.authentication = authentication;
     }

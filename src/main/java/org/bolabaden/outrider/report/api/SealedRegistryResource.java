@@ -16,7 +16,7 @@ import java.util.Objects;
 import org.bolabaden.outrider.fleet.peers.auth.EncryptedKeyExchange;
 import org.bolabaden.outrider.fleet.peers.auth.PeerHmacKey;
 import org.bolabaden.outrider.report.api.access.PeerAuthentication;
-import org.bolabaden.outrider.report.stages.SidecarComponents;
+import org.bolabaden.outrider.report.stages.Stages;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
@@ -25,10 +25,10 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Path(EncryptedKeyExchange.REGISTRY)
 @Tag(name = "Peers Resource")
 public class SealedRegistryResource {
-    private final SidecarComponents stages;
+    private final Stages stages;
     private final PeerAuthentication authentication;
 
-    SealedRegistryResource(SidecarComponents stages, PeerAuthentication authentication) {
+    SealedRegistryResource(Stages stages, PeerAuthentication authentication) {
         this.stages = stages;
         this.authentication = authentication;
     }

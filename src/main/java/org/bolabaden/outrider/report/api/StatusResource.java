@@ -19,7 +19,7 @@ import org.bolabaden.outrider.report.api.json.NameJson;
 import org.bolabaden.outrider.report.api.json.ServiceJson;
 import org.bolabaden.outrider.report.api.json.StatusJson;
 import org.bolabaden.outrider.report.api.json.StatusPageJson;
-import org.bolabaden.outrider.report.stages.SidecarComponents;
+import org.bolabaden.outrider.report.stages.Stages;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
@@ -37,9 +37,9 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Produces(MediaType.APPLICATION_JSON)
 @Tag(name = "Status Resource")
 public class StatusResource {
-    private final SidecarComponents stages;
+    private final Stages stages;
 
-    StatusResource(SidecarComponents stages) {
+    StatusResource(Stages stages) {
         this.stages = stages;
     }
 

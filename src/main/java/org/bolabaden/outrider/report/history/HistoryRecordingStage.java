@@ -24,7 +24,7 @@ import org.bolabaden.outrider.apply.haproxy.traffic.Observation;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
-import org.bolabaden.outrider.report.verdict.Verdict;
+import org.bolabaden.outrider.report.overview.Overview;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.files.AtomicFile;
@@ -86,7 +86,7 @@ public final class HistoryRecordingStage implements Stage {
      *     since which it is down, if it is
      */
     public record Sample(
-            Verdict overview,
+            Overview overview,
             ToIntFunction<String> micros,
             Map<String, Optional<Instant>> unproven,
             int backends,
@@ -244,7 +244,7 @@ public final class HistoryRecordingStage implements Stage {
     }
 
     /** Returns the overview with each cause dated to the time at which it began. */
-    public synchronized Verdict dated(Verdict overview) {
+    public synchronized Overview dated(Overview overview) {
         return overview.with(open::dated);
     }
 

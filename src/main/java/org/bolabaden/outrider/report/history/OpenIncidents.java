@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.report.verdict.RedeployAlertSuppression;
-import org.bolabaden.outrider.report.verdict.StartupAndMaintenanceDiagnostics;
+import org.bolabaden.outrider.report.overview.RedeployAlertSuppression;
+import org.bolabaden.outrider.report.overview.NotReadyDiagnostics;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
@@ -59,7 +59,7 @@ final class OpenIncidents {
         for (Cause cause : causes) {
             boolean oneCrash = cause.kind() != CauseKind.CRASH_LOOP
                     && cause.about().service().filter(looping::contains).isPresent();
-            if (oneCrash || cause.condition() == Condition.WELL || StartupAndMaintenanceDiagnostics.includes(cause)) {
+            if (oneCrash || cause.condition() == Condition.WELL || NotReadyDiagnostics.includes(cause)) {
                 continue;
             }
             Entry before = gone.remove(cause.key());

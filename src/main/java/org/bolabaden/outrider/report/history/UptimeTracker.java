@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.ToIntFunction;
-import org.bolabaden.outrider.report.verdict.Verdict;
+import org.bolabaden.outrider.report.overview.Overview;
 import org.bolabaden.outrider.support.cause.Condition;
 
 /** Counts how long services and nodes are up. One thread counts, and writes without a lock; any thread may read. */
@@ -45,7 +45,7 @@ final class UptimeTracker {
      *
      * @param micros how long a service's responses, or else its checks, take; 0 if that is not known
      */
-    void count(Verdict verdict, ToIntFunction<String> micros, Instant now) {
+    void count(Overview verdict, ToIntFunction<String> micros, Instant now) {
         long second = now.getEpochSecond();
         Map<String, LastDayUptime> kept = counted == 0 ? files.hours() : Map.of();
         if (isAnotherDay(now)) {

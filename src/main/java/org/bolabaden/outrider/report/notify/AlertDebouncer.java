@@ -12,7 +12,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.report.verdict.Verdict;
+import org.bolabaden.outrider.report.overview.Overview;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.Condition;
 
@@ -21,13 +21,13 @@ final class AlertDebouncer {
     // A new process needs this long to find a lasting fault again, such as a peer that does not answer.
     private static final Duration SETTLING = Duration.ofSeconds(30);
 
-    private final Map<FaultDedupKey, AlertInstance> inherited = new LinkedHashMap<>();
+    private final Map<FaultDedupKey, Alert> inherited = new LinkedHashMap<>();
     private Instant settled = Instant.MIN;
     private final Map<FaultDedupKey, DebouncedAlert> seen = new LinkedHashMap<>();
     private final Map<FaultDedupKey, Instant> endedAt = new HashMap<>();
 
     /** Records the alarms that are wanted, and returns those whose cause has lasted long enough. */
-    List<DebouncedAlert> lasting(FiringAlerts alarms, Predicate<AlertInstance> wanted, AlertDelay delay, Instant now) {
+    List<DebouncedAlert> lasting(FiringAlerts alarms, Predicate<Alert> wanted, AlertDelay delay, Instant now) {
         seen.values().removeIf(one -> one.isOver(delay, now));
         seen.replaceAll((_, one) -> one.away(now));
         alarms.raised().values().stream()
@@ -67,14 +67,14 @@ final class AlertDebouncer {
     /** Takes the causes that the previous process left open. */
     void inherit(List<Cause> open, Instant now) {
         inherited.putAll(
-                new FiringAlerts(new Verdict(Condition.UNKNOWN, "", open, Map.of(), Map.of()), _ -> false).raised());
+                new FiringAlerts(new Overview(Condition.UNKNOWN, "", open, Map.of(), Map.of()), _ -> false).raised());
         settled = now.plus(SETTLING);
     }
 
     /** Returns each alarm of the previous process that this one has not found again, once. */
-    List<AlertInstance> notFoundAgain(Predicate<FaultDedupKey> told, Instant now) {
+    List<Alert> notFoundAgain(Predicate<FaultDedupKey> told, Instant now) {
         inherited.keySet().removeIf(told);
-        List<AlertInstance> gone = now.isBefore(settled)
+        List<Alert> gone = now.isBefore(settled)
                 ? List.of()
                 : inherited.values().stream()
                         .filter(alarm -> !seen.containsKey(alarm.key()))

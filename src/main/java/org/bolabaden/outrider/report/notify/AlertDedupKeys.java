@@ -33,10 +33,10 @@ record AlertDedupKeys(String node) {
     /** The problems that one message reports of one cause are one incident. */
     String ofIncident(FaultDedupKey key, FaultNotificationState notice, Instant sent) {
         return hash(
-                node, sent.toString(), notice.alarm().map(AlertInstance::root).orElseGet(() -> of(key, notice)));
+                node, sent.toString(), notice.alarm().map(Alert::root).orElseGet(() -> of(key, notice)));
     }
 
-    private String place(AlertInstance alarm) {
+    private String place(Alert alarm) {
         Cause cause = alarm.cause();
         if (alarm.isOutage()
                 || !cause.about().equals(Cause.About.CONFIGURATION)

@@ -18,9 +18,9 @@ final class AlertTitles {
     private AlertTitles() {}
 
     /** Says that these sites or nodes are down. Those that fail alike share a clause. */
-    static String ofOutages(List<AlertInstance> alarms) {
+    static String ofOutages(List<Alert> alarms) {
         return clauses(alarms, AlertTitles::kindOfOutage, alike -> {
-            AlertInstance first = alike.getFirst();
+            Alert first = alike.getFirst();
             if (alike.size() == 1) {
                 return first.title();
             }
@@ -30,7 +30,7 @@ final class AlertTitles {
         });
     }
 
-    private static String kindOfOutage(AlertInstance alarm) {
+    private static String kindOfOutage(Alert alarm) {
         if (alarm.type() == AlertType.SITE_DOWN) {
             return ofSites(alarm, List.of(""));
         }
@@ -38,7 +38,7 @@ final class AlertTitles {
     }
 
     /** Says that these sites fail as the alarm's does. */
-    static String ofSites(AlertInstance alarm, List<String> sites) {
+    static String ofSites(Alert alarm, List<String> sites) {
         boolean one = sites.size() == 1;
         if (alarm.onlyHere()) {
             return NameListFormatter.of(sites) + (one ? " fails" : " fail") + " only for the clients of "
@@ -51,7 +51,7 @@ final class AlertTitles {
     }
 
     /** Says that these outages are over, each in the terms in which it was reported. */
-    static String ofRecoveries(List<AlertInstance> alarms) {
+    static String ofRecoveries(List<Alert> alarms) {
         return clauses(
                 alarms,
                 alarm -> ofPart(alarm).orElse(""),
@@ -59,7 +59,7 @@ final class AlertTitles {
     }
 
     /** Returns the recovery of the part of a node that had failed; empty if a whole host or a site had. */
-    private static Optional<String> ofPart(AlertInstance alarm) {
+    private static Optional<String> ofPart(Alert alarm) {
         String title = alarm.reported().title();
         String back = title.replaceFirst(" (is|are) down$", " $1 back").replaceFirst(SILENT + "$", " answers again");
         return alarm.type() == AlertType.SITE_DOWN || isOfHost(alarm.reported()) || back.equals(title)
@@ -72,9 +72,9 @@ final class AlertTitles {
     }
 
     private static String clauses(
-            List<AlertInstance> alarms,
-            Function<AlertInstance, String> kind,
-            Function<List<AlertInstance>, String> words) {
+            List<Alert> alarms,
+            Function<Alert, String> kind,
+            Function<List<Alert>, String> words) {
         return alarms.stream()
                 .collect(Collectors.groupingBy(kind, LinkedHashMap::new, Collectors.toList()))
                 .values()
@@ -83,7 +83,7 @@ final class AlertTitles {
                 .collect(Collectors.joining("; "));
     }
 
-    static List<String> subjects(List<AlertInstance> alarms) {
+    static List<String> subjects(List<Alert> alarms) {
         return alarms.stream().map(alarm -> oneLine(alarm.subject())).toList();
     }
 

@@ -102,7 +102,7 @@ public final class AlertmanagerBody {
                 .put(
                         "summary",
                         line.alarm()
-                                .map(AlertInstance::title)
+                                .map(Alert::title)
                                 .orElse(line.event().replace('_', ' ')))
                 .put("description", line.reason());
     }

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.report.verdict.RouteHealthObservation;
+import org.bolabaden.outrider.report.overview.PathObservation;
 import org.bolabaden.outrider.support.cause.CauseKind;
 
 /**
@@ -13,17 +13,17 @@ import org.bolabaden.outrider.support.cause.CauseKind;
  * @param firstCrash when its container was first seen to have crashed
  * @param awaySince empty while the verdict has it
  */
-record DebouncedAlert(AlertInstance alarm, Instant since, Optional<Instant> firstCrash, Optional<Instant> awaySince) {
-    static DebouncedAlert begin(AlertInstance alarm, AlertDelay delay, Instant now) {
+record DebouncedAlert(Alert alarm, Instant since, Optional<Instant> firstCrash, Optional<Instant> awaySince) {
+    static DebouncedAlert begin(Alert alarm, AlertDelay delay, Instant now) {
         boolean probed = delay.isSet() && alarm.cause().kind() == CauseKind.VISIT;
         return new DebouncedAlert(
                 alarm,
-                probed ? now.minus(RouteHealthObservation.CONFIRMATION) : now,
+                probed ? now.minus(PathObservation.CONFIRMATION) : now,
                 Optional.empty(),
                 Optional.empty());
     }
 
-    DebouncedAlert present(AlertInstance latest, boolean crashed, Instant now) {
+    DebouncedAlert present(Alert latest, boolean crashed, Instant now) {
         return new DebouncedAlert(
                 latest, since, firstCrash.or(() -> Optional.of(now).filter(_ -> crashed)), Optional.empty());
     }

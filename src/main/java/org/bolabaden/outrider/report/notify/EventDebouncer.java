@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.report.verdict.RedeployAlertSuppression;
+import org.bolabaden.outrider.report.overview.RedeployAlertSuppression;
 import org.bolabaden.outrider.support.observe.Event;
 
 /**
@@ -78,7 +78,7 @@ final class EventDebouncer {
             return notice.since().plus(delay.untilAlert());
         }
         return notice.since()
-                .plus(isUpdating(notice.event()) ? RedeployAlertSuppression.LONGEST : AlertInstance.PATIENCE);
+                .plus(isUpdating(notice.event()) ? RedeployAlertSuppression.LONGEST : Alert.PATIENCE);
     }
 
     private boolean isUpdating(Event event) {

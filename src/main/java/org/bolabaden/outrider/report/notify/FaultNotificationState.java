@@ -21,7 +21,7 @@ record FaultNotificationState(
         Optional<Instant> told,
         Optional<End> end,
         boolean worse,
-        Optional<AlertInstance> alarm) {
+        Optional<Alert> alarm) {
     /** How a fault ended. */
     record End(Instant at, Optional<String> reason, boolean forgotten) {}
 
@@ -30,8 +30,8 @@ record FaultNotificationState(
     }
 
     /** Returns the fault as that part of the verdict. */
-    FaultNotificationState of(AlertInstance latest) {
-        AlertInstance next =
+    FaultNotificationState of(Alert latest) {
+        Alert next =
                 alarm.filter(_ -> told.isPresent()).map(latest::continuing).orElse(latest);
         return new FaultNotificationState(event, since, told, end, worse, Optional.of(next));
     }

@@ -11,23 +11,23 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import org.bolabaden.outrider.report.verdict.RedeployAlertSuppression;
-import org.bolabaden.outrider.report.verdict.StartupAndMaintenanceDiagnostics;
-import org.bolabaden.outrider.report.verdict.Verdict;
+import org.bolabaden.outrider.report.overview.RedeployAlertSuppression;
+import org.bolabaden.outrider.report.overview.NotReadyDiagnostics;
+import org.bolabaden.outrider.report.overview.Overview;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.observe.AlertType;
 
 /**
- * The verdict as receivers get it: one {@link AlertInstance} for each service that is down, each node that is down, and each other cause. An
+ * The verdict as receivers get it: one {@link Alert} for each service that is down, each node that is down, and each other cause. An
  * outage belongs to its service or node, so it stays one problem while its cause changes. Immutable and pure.
  */
 public final class FiringAlerts {
-    private final Verdict verdict;
+    private final Overview verdict;
     private final Predicate<String> muted;
     private final Set<String> crashed;
-    private final Map<FaultDedupKey, AlertInstance> raised = new LinkedHashMap<>();
+    private final Map<FaultDedupKey, Alert> raised = new LinkedHashMap<>();
     private final Set<String> downServices = new HashSet<>();
     private final Set<String> downNodes = new HashSet<>();
     private final Set<String> causes = new HashSet<>();
@@ -35,7 +35,7 @@ public final class FiringAlerts {
     // Otherwise an unknown service passes its checks, and only its proxy cannot be read.
     private final boolean blind;
 
-    FiringAlerts(Verdict verdict, Predicate<String> muted) {
+    FiringAlerts(Overview verdict, Predicate<String> muted) {
         this(verdict, muted, Set.of());
     }
 
@@ -45,13 +45,13 @@ public final class FiringAlerts {
      * @param muted tells whether a drain, a maintenance window or a dependency mutes a service
      * @param crashed the services of which a container has crashed, and does not run now
      */
-    public FiringAlerts(Verdict verdict, Predicate<String> muted, Set<String> crashed) {
+    public FiringAlerts(Overview verdict, Predicate<String> muted, Set<String> crashed) {
         this.verdict = verdict;
         this.muted = muted;
         this.crashed = crashed;
         this.blind = verdict.causes().stream()
                 .anyMatch(cause -> cause.kind() == CauseKind.ISOLATION
-                        || (StartupAndMaintenanceDiagnostics.includes(cause)
+                        || (NotReadyDiagnostics.includes(cause)
                                 && cause.condition() == Condition.UNKNOWN));
         List<Cause> bad = verdict.causes().stream()
                 .filter(cause -> cause.condition().isBad())
@@ -90,21 +90,21 @@ public final class FiringAlerts {
         downServices.add(service);
         boolean onlyHere =
                 cause.kind() == CauseKind.PROXY && verdict.servedElsewhere().contains(service);
-        raise(new AlertInstance(AlertType.SITE_DOWN, service, cause, onlyHere));
+        raise(new Alert(AlertType.SITE_DOWN, service, cause, onlyHere));
     }
 
     /** Raises the cause's own alarm, unless it concerns one service whose outage is reported. */
     private void raiseOwn(Cause cause) {
-        Optional<String> node = AlertInstance.downNode(cause);
+        Optional<String> node = Alert.downNode(cause);
         if (node.isPresent()) {
             downNodes.add(node.get());
-            raise(new AlertInstance(AlertType.NODE_DOWN, node.get(), cause, false));
+            raise(new Alert(AlertType.NODE_DOWN, node.get(), cause, false));
         } else if (cause.about().service().filter(downServices::contains).isEmpty()) {
-            raise(new AlertInstance(AlertType.FAULT, cause.key(), cause, false));
+            raise(new Alert(AlertType.FAULT, cause.key(), cause, false));
         }
     }
 
-    private void raise(AlertInstance alarm) {
+    private void raise(Alert alarm) {
         raised.putIfAbsent(alarm.key(), alarm);
     }
 
@@ -118,7 +118,7 @@ public final class FiringAlerts {
                 crashed);
     }
 
-    boolean isCrash(AlertInstance alarm) {
+    boolean isCrash(Alert alarm) {
         CauseKind kind = alarm.cause().kind();
         return (kind == CauseKind.GONE || kind == CauseKind.CRASHED)
                 && crashed.contains(alarm.cause().subject());
@@ -137,16 +137,16 @@ public final class FiringAlerts {
     }
 
     /** Returns how long the verdict must have had the alarm before a receiver without a delay is told. */
-    Duration patience(AlertInstance alarm) {
+    Duration patience(Alert alarm) {
         return grace().covers(alarm.cause()) ? RedeployAlertSuppression.LONGEST : alarm.patience();
     }
 
-    Map<FaultDedupKey, AlertInstance> raised() {
+    Map<FaultDedupKey, Alert> raised() {
         return Collections.unmodifiableMap(raised);
     }
 
     /** Returns how an alarm that is no longer raised has ended. It is empty if something worse hides it, or if this node cannot tell. */
-    Optional<FaultNotificationState.End> endOf(AlertInstance alarm, Instant now) {
+    Optional<FaultNotificationState.End> endOf(Alert alarm, Instant now) {
         Optional<String> node = alarm.type() == AlertType.SITE_DOWN
                 ? Optional.empty()
                 : alarm.cause().about().node();
@@ -177,7 +177,7 @@ public final class FiringAlerts {
     }
 
     /** The checks passed while the site's requests failed, so they do not show the end of that outage. */
-    private boolean lacksEvidence(AlertInstance outage) {
+    private boolean lacksEvidence(Alert outage) {
         return verdict.pending().contains(outage.subject())
                 || (outage.cause().kind() == CauseKind.VISIT
                         && verdict.unverified().contains(outage.subject()));

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.fleet.peers.AlertDeliveryReport;
 import org.bolabaden.outrider.fleet.peers.AlertDeliveryReport.Delivered;
 import org.bolabaden.outrider.fleet.peers.AlertDeliveryReport.Phase;
-import org.bolabaden.outrider.report.verdict.RedeployAlertSuppression;
+import org.bolabaden.outrider.report.overview.RedeployAlertSuppression;
 import org.bolabaden.outrider.support.observe.AlertType;
 import org.bolabaden.outrider.support.observe.Event;
 

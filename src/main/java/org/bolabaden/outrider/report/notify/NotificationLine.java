@@ -28,7 +28,7 @@ public record NotificationLine(
         Instant since,
         Optional<Duration> lasted,
         int times,
-        Optional<AlertInstance> alarm) {
+        Optional<Alert> alarm) {
 
     /** Creates the line for an event. */
     public NotificationLine(

@@ -28,7 +28,7 @@ public record NotificationMessage(
         boolean test) {
     private static final Comparator<NotificationLine> ORDER = Comparator.comparing(NotificationLine::kind)
             .thenComparing(NotificationLine::level, Comparator.reverseOrder())
-            .thenComparingInt(item -> item.alarm().map(AlertInstance::rank).orElse(Integer.MAX_VALUE))
+            .thenComparingInt(item -> item.alarm().map(Alert::rank).orElse(Integer.MAX_VALUE))
             .thenComparing(NotificationLine::since)
             .thenComparing(item -> item.service().orElse(""))
             .thenComparing(item -> item.backend().orElse(""));

@@ -44,7 +44,7 @@ final class NotificationTextFormatter {
                         items.stream()
                                 .filter(item -> NotificationMessage.isTrouble(item.kind())
                                         && item.alarm()
-                                                .filter(AlertInstance::isRootFault)
+                                                .filter(Alert::isRootFault)
                                                 .isPresent())
                                 .limit(1),
                         items.stream().filter(item -> item.is(AlertType.SITE_DOWN)))
@@ -73,8 +73,8 @@ final class NotificationTextFormatter {
         if (first.alarm().isEmpty()) {
             return subject(first) + summary(first);
         }
-        AlertInstance alarm = first.alarm().get();
-        List<AlertInstance> alarms =
+        Alert alarm = first.alarm().get();
+        List<Alert> alarms =
                 alike.stream().flatMap(item -> item.alarm().stream()).toList();
         List<String> names = AlertTitles.subjects(alarms);
         String what = AlertTitles.ofOutages(alarms);
@@ -163,7 +163,7 @@ final class NotificationTextFormatter {
         String remedy = item.alarm()
                 .filter(alarm -> NotificationMessage.isTrouble(item.kind())
                         && alarm.service().equals(alarm.cause().about().service()))
-                .map(AlertInstance::remedy)
+                .map(Alert::remedy)
                 .orElse("");
         return symbol(item) + " " + sentence(List.of(item)) + reason(item) + (remedy.isEmpty() ? "" : " → " + remedy);
     }

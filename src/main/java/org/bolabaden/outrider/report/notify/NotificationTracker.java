@@ -145,7 +145,7 @@ public final class NotificationTracker {
     }
 
     /** The message that this node's proxy is down has said that its visitors get nothing. */
-    private boolean isKnownSymptom(AlertInstance alarm) {
+    private boolean isKnownSymptom(Alert alarm) {
         return rules.skipsSymptoms() && alarm.isSiteBehindProxyOf(node) && wasTold(FaultDedupKey.ofNodeOutage(node));
     }
 
@@ -208,7 +208,7 @@ public final class NotificationTracker {
     }
 
     private void raise(DebouncedAlert seen, Instant now) {
-        AlertInstance alarm = seen.alarm();
+        Alert alarm = seen.alarm();
         FaultNotificationState known = notices.get(alarm.key());
         Event event = alarm.asEvent();
         if (known != null) {
@@ -223,7 +223,7 @@ public final class NotificationTracker {
         }
     }
 
-    private void ends(AlertInstance alarm, FaultNotificationState notice, Optional<FaultNotificationState.End> end) {
+    private void ends(Alert alarm, FaultNotificationState notice, Optional<FaultNotificationState.End> end) {
         if (notice.told().isEmpty()) {
             notices.remove(alarm.key());
             end.filter(how -> alarm.isOutage() && !how.forgotten())

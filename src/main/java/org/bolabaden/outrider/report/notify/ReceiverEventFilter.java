@@ -57,7 +57,7 @@ public record ReceiverEventFilter(
         return new AlertDelay(pace.alertAfter());
     }
 
-    boolean isOwnFailure(AlertInstance alarm) {
+    boolean isOwnFailure(Alert alarm) {
         return alarm.cause().kind() == CauseKind.RECEIVER
                 && alarm.cause().subject().equals(receiver);
     }

@@ -15,8 +15,8 @@ import org.bolabaden.outrider.config.registry.running.SuspiciousRegistryChange;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings;
 import org.bolabaden.outrider.fleet.discovery.DiscoveryStatus;
 import org.bolabaden.outrider.fleet.discovery.hops.HopToPeerEntryPoint;
-import org.bolabaden.outrider.report.verdict.StartupAndMaintenanceDiagnostics;
-import org.bolabaden.outrider.report.verdict.VerdictInput;
+import org.bolabaden.outrider.report.overview.NotReadyDiagnostics;
+import org.bolabaden.outrider.report.overview.OverviewInput;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.observe.ConfigExcerptRedactor;
@@ -30,7 +30,7 @@ final class ConfigurationFaultCollector {
         this.now = now;
     }
 
-    static List<Cause> of(SidecarComponents stages, Instant now) {
+    static List<Cause> of(Stages stages, Instant now) {
         ConfigurationFaultCollector found = new ConfigurationFaultCollector(now);
         Optional<SuspiciousRegistryChange> held = stages.registry().heldChange();
         if (held.isPresent()) {
@@ -76,7 +76,7 @@ final class ConfigurationFaultCollector {
                     .view()
                     .status()
                     .fault()
-                    .ifPresent(fault -> found.causes.add(ProxyConfigFaults.ofDiscovery(fault, now)));
+                    .ifPresent(fault -> found.causes.add(OutputFaults.ofDiscovery(fault, now)));
         }
         if (stages.settings().discovery().isPresent()) {
             found.add(
@@ -94,12 +94,12 @@ final class ConfigurationFaultCollector {
                 "Restart Outrider. The proxies keep serving meanwhile.");
         stages.outputs()
                 .statuses()
-                .forEach(output -> ProxyConfigFaults.of(output, stages).ifPresent(found.causes::add));
+                .forEach(output -> OutputFaults.of(output, stages).ifPresent(found.causes::add));
         if (stages.settings().haproxy().socket().isPresent()
                 && stages.actual().isEmpty()
                 && stages.haproxy().filter(HaproxySyncStage::isSilent).isEmpty()) {
-            found.causes.add(StartupAndMaintenanceDiagnostics.waiting(
-                    VerdictInput.HAPROXY,
+            found.causes.add(NotReadyDiagnostics.waiting(
+                    OverviewInput.HAPROXY,
                     "HAProxy has not answered yet",
                     "its runtime socket has not been read yet",
                     now));

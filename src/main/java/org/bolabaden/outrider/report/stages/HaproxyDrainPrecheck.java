@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.haproxy.HaproxySyncStage;
-import org.bolabaden.outrider.apply.haproxy.sync.ManagedAndUnmatchedServices;
+import org.bolabaden.outrider.apply.haproxy.sync.ManagedServices;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
@@ -16,7 +16,7 @@ import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.plan.BackendsReceivingTraffic;
 
 /** Finds out whether a drain can move clients in a HAProxy whose file the user wrote. */
-record HaproxyDrainPrecheck(SidecarComponents stages) {
+record HaproxyDrainPrecheck(Stages stages) {
     private static final int MAX_NAMES = 5;
     private static final Set<String> LASTING = Set.of("down", "maint", "missing");
 
@@ -46,7 +46,7 @@ record HaproxyDrainPrecheck(SidecarComponents stages) {
                         + " 'outrider status' says why."
                 : "Outrider has found no backend in HAProxy for " + names(unsteered)
                         + ", so the drain does not move that traffic on this node. "
-                        + ManagedAndUnmatchedServices.remedy(unsteered.getFirst());
+                        + ManagedServices.remedy(unsteered.getFirst());
         if ((cutOff || unsteered.size() == covered.size()) && !forced && !actsElsewhere(target)) {
             throw new DrainRefusedException(target, why + " With --force the drain is saved anyway.");
         }
@@ -83,7 +83,7 @@ record HaproxyDrainPrecheck(SidecarComponents stages) {
         return out;
     }
 
-    private ManagedAndUnmatchedServices steering() {
-        return stages.haproxy().map(HaproxySyncStage::steering).orElse(ManagedAndUnmatchedServices.NONE);
+    private ManagedServices steering() {
+        return stages.haproxy().map(HaproxySyncStage::steering).orElse(ManagedServices.NONE);
     }
 }

@@ -11,19 +11,19 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.sessions.HoldTable;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.ForwardingRouterSettings;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
+import org.bolabaden.outrider.config.registry.routes.HopRouterSettings;
+import org.bolabaden.outrider.config.registry.routes.HopConfig;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.connectivity.OwnHopProbe;
 import org.bolabaden.outrider.fleet.discovery.hops.HaproxyToLocalTraefikHop;
-import org.bolabaden.outrider.support.names.HostNameOrWildcard;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /** The conditions under which it is known to be safe to hold a site's requests. Each method returns the one that is not met. */
-record HoldConditions(SidecarComponents stages) {
+record HoldConditions(Stages stages) {
     private static final List<String> TEMPLATES = List.of("builtin:traefik-http", "builtin:haproxy-tcp");
 
     Optional<HoldTable> table() {
@@ -39,7 +39,7 @@ record HoldConditions(SidecarComponents stages) {
     }
 
     private Optional<String> unmetBy(Service service) {
-        if (service.section() != ServicesYamlSection.HTTP) {
+        if (service.section() != RegistrySection.HTTP) {
             return Optional.of("only HTTP requests can wait");
         }
         Optional<HaproxyToLocalTraefikHop> hop = stages.discovery().view().ownHop();
@@ -74,7 +74,7 @@ record HoldConditions(SidecarComponents stages) {
     }
 
     /** Returns the way on which the requests of these services come back. {@link #unmetBy} must have found nothing against them. */
-    NodeForwardingConfig.Listener wayBack(List<Service> services) {
+    HopConfig.Listener wayBack(List<Service> services) {
         return stages.discovery()
                 .view()
                 .ownHop()
@@ -85,13 +85,13 @@ record HoldConditions(SidecarComponents stages) {
     private static List<EntryPointScheme> schemes(Stream<Service> services) {
         return services.flatMap(service -> service.route().stream())
                 .flatMap(route -> route.variants().stream())
-                .map(ForwardingRouterSettings::scheme)
+                .map(HopRouterSettings::scheme)
                 .distinct()
                 .toList();
     }
 
     /** Tests the running proxies. If Traefik ignored the client's address, an IP allowlist would judge this node's. Blocks. */
-    Optional<String> unmetBy(NodeForwardingConfig.Listener wayBack) {
+    Optional<String> unmetBy(HopConfig.Listener wayBack) {
         try {
             return table().orElseThrow().exists()
                     ? OwnHopProbe.fault(wayBack, stages.traefikSessions().budget())
@@ -103,7 +103,7 @@ record HoldConditions(SidecarComponents stages) {
 
     /** Returns true if no other container serves a path of these services' hosts, so that closing them harms no other site. */
     boolean haveTheirHostsAlone(List<ServiceName> services) {
-        Map<Boolean, Set<HostNameOrWildcard>> hosts = stages.services().services().values().stream()
+        Map<Boolean, Set<ClaimedHost>> hosts = stages.services().services().values().stream()
                 .collect(Collectors.partitioningBy(
                         service -> services.contains(service.name()),
                         Collectors.flatMapping(

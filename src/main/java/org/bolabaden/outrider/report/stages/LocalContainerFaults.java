@@ -20,17 +20,17 @@ final class LocalContainerFaults {
 
     private LocalContainerFaults() {}
 
-    static List<SiteRequestPathFault> of(SidecarComponents stages) {
+    static List<SiteRequestPathFault> of(Stages stages) {
         return Stream.of(
                         NodeStateCollector.usesFinders() ? found(stages) : Stream.<SiteRequestPathFault>empty(),
                         unhealthy(stages),
                         stages.frontDoor().failedContainers().stream()
-                                .map(new ForwardAuthAddressAdvice(stages.discovery())::addedTo))
+                                .map(new ForwardAuthRemedy(stages.discovery())::addedTo))
                 .flatMap(Function.identity())
                 .toList();
     }
 
-    private static Stream<SiteRequestPathFault> found(SidecarComponents stages) {
+    private static Stream<SiteRequestPathFault> found(Stages stages) {
         return Stream.of(
                         stages.discovery().view().labelFaults().stream(),
                         stages.containers().faults().stream(),
@@ -40,7 +40,7 @@ final class LocalContainerFaults {
     }
 
     /** Traefik drops an unhealthy container by itself. One with a label of Outrider's own stays in use while its port is open. */
-    private static Stream<SiteRequestPathFault> unhealthy(SidecarComponents stages) {
+    private static Stream<SiteRequestPathFault> unhealthy(Stages stages) {
         return stages.discovery().view().containers().stream()
                 .filter(container ->
                         container.health() == Container.Health.UNHEALTHY && container.hasLabelBelow("outrider."))

@@ -14,7 +14,7 @@ import org.bolabaden.outrider.apply.certificates.CertificateOrderService.Order;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.bolabaden.outrider.support.cause.RequestPathStepFault;
 import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
-import org.bolabaden.outrider.support.names.HostNameOrWildcard;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
  * Says why names have no good certificate, in the words of their orders. Pure.
@@ -79,7 +79,7 @@ record MissingCertificates(
                 .filter(order -> order.names().covers(host))
                 .findFirst()
                 .map(order ->
-                        new HostNameOrWildcard(host).isPattern() && order.due().isEmpty()
+                        new ClaimedHost(host).isPattern() && order.due().isEmpty()
                                 ? withoutWildcard(order)
                                 : awaited(order, String.join(", ", stray.apply(host))));
     }

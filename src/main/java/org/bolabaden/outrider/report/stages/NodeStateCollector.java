@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.containerhealth.ReplicaUnreadyReason;
+import org.bolabaden.outrider.fleet.containerhealth.CopyUnreadyReason;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.Peer;
 import org.bolabaden.outrider.fleet.peers.Peers;
@@ -24,20 +24,20 @@ import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.plan.EventMutingRules;
 import org.bolabaden.outrider.plan.Plan;
-import org.bolabaden.outrider.report.verdict.CheckFailureClassifier;
-import org.bolabaden.outrider.report.verdict.DiagnosticFindings;
-import org.bolabaden.outrider.report.verdict.LocalProxyObservations;
-import org.bolabaden.outrider.report.verdict.NodeState;
-import org.bolabaden.outrider.report.verdict.NonBackendCheckFailure;
-import org.bolabaden.outrider.report.verdict.StartingContainerNotices;
-import org.bolabaden.outrider.report.verdict.VerdictInput;
+import org.bolabaden.outrider.report.overview.CheckFailureClassifier;
+import org.bolabaden.outrider.report.overview.DiagnosedCauses;
+import org.bolabaden.outrider.report.overview.LocalProxyObservations;
+import org.bolabaden.outrider.report.overview.NodeState;
+import org.bolabaden.outrider.report.overview.NonBackendCheckFailure;
+import org.bolabaden.outrider.report.overview.StartingContainerDiagnostics;
+import org.bolabaden.outrider.report.overview.OverviewInput;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 
 /** Copies what the stages know into one {@link NodeState}. It judges nothing, and asks no proxy and no peer. */
 final class NodeStateCollector {
 
-    private final SidecarComponents stages;
+    private final Stages stages;
     private final Instant now = Instant.now();
     private final Plan plan;
     private final Map<BackendId, BackendHealth> health;
@@ -45,7 +45,7 @@ final class NodeStateCollector {
     private final EventMutingRules planned;
     private final NodeName self;
 
-    NodeStateCollector(SidecarComponents stages) {
+    NodeStateCollector(Stages stages) {
         this.stages = stages;
         plan = stages.plan();
         health = stages.health().snapshot();
@@ -64,7 +64,7 @@ final class NodeStateCollector {
         stages.primaries().dataLosses().forEach(loss -> failures.add(cause(loss)));
         List<Cause> found = new ArrayList<>(starting());
         stages.noted().causes(now).forEach(cause -> (cause.kind().isMeasured() ? failures : found).add(cause));
-        if (deadProxies.containsKey(VerdictInput.TRAEFIK)) {
+        if (deadProxies.containsKey(OverviewInput.TRAEFIK)) {
             // A dead Traefik is one cause, although its metrics are silent too.
             failures.removeIf(
                     cause -> cause.kind() == CauseKind.PART && cause.subject().equals("traefik_metrics"));
@@ -72,7 +72,7 @@ final class NodeStateCollector {
         RequestPathFaultCollector names = new RequestPathFaultCollector(stages, plan, health, planned);
         LocalProxyObservations edge = new LocalProxyObservations(
                 stages.frontDoor().ways().stream()
-                        .map(new ForwardAuthAddressAdvice(stages.discovery())::addedTo)
+                        .map(new ForwardAuthRemedy(stages.discovery())::addedTo)
                         .toList(),
                 names.seen(),
                 names.failedAtOwners(),
@@ -92,8 +92,8 @@ final class NodeStateCollector {
                 List.copyOf(failures),
                 edge,
                 usesFinders()
-                        ? new DiagnosticFindings(List.copyOf(found), names.found(), checkFaults())
-                        : DiagnosticFindings.NONE);
+                        ? new DiagnosedCauses(List.copyOf(found), names.found(), checkFaults())
+                        : DiagnosedCauses.NONE);
     }
 
     /** Traefik has no router for a container until its health check passes, so such a copy is among the gone ones. */
@@ -102,8 +102,8 @@ final class NodeStateCollector {
                         stages.services().backends().stream()
                                 .filter(backend -> stages.containers()
                                         .condition(backend.id())
-                                        .equals(Optional.of(ReplicaUnreadyReason.STARTING)))
-                                .map(backend -> StartingContainerNotices.note(
+                                        .equals(Optional.of(CopyUnreadyReason.STARTING)))
+                                .map(backend -> StartingContainerDiagnostics.note(
                                         backend.id().service(), backend.node(), now)),
                         PlannedRouting.of(plan).gone().all().stream()
                                 .filter(gone -> gone.missing().isStarting()
@@ -111,7 +111,7 @@ final class NodeStateCollector {
                                                 .gone()
                                                 .dead()
                                                 .contains(gone.node()))
-                                .map(gone -> StartingContainerNotices.note(gone.service(), gone.node(), now)))
+                                .map(gone -> StartingContainerDiagnostics.note(gone.service(), gone.node(), now)))
                 .distinct()
                 .toList();
     }
@@ -151,7 +151,7 @@ final class NodeStateCollector {
                 loss.at());
     }
 
-    private List<VerdictInput.OfNode> nodes() {
+    private List<OverviewInput.OfNode> nodes() {
         Set<NodeName> names = new LinkedHashSet<>(List.of(self));
         names.addAll(stages.services().nodes().keySet());
         stages.services().backends().forEach(backend -> names.add(backend.node()));
@@ -159,15 +159,15 @@ final class NodeStateCollector {
         return names.stream().map(this::node).toList();
     }
 
-    private VerdictInput.OfNode node(NodeName name) {
+    private OverviewInput.OfNode node(NodeName name) {
         boolean away = planned.reason(name).isPresent();
         boolean slow = budgets().of(name).speed() == TraefikResponsiveness.SLOW;
         String dns =
-                away || stages.health().isolation().isPresent() ? "" : new DeadNodeDnsAdvice(stages, self).of(name);
+                away || stages.health().isolation().isPresent() ? "" : new DeadNodeDnsRemedy(stages, self).of(name);
         if (name.equals(self)) {
-            return new VerdictInput.OfNode(
+            return new OverviewInput.OfNode(
                     name.value(),
-                    VerdictInput.Contact.ANSWERS,
+                    OverviewInput.Contact.ANSWERS,
                     now,
                     "",
                     deadProxies,
@@ -181,7 +181,7 @@ final class NodeStateCollector {
                 ? Peers.NONE
                 : stages.peers().fleet();
         return fleet.of(name)
-                .map(peer -> new VerdictInput.OfNode(
+                .map(peer -> new OverviewInput.OfNode(
                         name.value(),
                         contact(peer),
                         peer.since(),
@@ -192,29 +192,29 @@ final class NodeStateCollector {
                         slow,
                         dns))
                 .orElseGet(() ->
-                        new VerdictInput.OfNode(name.value(), VerdictInput.Contact.NONE, now, "", Map.of(), away));
+                        new OverviewInput.OfNode(name.value(), OverviewInput.Contact.NONE, now, "", Map.of(), away));
     }
 
     /**
      * Returns the node through which a peer is reached or heard, if it is not directly. A detour through a node that is
      * itself silent rests on an old report, and is ignored.
      */
-    private Optional<VerdictInput.MissingLink> link(Peer peer) {
+    private Optional<OverviewInput.MissingLink> link(Peer peer) {
         return stages.discovery()
                 .view()
                 .detour(peer.node())
                 .filter(via -> stages.peers().fleet().of(via).filter(Peer::up).isPresent())
-                .map(via -> new VerdictInput.MissingLink(via.value(), true))
-                .or(() -> peer.heardOnlyBy().map(via -> new VerdictInput.MissingLink(via.value(), false)));
+                .map(via -> new OverviewInput.MissingLink(via.value(), true))
+                .or(() -> peer.heardOnlyBy().map(via -> new OverviewInput.MissingLink(via.value(), false)));
     }
 
-    private static VerdictInput.Contact contact(Peer peer) {
+    private static OverviewInput.Contact contact(Peer peer) {
         if (peer.contact() == Peer.Contact.DOWN) {
-            return VerdictInput.Contact.SILENT;
+            return OverviewInput.Contact.SILENT;
         }
         return peer.answersDirectly() || peer.heardOnlyBy().isPresent()
-                ? VerdictInput.Contact.ANSWERS
-                : VerdictInput.Contact.DOUBTFUL;
+                ? OverviewInput.Contact.ANSWERS
+                : OverviewInput.Contact.DOUBTFUL;
     }
 
     private TraefikProbeRateLimiters budgets() {

@@ -10,12 +10,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import org.bolabaden.outrider.apply.render.RenderedFileStatus;
+import org.bolabaden.outrider.apply.render.OutputStatus;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.load.warnings.MissingKeyWarnings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughReplicas;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughCopies;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainImpact;
 import org.bolabaden.outrider.health.drain.DrainRefusedException;
@@ -32,7 +32,7 @@ import org.jboss.logging.Logger;
  *
  * @param taking reloads the registry; given true, it accepts it however much it removes
  */
-public record OperatorCommandExecutor(SidecarComponents stages, Consumer<Boolean> taking) {
+public record OperatorCommandExecutor(Stages stages, Consumer<Boolean> taking) {
     private static final Duration LONGEST_RELOAD = Duration.ofSeconds(30);
     private static final Duration LONGEST_PLANNING = Duration.ofSeconds(2);
     private static final Duration LONGEST_MOVE = Duration.ofSeconds(30);
@@ -55,11 +55,11 @@ public record OperatorCommandExecutor(SidecarComponents stages, Consumer<Boolean
             stages.discovery().releasePorts();
             stages.discovery().decideNow();
         }
-        List<RenderedFileStatus> now = render(accepted.overwrite());
+        List<OutputStatus> now = render(accepted.overwrite());
         if (!accepted.whatIsHeld()) {
             return;
         }
-        boolean holdsFiles = now.stream().anyMatch(output -> output.state() == RenderedFileStatus.State.HELD);
+        boolean holdsFiles = now.stream().anyMatch(output -> output.state() == OutputStatus.State.HELD);
         if (stages.registry().isHeld() && !holdsFiles && !accepted.overwrite()) {
             taking.accept(true);
             render(false);
@@ -69,7 +69,7 @@ public record OperatorCommandExecutor(SidecarComponents stages, Consumer<Boolean
     }
 
     /** Renders the outputs for the running configuration, and returns their statuses. */
-    private List<RenderedFileStatus> render(boolean overwrite) {
+    private List<OutputStatus> render(boolean overwrite) {
         Configuration wanted = stages.running();
         try {
             stages.planned().await(change -> isOfOrAfter(change.running(), wanted), LONGEST_RELOAD);
@@ -124,14 +124,14 @@ public record OperatorCommandExecutor(SidecarComponents stages, Consumer<Boolean
 
     private DrainImpact.World world() {
         Map<BackendId, BackendHealth> health = stages.health().snapshot();
-        Map<BackendId, PassthroughReplicas.Copy> passed =
+        Map<BackendId, PassthroughCopies.Copy> passed =
                 stages.discovery().routing().planned().passedCopies();
         Set<BackendId> keptOut = new HaproxyDrainPrecheck(stages).keptOut();
         return new DrainImpact.World(
                 stages.drainable(),
                 id -> {
                     BackendHealth known = health.get(id);
-                    PassthroughReplicas.Copy copy = passed.get(id);
+                    PassthroughCopies.Copy copy = passed.get(id);
                     return (known != null && known.verdict().up() && !keptOut.contains(id))
                             || (copy != null && copy.status() == BackendVerdict.Status.UP);
                 },

@@ -51,11 +51,11 @@ public final class OwnAddressWatch implements Stage, DiagnosticsProvider {
         this.assigned = assigned;
     }
 
-    public static OwnAddressWatch of(SidecarComponents stages) {
+    public static OwnAddressWatch of(Stages stages) {
         return new OwnAddressWatch(() -> facts(stages), OwnAddressWatch::isAssigned);
     }
 
-    private static Optional<Facts> facts(SidecarComponents stages) {
+    private static Optional<Facts> facts(Stages stages) {
         if (stages.services().nodes().isEmpty()) {
             return Optional.empty();
         }

@@ -18,7 +18,7 @@ import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
-import org.bolabaden.outrider.report.verdict.CheckFailureClassifier;
+import org.bolabaden.outrider.report.overview.CheckFailureClassifier;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.bolabaden.outrider.support.cause.RequestPathStepFault;
 import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
@@ -34,7 +34,7 @@ record PublishedPortFaults(List<Backend> backends, Map<BackendId, BackendHealth>
     /** The container's own node may need this time to notice a failure too. */
     private static final Duration HEAD_START = Duration.ofSeconds(3);
 
-    static PublishedPortFaults of(SidecarComponents stages, Supplier<Map<BackendId, BackendHealth>> health) {
+    static PublishedPortFaults of(Stages stages, Supplier<Map<BackendId, BackendHealth>> health) {
         List<Backend> backends = stages.discovery().view().labelledServices().stream()
                 .sorted()
                 .flatMap(name -> stages.services().service(new ServiceName(name)).stream())

@@ -38,7 +38,7 @@ public final class RedeployHolds {
     private static final Duration LONGEST_DRAIN = Duration.ofSeconds(30);
     private static final Duration POLL = Duration.ofMillis(150);
 
-    private final SidecarComponents stages;
+    private final Stages stages;
     private final OperatorCommandExecutor operator;
     private final SiteHolds holds;
     private final HoldConditions conditions;
@@ -67,7 +67,7 @@ public final class RedeployHolds {
         Optional<String> fault() throws InterruptedException;
     }
 
-    public RedeployHolds(SidecarComponents stages, OperatorCommandExecutor operator) {
+    public RedeployHolds(Stages stages, OperatorCommandExecutor operator) {
         this.stages = stages;
         this.operator = operator;
         this.holds = stages.drains().holds();

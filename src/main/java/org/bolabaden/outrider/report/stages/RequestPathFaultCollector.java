@@ -13,10 +13,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.Peer;
@@ -27,11 +27,11 @@ import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.plan.EventMutingRules;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServicePlan;
-import org.bolabaden.outrider.report.verdict.CheckFailureClassifier;
-import org.bolabaden.outrider.report.verdict.NonBackendCheckFailure;
-import org.bolabaden.outrider.report.verdict.RouteHealthObservation;
-import org.bolabaden.outrider.report.verdict.ServiceHostNameIndex;
-import org.bolabaden.outrider.report.verdict.VerdictInput;
+import org.bolabaden.outrider.report.overview.CheckFailureClassifier;
+import org.bolabaden.outrider.report.overview.NonBackendCheckFailure;
+import org.bolabaden.outrider.report.overview.PathObservation;
+import org.bolabaden.outrider.report.overview.ServiceHostNameIndex;
+import org.bolabaden.outrider.report.overview.OverviewInput;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.bolabaden.outrider.support.cause.RequestPathStepFault;
 import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
@@ -40,16 +40,16 @@ import org.jspecify.annotations.Nullable;
 /** Collects the steps that fail on the way to the wanted names, from this node's stages and from its peers' reports. It asks nothing. */
 final class RequestPathFaultCollector {
 
-    private final SidecarComponents stages;
+    private final Stages stages;
     private final Plan plan;
     private final Map<BackendId, BackendHealth> health;
     private final EventMutingRules planned;
     private final NodeName self;
-    private final List<VerdictInput.OfName> ofOwners;
+    private final List<OverviewInput.OfName> ofOwners;
     private @Nullable Map<String, List<Service>> servicesByHost;
 
     RequestPathFaultCollector(
-            SidecarComponents stages, Plan plan, Map<BackendId, BackendHealth> health, EventMutingRules planned) {
+            Stages stages, Plan plan, Map<BackendId, BackendHealth> health, EventMutingRules planned) {
         this.stages = stages;
         this.plan = plan;
         this.health = health;
@@ -63,28 +63,28 @@ final class RequestPathFaultCollector {
     }
 
     /** Returns what the own proxies and Docker's health checks were seen to hold against a name. */
-    List<VerdictInput.OfName> seen() {
+    List<OverviewInput.OfName> seen() {
         return Stream.concat(
                         here(stages.frontDoor().faults().stream()), reported(LocalContainerFaults.UNHEALTHY::equals))
                 .toList();
     }
 
     /** Returns the requests that peers have sent to their own containers in vain. A silent peer keeps its last word. */
-    List<VerdictInput.OfName> failedAtOwners() {
+    List<OverviewInput.OfName> failedAtOwners() {
         return stages.peers().fleet().members().stream()
                 .flatMap(peer ->
                         ofOwner(peer.node(), peer.view().map(NodeReport::faults).orElse(List.of())))
-                .filter(name -> name.fault().kind().equals(RouteHealthObservation.KIND))
+                .filter(name -> name.fault().kind().equals(PathObservation.KIND))
                 .toList();
     }
 
     /** Returns what the finders of this node and of its peers have worked out. */
-    List<VerdictInput.OfName> found() {
+    List<OverviewInput.OfName> found() {
         return Stream.of(
                         here(stages.frontDoor().lookups().faults(this::isOfANode).stream()),
                         here(ofOrders()),
                         reported(kind -> !kind.equals(LocalContainerFaults.UNHEALTHY)
-                                && !kind.equals(RouteHealthObservation.KIND)),
+                                && !kind.equals(PathObservation.KIND)),
                         peers().flatMap(this::ofPeer))
                 .flatMap(Function.identity())
                 .toList();
@@ -101,11 +101,11 @@ final class RequestPathFaultCollector {
         return stages.peers().fleet().members().stream().filter(Peer::up);
     }
 
-    private Stream<VerdictInput.OfName> reported(Predicate<String> kind) {
+    private Stream<OverviewInput.OfName> reported(Predicate<String> kind) {
         return ofOwners.stream().filter(name -> kind.test(name.fault().kind()));
     }
 
-    private Stream<VerdictInput.OfName> here(Stream<SiteRequestPathFault> faults) {
+    private Stream<OverviewInput.OfName> here(Stream<SiteRequestPathFault> faults) {
         Set<String> ended = PlannedRouting.of(plan).gone().ended().values().stream()
                 .map(gone -> gone.name().host())
                 .collect(Collectors.toSet());
@@ -163,7 +163,7 @@ final class RequestPathFaultCollector {
                         .isPresent();
     }
 
-    private Stream<VerdictInput.OfName> ofPeer(Peer peer) {
+    private Stream<OverviewInput.OfName> ofPeer(Peer peer) {
         return peer.view().stream()
                 .flatMap(report -> ofOwner(
                         peer.node(),
@@ -172,7 +172,7 @@ final class RequestPathFaultCollector {
     }
 
     /** A node's containers may be stopped while it is drained, so their faults count only afterwards. */
-    private Stream<VerdictInput.OfName> ofOwner(NodeName node, List<SiteRequestPathFault> faults) {
+    private Stream<OverviewInput.OfName> ofOwner(NodeName node, List<SiteRequestPathFault> faults) {
         if (planned.reason(node).isPresent()) {
             return Stream.empty();
         }
@@ -214,7 +214,7 @@ final class RequestPathFaultCollector {
     private static SiteRequestPathFault noConnection(DiscoveredBackend name, FailureReason why) {
         Backend backend = name.backend();
         return new SiteRequestPathFault(
-                AdvertisedRoute.hostOf(name.route()),
+                NodeRoute.hostOf(name.route()),
                 Optional.of(backend.id().service().value()),
                 new RequestPathStepFault(
                         RequestPathStep.HOP,
@@ -229,8 +229,8 @@ final class RequestPathFaultCollector {
                         false));
     }
 
-    private VerdictInput.OfName at(NodeName node, SiteRequestPathFault fault) {
-        return new VerdictInput.OfName(
+    private OverviewInput.OfName at(NodeName node, SiteRequestPathFault fault) {
+        return new OverviewInput.OfName(
                 fault,
                 node.value(),
                 concerned(fault).stream().map(service -> service.name().value()).toList());
@@ -241,7 +241,7 @@ final class RequestPathFaultCollector {
         Stream<Service> atPort = fault.service().equals(Optional.of(fault.host()))
                 ? plan.services().values().stream()
                         .map(ServicePlan::service)
-                        .filter(service -> service.section() == ServicesYamlSection.TCP)
+                        .filter(service -> service.section() == RegistrySection.TCP)
                 : Stream.empty();
         // A request for a pattern has one of its names.
         Stream<Service> byPattern = servicesByHost().containsKey(fault.host())

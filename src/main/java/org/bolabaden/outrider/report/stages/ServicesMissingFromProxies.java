@@ -9,10 +9,10 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.render.RenderedFileStatus;
+import org.bolabaden.outrider.apply.render.OutputStatus;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.support.files.FileAttributesFingerprint;
@@ -34,8 +34,8 @@ public final class ServicesMissingFromProxies {
      * @param templates all templates of this node
      * @param inHaproxy the backends that the running HAProxy has, from whichever file
      */
-    List<String> of(RenderedFileStatus output, List<Template> templates, Registry registry, Set<String> inHaproxy) {
-        if (output.state() != RenderedFileStatus.State.REJECTED && output.state() != RenderedFileStatus.State.FAILED) {
+    List<String> of(OutputStatus output, List<Template> templates, Registry registry, Set<String> inHaproxy) {
+        if (output.state() != OutputStatus.State.REJECTED && output.state() != OutputStatus.State.FAILED) {
             return List.of();
         }
         Set<String> named = named(templates);
@@ -56,7 +56,7 @@ public final class ServicesMissingFromProxies {
                 || !service.ownBinds().isEmpty()) {
             return false;
         }
-        boolean http = service.section() == ServicesYamlSection.HTTP;
+        boolean http = service.section() == RegistrySection.HTTP;
         return switch (ProxyKind.of(template)) {
             case TRAEFIK -> http;
             case HAPROXY ->

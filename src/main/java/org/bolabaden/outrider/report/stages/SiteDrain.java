@@ -9,13 +9,13 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.routing.ContainerNamesByService;
 import org.bolabaden.outrider.fleet.routing.CurrentRoutingQueries;
@@ -27,7 +27,7 @@ import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.drain.MaintenancePageSettings;
 
 /** Closes a site that an operator drains by its name: every service at its host, and at its container's name with or without www. */
-record SiteDrain(SidecarComponents stages, Service site) {
+record SiteDrain(Stages stages, Service site) {
 
     /**
      * Returns the site that the target names; empty if it is none for which Outrider writes a proxy's file.
@@ -35,7 +35,7 @@ record SiteDrain(SidecarComponents stages, Service site) {
      * @throws DrainRefusedException if the request has a message that no visitor could be shown
      */
     static Optional<SiteDrain> of(
-            SidecarComponents stages, DrainTarget target, DrainRequest request, Consumer<String> warnings)
+            Stages stages, DrainTarget target, DrainRequest request, Consumer<String> warnings)
             throws DrainRefusedException {
         Optional<Service> service = Optional.empty();
         if (target instanceof DrainTarget.OfService named) {
@@ -47,7 +47,7 @@ record SiteDrain(SidecarComponents stages, Service site) {
             }
         }
         Optional<SiteDrain> site = service.filter(
-                        one -> one.section() == ServicesYamlSection.HTTP && hasEdgeFile(stages.settings()))
+                        one -> one.section() == RegistrySection.HTTP && hasEdgeFile(stages.settings()))
                 .map(one -> new SiteDrain(stages, one));
         if (site.isEmpty() && request.message().isPresent()) {
             throw new DrainRefusedException(
@@ -106,7 +106,7 @@ record SiteDrain(SidecarComponents stages, Service site) {
     }
 
     private static Stream<String> hosts(Service service) {
-        return service.section() != ServicesYamlSection.HTTP
+        return service.section() != RegistrySection.HTTP
                 ? Stream.empty()
                 : service.route()
                         .map(route -> Stream.of(route.host().text()))
@@ -128,7 +128,7 @@ record SiteDrain(SidecarComponents stages, Service site) {
                     .filter(route -> service.route()
                             .filter(own -> own.rule().equals(route.rule()))
                             .isPresent())
-                    .map(AdvertisedRoute::service)
+                    .map(NodeRoute::service)
                     .collect(Collectors.toSet());
             node.routes().stream()
                     .filter(route -> behind.contains(route.service()))

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.sessions.BackendSessionCounter;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
@@ -62,7 +62,7 @@ public final class TraefikDrainProgress {
     }
 
     /** Returns the load of each drained backend that Traefik has a service for; none if its API has never answered. */
-    Map<BackendId, BackendSessionCounter.Busy> busy(SidecarComponents stages) {
+    Map<BackendId, BackendSessionCounter.Busy> busy(Stages stages) {
         Map<BackendId, Drained> drained =
                 poller.running().map(traefik -> drained(stages, traefik)).orElse(Map.of());
         List<TcpConnectionIdleTimes> connections = connections(drained.values());
@@ -81,7 +81,7 @@ public final class TraefikDrainProgress {
 
     /** A stream may outlast another drain, since its client reconnects to another copy. At a closed site it would go on writing. */
     private long streams(
-            SidecarComponents stages, BackendId id, Drained backend, List<TcpConnectionIdleTimes> connections) {
+            Stages stages, BackendId id, Drained backend, List<TcpConnectionIdleTimes> connections) {
         List<TcpConnectionIdleTimes> own = connections.stream()
                 .filter(one -> backend.addresses().containsKey(one.server()))
                 .toList();
@@ -90,16 +90,16 @@ public final class TraefikDrainProgress {
                 .filter(service -> isClosed(stages, service))
                 .flatMap(service -> poller.running()
                         .map(traefik ->
-                                new WebSocketAndGrpcCounter(traefik, stages.traefikMetrics()).among(own, service)))
+                                new OpenStreamCounter(traefik, stages.traefikMetrics()).among(own, service)))
                 .orElse(0L);
     }
 
-    private static boolean isClosed(SidecarComponents stages, Service service) {
+    private static boolean isClosed(Stages stages, Service service) {
         return stages.drains().inForce().closures().containsKey(service.name());
     }
 
     /** Counts the requests that run in this node's containers behind the route. */
-    long running(SidecarComponents stages, DiscoveredRoute route) {
+    long running(Stages stages, DiscoveredRoute route) {
         return poller.running()
                 .map(traefik -> labelled(route, false, stages, traefik))
                 .map(containers -> running(containers, connections(List.of(containers))))
@@ -133,13 +133,13 @@ public final class TraefikDrainProgress {
     }
 
     /** Returns the URLs of this node's containers behind the route. */
-    public List<URI> containers(SidecarComponents stages, DiscoveredRoute route) {
+    public List<URI> containers(Stages stages, DiscoveredRoute route) {
         return poller.running().stream()
                 .flatMap(traefik -> servers(routersOf(route, stages, traefik), traefik))
                 .toList();
     }
 
-    private Map<BackendId, Drained> drained(SidecarComponents stages, TraefikConfig traefik) {
+    private Map<BackendId, Drained> drained(Stages stages, TraefikConfig traefik) {
         Set<BackendId> ids = stages.drained();
         Set<DrainId> drains =
                 stages.drains().inForce().all().stream().map(Drain::id).collect(Collectors.toSet());
@@ -152,7 +152,7 @@ public final class TraefikDrainProgress {
             Service service = plan.service();
             for (ServerPlan server : plan.servers()) {
                 Backend backend = server.backend();
-                if (service.section() != ServicesYamlSection.HTTP || !ids.contains(backend.id())) {
+                if (service.section() != RegistrySection.HTTP || !ids.contains(backend.id())) {
                     continue;
                 }
                 if (service.route().isEmpty()) {
@@ -201,7 +201,7 @@ public final class TraefikDrainProgress {
 
     /** Describes this node's container behind a route. Discovery knows whether it gets new requests. */
     private static Drained labelled(
-            DiscoveredRoute route, boolean wholeHost, SidecarComponents stages, TraefikConfig traefik) {
+            DiscoveredRoute route, boolean wholeHost, Stages stages, TraefikConfig traefik) {
         Stream<Router> ofHost = traefik.http().routers().values().stream()
                 .filter(router -> wholeHost
                         && !router.isOwn()
@@ -216,7 +216,7 @@ public final class TraefikDrainProgress {
         return new Drained(false, addresses);
     }
 
-    private static Stream<Router> routersOf(DiscoveredRoute route, SidecarComponents stages, TraefikConfig traefik) {
+    private static Stream<Router> routersOf(DiscoveredRoute route, Stages stages, TraefikConfig traefik) {
         return stages.discovery().view().own().stream()
                 .flatMap(offers -> offers.routes().stream())
                 .filter(offered -> offered.host().equals(route.host())

@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingHeaders;
+import org.bolabaden.outrider.config.registry.routes.HopHeaders;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.peers.ProbeRequestCountExchange;
 import org.bolabaden.outrider.health.probe.FailureReason;
@@ -55,7 +55,7 @@ public final class HealthCheckCounter {
                         .map(FailureReason::kind)
                         .filter(FailureReason.Kind.RESPONSE_TIMEOUT::equals)
                         .isPresent()
-                : result.status() != NodeForwardingHeaders.ABSENT;
+                : result.status() != HopHeaders.ABSENT;
     }
 
     /** Takes a request that went through one of this node's proxies, which has counted it like a visitor's. */

@@ -10,8 +10,8 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.haproxy.traffic.HaproxyRequestCounter;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingHeaders;
+import org.bolabaden.outrider.config.registry.RegistrySection;
+import org.bolabaden.outrider.config.registry.routes.HopHeaders;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.traefik.TraefikMetricsExporter;
@@ -95,7 +95,7 @@ public final class RequestCounter implements MetricsWriter.Source {
                         totals.getOrDefault(service.name(), RequestCounts.NONE),
                         inputs.checks().failures(service.name()),
                         Optional.ofNullable(haproxy.get(service.name())),
-                        traefik && service.section() == ServicesYamlSection.HTTP))
+                        traefik && service.section() == RegistrySection.HTTP))
                 .toList();
     }
 
@@ -117,6 +117,6 @@ public final class RequestCounter implements MetricsWriter.Source {
                 .filter(backend -> !backend.local())
                 .flatMap(backend -> inputs.lastCheck().apply(backend.id()).stream())
                 .noneMatch(result ->
-                        result.passed() || (result.status() != 0 && result.status() != NodeForwardingHeaders.ABSENT));
+                        result.passed() || (result.status() != 0 && result.status() != HopHeaders.ABSENT));
     }
 }

@@ -20,7 +20,7 @@ import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostName;
-import org.bolabaden.outrider.support.names.HostNameOrWildcard;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /** Tells for which service, and in which role, Traefik has counted a series of requests. Pure. */
 final class TraefikMetricToServiceMapper {
@@ -107,7 +107,7 @@ final class TraefikMetricToServiceMapper {
 
     private Optional<ServiceName> writtenSite(Rule rule) {
         return hosts(rule)
-                .map(HostNameOrWildcard::text)
+                .map(ClaimedHost::text)
                 .flatMap(host -> written.stream()
                         .filter(site -> site.host().takes(host)
                                 && site.covers(rule.examplePath(host).orElse("/")))
@@ -118,15 +118,15 @@ final class TraefikMetricToServiceMapper {
     }
 
     /** A router that also takes hosts which are no services counts for none. */
-    private Stream<HostNameOrWildcard> hosts(Rule rule) {
-        List<HostNameOrWildcard> patterns = HostPatterns.in(rule);
+    private Stream<ClaimedHost> hosts(Rule rule) {
+        List<ClaimedHost> patterns = HostPatterns.in(rule);
         if (rule.takesUnnamedHosts()
                 && (patterns.isEmpty() || !patterns.stream().allMatch(rules::hasEntry))) {
             return Stream.empty();
         }
         Stream<String> names = Stream.concat(
                 rule.matchers().flatMap(matcher -> matcher.hosts().stream()), HostPatterns.apexes(rule, patterns));
-        return Stream.concat(patterns.stream(), names.map(HostNameOrWildcard::new));
+        return Stream.concat(patterns.stream(), names.map(ClaimedHost::new));
     }
 
     /** Returns the service under which the requests for this one's container are counted. */

@@ -24,9 +24,9 @@ public record PathWritableByOtherUsers(Path at, String who, String remedy) {
      * @param trusted the groups that may write
      */
     public static Optional<PathWritableByOtherUsers> of(
-            Optional<FileOwnerAndMode> itself, List<FileOwnerAndMode> above, Set<Integer> trusted) {
+            Optional<FileOwnership> itself, List<FileOwnership> above, Set<Integer> trusted) {
         // In a sticky directory, other users cannot replace a file, but they can create one that is missing.
-        Stream<FileOwnerAndMode> missing =
+        Stream<FileOwnership> missing =
                 itself.isPresent() ? Stream.empty() : above.stream().limit(1);
         return Stream.of(itself.stream(), missing, above.stream().filter(directory -> !directory.isSticky()))
                 .flatMap(some -> some)
@@ -34,7 +34,7 @@ public record PathWritableByOtherUsers(Path at, String who, String remedy) {
                 .findFirst();
     }
 
-    private static Optional<PathWritableByOtherUsers> of(FileOwnerAndMode found, Set<Integer> trusted) {
+    private static Optional<PathWritableByOtherUsers> of(FileOwnership found, Set<Integer> trusted) {
         if (found.isWrittenByOthers()) {
             return Optional.of(new PathWritableByOtherUsers(found.path(), EVERYBODY, "chmod o-w " + found.path()));
         }
@@ -45,8 +45,8 @@ public record PathWritableByOtherUsers(Path at, String who, String remedy) {
     }
 
     /** Returns whether every user of this machine can connect to the socket. */
-    public static boolean isForEverybody(Optional<FileOwnerAndMode> socket, List<FileOwnerAndMode> above) {
-        return socket.filter(FileOwnerAndMode::isWrittenByOthers).isPresent()
-                && above.stream().allMatch(FileOwnerAndMode::isPassedByOthers);
+    public static boolean isForEverybody(Optional<FileOwnership> socket, List<FileOwnership> above) {
+        return socket.filter(FileOwnership::isWrittenByOthers).isPresent()
+                && above.stream().allMatch(FileOwnership::isPassedByOthers);
     }
 }

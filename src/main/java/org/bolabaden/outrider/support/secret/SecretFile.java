@@ -100,10 +100,10 @@ public final class SecretFile {
     /** Returns whether every user of this machine can read the file, given its mode and the directories above it. */
     public static boolean isExposed(Path file) {
         try {
-            return FileOwnerAndMode.of(file)
-                            .filter(FileOwnerAndMode::isReadByOthers)
+            return FileOwnership.of(file)
+                            .filter(FileOwnership::isReadByOthers)
                             .isPresent()
-                    && FileOwnerAndMode.above(file.toRealPath()).stream().allMatch(FileOwnerAndMode::isPassedByOthers);
+                    && FileOwnership.above(file.toRealPath()).stream().allMatch(FileOwnership::isPassedByOthers);
         } catch (IOException notThere) {
             return false;
         }

@@ -6,16 +6,16 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
+import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
 import org.bolabaden.outrider.fleet.certificates.CertificateOrigin;
 import org.junit.jupiter.api.Test;
 
 class CertificateRankingTest {
     static final Instant NOW = Instant.parse("2027-03-01T00:00:00Z");
-    private static final CertificateDomains SHOP = CertificateDomains.of("shop.example.org");
+    private static final CertificateNames SHOP = CertificateNames.of("shop.example.org");
 
-    static CertificateMetadata certificate(CertificateDomains names, int fromDay, int toDay, char fingerprint) {
+    static CertificateMetadata certificate(CertificateNames names, int fromDay, int toDay, char fingerprint) {
         return new CertificateMetadata(
                 names,
                 NOW.plus(Duration.ofDays(fromDay)),
@@ -55,7 +55,7 @@ class CertificateRankingTest {
 
     @Test
     void aWildcardCoversExactlyOneLabel() {
-        CertificateDomains wild = CertificateDomains.of("*.Example.org");
+        CertificateNames wild = CertificateNames.of("*.Example.org");
 
         assertThat(List.of("a.example.org", "A.EXAMPLE.org", "*.example.org", "example.org", "a.b.example.org"))
                 .filteredOn(wild::covers)

@@ -7,12 +7,12 @@ import static org.bolabaden.outrider.apply.certificates.CertificateRankingTest.c
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
+import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
 import org.junit.jupiter.api.Test;
 
 class CertificateRetentionPolicyTest {
-    private static final CertificateDomains SHOP = CertificateDomains.of("shop.example.org");
+    private static final CertificateNames SHOP = CertificateNames.of("shop.example.org");
 
     private static List<CertificateMetadata> served(CertificateMetadata... all) {
         return Stream.of(all)
@@ -22,7 +22,7 @@ class CertificateRetentionPolicyTest {
 
     @Test
     void anExpiredCertificateDoesNotHideAValidWildcard() {
-        CertificateMetadata wild = certificate(CertificateDomains.of("*.example.org"), -60, 30, 'a');
+        CertificateMetadata wild = certificate(CertificateNames.of("*.example.org"), -60, 30, 'a');
 
         assertThat(served(certificate(SHOP, -8, -1, 'b'), wild)).containsExactly(wild);
     }
@@ -31,14 +31,14 @@ class CertificateRetentionPolicyTest {
     void anExpiredWildcardDoesNotHideAValidCertificate() {
         CertificateMetadata exact = certificate(SHOP, -60, 30, 'a');
 
-        assertThat(served(certificate(CertificateDomains.of("*.example.org"), -8, -1, 'b'), exact))
+        assertThat(served(certificate(CertificateNames.of("*.example.org"), -8, -1, 'b'), exact))
                 .containsExactly(exact);
     }
 
     @Test
     void aCertificateWithOneMoreNameReplacesTheOlderOne() {
         CertificateMetadata expanded =
-                certificate(CertificateDomains.of("shop.example.org", "www.example.org"), -1, 89, 'a');
+                certificate(CertificateNames.of("shop.example.org", "www.example.org"), -1, 89, 'a');
 
         assertThat(served(certificate(SHOP, -30, 60, 'b'), expanded)).containsExactly(expanded);
     }

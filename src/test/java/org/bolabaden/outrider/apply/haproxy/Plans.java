@@ -18,10 +18,10 @@ import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.BackendAction;
 import org.bolabaden.outrider.config.registry.BalanceAlgorithm;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.Site;
 import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
-import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
+import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.Percent;
@@ -46,7 +46,7 @@ public final class Plans {
 
     private final Map<ServiceName, List<ServerPlan>> services = new LinkedHashMap<>();
     private final Set<ServiceName> exclusive = new HashSet<>();
-    private ServicesYamlSection section = ServicesYamlSection.TCP;
+    private RegistrySection section = RegistrySection.TCP;
     private ActionChoices choices = ActionChoices.NONE;
     private ServiceName service;
 
@@ -88,7 +88,7 @@ public final class Plans {
     }
 
     public Plans http() {
-        section = ServicesYamlSection.HTTP;
+        section = RegistrySection.HTTP;
         return this;
     }
 
@@ -186,7 +186,7 @@ public final class Plans {
                 false,
                 Weight.DEFAULT,
                 url,
-                org.bolabaden.outrider.config.registry.UpstreamTls.DEFAULT,
+                org.bolabaden.outrider.config.registry.BackendTls.DEFAULT,
                 CHECK);
     }
 
@@ -212,7 +212,7 @@ public final class Plans {
                 name,
                 section,
                 List.of(),
-                section == ServicesYamlSection.TCP ? OptionalInt.of(6379) : OptionalInt.empty(),
+                section == RegistrySection.TCP ? OptionalInt.of(6379) : OptionalInt.empty(),
                 BalanceAlgorithm.ROUNDROBIN,
                 Optional.empty(),
                 Optional.empty(),
@@ -224,7 +224,7 @@ public final class Plans {
                 Optional.empty(),
                 Optional.empty(),
                 Site.PLAIN,
-                ReplicaTrafficPolicy.UNSAID,
+                CopyPolicy.UNSAID,
                 Optional.empty(),
                 false,
                 Optional.empty(),

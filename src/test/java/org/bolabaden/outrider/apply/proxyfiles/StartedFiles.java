@@ -3,7 +3,7 @@ package org.bolabaden.outrider.apply.proxyfiles;
 /** One running writer of the proxies' files, for the tests that only hand it files. */
 public final class StartedFiles {
 
-    public static final RouterAndCertificateWriter WRITER = new RouterAndCertificateWriter(event -> {});
+    public static final ProxyFileWriter WRITER = new ProxyFileWriter(event -> {});
 
     static {
         WRITER.start();

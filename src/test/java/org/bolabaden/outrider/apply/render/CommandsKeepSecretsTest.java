@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.bolabaden.outrider.apply.render.check.CandidateConfigFile;
+import org.bolabaden.outrider.apply.render.check.CandidateOutput;
 import org.bolabaden.outrider.apply.render.check.MissingExecutableCheck;
 import org.bolabaden.outrider.apply.render.check.ValidateCommand;
 import org.bolabaden.outrider.apply.render.check.ValidateResult;
@@ -50,7 +50,7 @@ class CommandsKeepSecretsTest {
                 template(List.of("sh", "-c", "echo line 2 is wrong; cat $OUTRIDER_CANDIDATE; exit 3"), List.of());
 
         ValidateResult verdict = new ValidateCommand(commands, Duration.ofSeconds(30))
-                .begin(new CandidateConfigFile(template, file, TEXT))
+                .begin(new CandidateOutput(template, file, TEXT))
                 .join();
 
         assertThat(verdict)

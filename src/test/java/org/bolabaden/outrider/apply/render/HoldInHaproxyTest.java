@@ -17,8 +17,8 @@ import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.apply.haproxy.sessions.HoldTable;
 import org.bolabaden.outrider.apply.render.model.HopModel;
 import org.bolabaden.outrider.apply.render.model.OneAtATimeModel;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingBackendNames;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingHeaders;
+import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
+import org.bolabaden.outrider.config.registry.routes.HopHeaders;
 import org.bolabaden.outrider.endtoend.rig.HttpMessage;
 import org.bolabaden.outrider.health.drain.SiteHold;
 import org.bolabaden.outrider.support.process.FreePorts;
@@ -97,7 +97,7 @@ class HoldInHaproxyTest {
         opened.add(socket);
         socket.setSoTimeout(60_000);
         String to = "%s/%s/%s/%d/1000/%s/127.0.0.1/%d"
-                .formatted(key, NodeForwardingBackendNames.HOLD, HOLD, in(limit).getEpochSecond(), server, traefik);
+                .formatted(key, HopBackendNames.HOLD, HOLD, in(limit).getEpochSecond(), server, traefik);
         new HttpMessage(
                         "POST / HTTP/1.1",
                         Map.of(
@@ -105,7 +105,7 @@ class HoldInHaproxyTest {
                                 "shop.test",
                                 "X-Forwarded-For",
                                 "10.8.0.50, " + VISITOR,
-                                NodeForwardingBackendNames.HEADER,
+                                HopBackendNames.HEADER,
                                 to),
                         "an order")
                 .writeTo(socket.getOutputStream());
@@ -145,7 +145,7 @@ class HoldInHaproxyTest {
         assertThat(answer(client).headers())
                 .containsEntry("visitor", VISITOR)
                 .containsEntry("chain", "10.8.0.50")
-                .containsEntry("mark", NodeForwardingHeaders.RELEASED)
+                .containsEntry("mark", HopHeaders.RELEASED)
                 .doesNotContainKey("to");
         assertThat(answer(send(KEY, LONG, "http:h2")).header("version")).isEqualTo("2");
         assertThat(table.counts(HOLD).longest()).isPositive();

@@ -21,9 +21,9 @@ import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.apply.render.model.HopModel;
 import org.bolabaden.outrider.apply.render.model.OneAtATimeModel;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingBackendNames;
+import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
 import org.bolabaden.outrider.endtoend.rig.HttpMessage;
-import org.bolabaden.outrider.fleet.discovery.passthrough.ActiveStandbySniRelay;
+import org.bolabaden.outrider.fleet.discovery.passthrough.OneAtATimeRelay;
 import org.bolabaden.outrider.support.process.FreePorts;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -225,7 +225,7 @@ class HopInHaproxyTest {
 
         for (String node : List.of("birch", "birch", "alder", "alder")) {
             assertThat(answerAt(RELAYS.get(node), "PROXY TCP4 " + VISITOR + " 10.8.0.1 5000 443\r\n" + request))
-                    .contains("visitor: " + (node.equals("alder") ? ActiveStandbySniRelay.RETURNED : VISITOR))
+                    .contains("visitor: " + (node.equals("alder") ? OneAtATimeRelay.RETURNED : VISITOR))
                     .endsWith(node);
             String upgrade =
                     "Connection: Upgrade\r\nUpgrade: WebSocket\r\nSec-WebSocket-Key: b3V0cmlkZXIncyBub25jZQ==\r\nX-Forwarded-For: %s\r\nX-Outrider-To: %s/%s:%s:http/%s\r\n";
@@ -318,8 +318,8 @@ class HopInHaproxyTest {
                 "shop.test",
                 "X-Forwarded-For",
                 VISITOR,
-                NodeForwardingBackendNames.HEADER,
-                NodeForwardingBackendNames.request(KEY, NODE, backend)));
+                HopBackendNames.HEADER,
+                HopBackendNames.request(KEY, NODE, backend)));
         headers.putAll(more);
         new HttpMessage(method + " / HTTP/1.1", headers, "").writeTo(socket.getOutputStream());
     }

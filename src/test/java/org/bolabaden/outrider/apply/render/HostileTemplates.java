@@ -10,7 +10,7 @@ import org.bolabaden.outrider.apply.render.engine.Renderer;
 import org.bolabaden.outrider.apply.render.engine.TemplateException;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.apply.render.model.TestModels;
-import org.bolabaden.outrider.apply.render.store.RenderedFileStateCodec;
+import org.bolabaden.outrider.apply.render.store.OutputStateCodec;
 import org.bolabaden.outrider.fuzz.JsonGrammar;
 import org.bolabaden.outrider.fuzz.LinesGrammar;
 import org.bolabaden.outrider.fuzz.Reading;
@@ -44,7 +44,7 @@ public final class HostileTemplates {
                         .by(new LinesGrammar(0, "{")),
                 Target.refusing("output-record", IOException.class, input -> {
                             Path file = Files.write(directory.resolve("record.json"), input);
-                            RenderedFileStateCodec.read(file);
+                            OutputStateCodec.read(file);
                             return Reading.taken();
                         })
                         .by(new JsonGrammar()));

@@ -21,7 +21,7 @@ import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.apply.render.model.HopModel;
 import org.bolabaden.outrider.apply.render.model.OneAtATimeModel;
 import org.bolabaden.outrider.blackbox.Pki;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingBackendNames;
+import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
 import org.bolabaden.outrider.endtoend.rig.HttpMessage;
 import org.bolabaden.outrider.support.process.FreePorts;
 import org.junit.jupiter.api.AfterAll;
@@ -142,7 +142,7 @@ class Http2HopInHaproxyTest {
         send(
                 client,
                 "/large",
-                Map.of(NodeForwardingBackendNames.HEADER, NodeForwardingBackendNames.request(KEY, NODE, POOL)));
+                Map.of(HopBackendNames.HEADER, HopBackendNames.request(KEY, NODE, POOL)));
         for (int status : List.of(502, 200)) {
             Socket server = accept();
             readUpTo(server, "\r\n\r\n");
@@ -160,8 +160,8 @@ class Http2HopInHaproxyTest {
                 "%s /large HTTP/1.1\r\nHost: shop.test\r\nX-Forwarded-For: 203.0.113.200\r\n%s: %s\r\n%s\r\n\r\n"
                         .formatted(
                                 method,
-                                NodeForwardingBackendNames.HEADER,
-                                NodeForwardingBackendNames.request(KEY, NODE, NODE),
+                                HopBackendNames.HEADER,
+                                HopBackendNames.request(KEY, NODE, NODE),
                                 headers));
         Socket server = accept();
         readUpTo(server, "\r\n\r\n");
@@ -251,7 +251,7 @@ class Http2HopInHaproxyTest {
     private static void send(Socket socket, String path, Map<String, String> more) throws IOException {
         Map<String, String> headers = new HashMap<>(more);
         headers.putAll(Map.of("Host", "shop.test", "X-Forwarded-For", "203.0.113.200"));
-        headers.putIfAbsent(NodeForwardingBackendNames.HEADER, NodeForwardingBackendNames.request(KEY, NODE, NODE));
+        headers.putIfAbsent(HopBackendNames.HEADER, HopBackendNames.request(KEY, NODE, NODE));
         new HttpMessage("GET " + path + " HTTP/1.1", headers, "").writeTo(socket.getOutputStream());
     }
 

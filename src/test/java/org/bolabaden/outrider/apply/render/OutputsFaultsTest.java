@@ -9,8 +9,8 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
-import org.bolabaden.outrider.apply.render.RenderedFileStatus.State;
-import org.bolabaden.outrider.apply.render.check.CandidateConfigFile;
+import org.bolabaden.outrider.apply.render.OutputStatus.State;
+import org.bolabaden.outrider.apply.render.check.CandidateOutput;
 import org.bolabaden.outrider.apply.render.check.ValidateCommand;
 import org.bolabaden.outrider.apply.render.model.TestModels;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
@@ -37,7 +37,7 @@ class OutputsFaultsTest {
         Template missing = node.template("gone/a.cfg", OutputsFixture.SOURCE);
         Template good = node.template("b.cfg", OutputsFixture.SOURCE);
 
-        assertThat(node.all()).extracting(RenderedFileStatus::state).containsExactly(State.FAILED, State.LIVE);
+        assertThat(node.all()).extracting(OutputStatus::state).containsExactly(State.FAILED, State.LIVE);
 
         assertThat(good.output()).exists();
         assertThat(node.reason("output_not_written"))
@@ -61,7 +61,7 @@ class OutputsFaultsTest {
             Files.writeString(Path.of(template.input()), "#".repeat(20_000));
             node.model = TestModels.model(50, "redis");
 
-            assertThat(node.all()).extracting(RenderedFileStatus::state).containsExactly(State.FAILED, State.LIVE);
+            assertThat(node.all()).extracting(OutputStatus::state).containsExactly(State.FAILED, State.LIVE);
 
             assertThat(template.output()).hasContent("backend redis\n weight 100");
             assertThat(other.output()).hasContent("backend redis\n weight 50");
@@ -209,7 +209,7 @@ class OutputsFaultsTest {
         Template bad = node.template("traefik/a.yaml", "bad");
         Template good = node.template("traefik/b.yaml", OutputsFixture.SOURCE);
 
-        assertThat(node.all()).extracting(RenderedFileStatus::state).containsExactly(State.REJECTED, State.LIVE);
+        assertThat(node.all()).extracting(OutputStatus::state).containsExactly(State.REJECTED, State.LIVE);
 
         assertThat(bad.output()).doesNotExist();
         assertThat(good.output()).exists();
@@ -228,7 +228,7 @@ class OutputsFaultsTest {
         node.apply();
 
         assertThat(node.checked).singleElement().satisfies(candidates -> {
-            assertThat(candidates).extracting(CandidateConfigFile::template).containsExactly(user, builtin);
+            assertThat(candidates).extracting(CandidateOutput::template).containsExactly(user, builtin);
             assertThat(candidates.getLast().file()).isEqualTo(builtin.output());
         });
     }

@@ -10,13 +10,13 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import org.bolabaden.outrider.apply.render.check.CandidateConfigFile;
-import org.bolabaden.outrider.apply.render.check.RenderedConfigCheck;
+import org.bolabaden.outrider.apply.render.check.CandidateOutput;
+import org.bolabaden.outrider.apply.render.check.OutputCheck;
 import org.bolabaden.outrider.apply.render.engine.RenderLimits;
 import org.bolabaden.outrider.apply.render.engine.Renderer;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.apply.render.model.TestModels;
-import org.bolabaden.outrider.apply.render.store.RenderedFileStateStore;
+import org.bolabaden.outrider.apply.render.store.OutputStateStore;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.support.cause.Cause;
@@ -33,9 +33,9 @@ final class OutputsFixture {
     final Path stateDir;
     final List<Event> events = new ArrayList<>();
     final List<Template> reloaded = new ArrayList<>();
-    final List<List<CandidateConfigFile>> checked = new ArrayList<>();
+    final List<List<CandidateOutput>> checked = new ArrayList<>();
     final List<Template> templates = new ArrayList<>();
-    final Map<ProxyKind, RenderedConfigCheck> checks = new EnumMap<>(ProxyKind.class);
+    final Map<ProxyKind, OutputCheck> checks = new EnumMap<>(ProxyKind.class);
     final SimpleMeterRegistry meters = new SimpleMeterRegistry();
     ReloadStrategy.Outcome outcome = new ReloadStrategy.Outcome.Live(Duration.ofMillis(7));
     boolean crash;
@@ -63,7 +63,7 @@ final class OutputsFixture {
     RenderLimits rendering = RenderLimits.DEFAULT;
     TemplateModel model = TestModels.model(100, "redis");
     private ProcessRunner commands = new ProcessRunner();
-    private ConfigFileUpdater outputs;
+    private OutputUpdater outputs;
     private volatile Runnable judged = () -> {};
 
     OutputsFixture(Path directory) throws IOException {
@@ -75,7 +75,7 @@ final class OutputsFixture {
         restart();
     }
 
-    private List<String> check(List<CandidateConfigFile> candidates) {
+    private List<String> check(List<CandidateOutput> candidates) {
         checked.add(candidates);
         return problems;
     }
@@ -84,9 +84,9 @@ final class OutputsFixture {
     void restart() {
         commands.close();
         commands = new ProcessRunner();
-        outputs = new ConfigFileUpdater(
+        outputs = new OutputUpdater(
                 new Renderer(rendering),
-                new RenderedFileStateStore(stateDir, events::add, () -> now),
+                new OutputStateStore(stateDir, events::add, () -> now),
                 checks,
                 Map.of(ProxyKind.HAPROXY, haproxy, ProxyKind.TRAEFIK, this::reload, ProxyKind.OTHER, this::reload),
                 commands,
@@ -121,12 +121,12 @@ final class OutputsFixture {
         return template;
     }
 
-    RenderedFileStatus apply() {
+    OutputStatus apply() {
         return all().getFirst();
     }
 
-    List<RenderedFileStatus> all() {
-        return outputs.apply(templates, template -> model, ConfigFileUpdater.Mode.NORMAL);
+    List<OutputStatus> all() {
+        return outputs.apply(templates, template -> model, OutputUpdater.Mode.NORMAL);
     }
 
     /** What a round that breaks off would be blamed on. */
@@ -138,8 +138,8 @@ final class OutputsFixture {
         return outputs.causes(now);
     }
 
-    RenderedFileStatus force() {
-        return outputs.apply(templates, template -> model, ConfigFileUpdater.Mode.FORCE)
+    OutputStatus force() {
+        return outputs.apply(templates, template -> model, OutputUpdater.Mode.FORCE)
                 .getFirst();
     }
 
@@ -177,7 +177,7 @@ final class OutputsFixture {
     }
 
     List<Path> history(Template template) {
-        return new RenderedFileStateStore(stateDir, events::add, () -> now).history(template.output());
+        return new OutputStateStore(stateDir, events::add, () -> now).history(template.output());
     }
 
     void later(Duration time) {

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.render.RenderedFileStatus.State;
+import org.bolabaden.outrider.apply.render.OutputStatus.State;
 import org.bolabaden.outrider.apply.render.model.TestModels;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.junit.jupiter.api.AfterEach;
@@ -54,7 +54,7 @@ class OutputsJudgesTest {
         return Files.exists(calls) ? Files.readAllLines(calls).size() : 0;
     }
 
-    private RenderedFileStatus judged() {
+    private OutputStatus judged() {
         node.apply();
         node.awaitJudges();
         return node.apply();
@@ -71,9 +71,9 @@ class OutputsJudgesTest {
         Template slow = judgedOnGo();
         Template other = node.template("b.cfg", OutputsFixture.SOURCE);
 
-        assertThat(node.all()).extracting(RenderedFileStatus::state).containsExactly(State.CHECKING, State.LIVE);
+        assertThat(node.all()).extracting(OutputStatus::state).containsExactly(State.CHECKING, State.LIVE);
         node.model = TestModels.model(50, "redis");
-        assertThat(node.all()).extracting(RenderedFileStatus::state).containsExactly(State.CHECKING, State.LIVE);
+        assertThat(node.all()).extracting(OutputStatus::state).containsExactly(State.CHECKING, State.LIVE);
 
         assertThat(other.output()).hasContent("backend redis\n weight 50");
         assertThat(slow.output()).doesNotExist();

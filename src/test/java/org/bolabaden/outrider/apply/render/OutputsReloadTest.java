@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.bolabaden.outrider.apply.render.ReloadStrategy.Outcome;
-import org.bolabaden.outrider.apply.render.RenderedFileStatus.State;
+import org.bolabaden.outrider.apply.render.OutputStatus.State;
 import org.bolabaden.outrider.apply.render.model.TestModels;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.support.cause.Cause;
@@ -68,7 +68,7 @@ class OutputsReloadTest {
         Template other = node.template("c.conf", OutputsFixture.SOURCE, List.of(), List.of("kick", "hard"));
         node.template("traefik/d.yaml", OutputsFixture.SOURCE);
 
-        assertThat(node.all()).extracting(RenderedFileStatus::state).containsOnly(State.LIVE);
+        assertThat(node.all()).extracting(OutputStatus::state).containsOnly(State.LIVE);
 
         assertThat(node.reloaded).containsExactly(one, other);
         node.model = TestModels.model(50, "redis");
@@ -85,9 +85,9 @@ class OutputsReloadTest {
         node.outcome = new Outcome.Failed("cannot bind :80");
         node.model = TestModels.model(100, "redis", "mail");
 
-        List<RenderedFileStatus> statuses = node.all();
+        List<OutputStatus> statuses = node.all();
 
-        assertThat(statuses).extracting(RenderedFileStatus::state).containsOnly(State.FAILED);
+        assertThat(statuses).extracting(OutputStatus::state).containsOnly(State.FAILED);
         assertThat(a.output()).hasContent("backend redis\n weight 100");
         assertThat(b.output()).hasContent("# b\nbackend redis\n weight 100");
         String reason = node.reason("reload_failed");
@@ -211,7 +211,7 @@ class OutputsReloadTest {
         node.outcome = new Outcome.Idle("no master_socket is configured", true);
         node.model = TestModels.model(100, "redis", "mail");
 
-        RenderedFileStatus status = node.apply();
+        OutputStatus status = node.apply();
         assertThat(status.state()).isEqualTo(State.PENDING);
         assertThat(status.reason().orElseThrow()).contains("no master_socket is configured", "reload the proxy");
         node.model = TestModels.model(50, "redis", "mail");
@@ -249,7 +249,7 @@ class OutputsReloadTest {
         node.missing =
                 List.of("frontend fe:redis", "backend redis", "backend 3", "backend 4", "backend 5", "backend 6");
 
-        RenderedFileStatus status = node.apply();
+        OutputStatus status = node.apply();
         assertThat(status.state()).isEqualTo(State.PENDING);
         assertThat(status.reason().orElseThrow())
                 .isEqualTo(template.output()
@@ -376,7 +376,7 @@ class OutputsReloadTest {
         Template withCommand = node.template("a.cfg", "{nothing}", List.of(), List.of("kick"));
         node.template("b.cfg", OutputsFixture.SOURCE);
 
-        assertThat(node.all()).extracting(RenderedFileStatus::state).containsExactly(State.REJECTED, State.LIVE);
+        assertThat(node.all()).extracting(OutputStatus::state).containsExactly(State.REJECTED, State.LIVE);
 
         assertThat(node.reloaded).containsExactly(withCommand);
     }
@@ -395,7 +395,7 @@ class OutputsReloadTest {
         node.later(Duration.ofSeconds(9));
         node.model = TestModels.model(60, "redis", "mail");
         node.reloaded.clear();
-        assertThat(node.all()).extracting(RenderedFileStatus::state).containsExactly(State.LIVE, State.FAILED);
+        assertThat(node.all()).extracting(OutputStatus::state).containsExactly(State.LIVE, State.FAILED);
 
         assertThat(states.output()).hasContent(" 60 60");
         assertThat(structure.output()).hasContent("redis");

@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.bolabaden.outrider.apply.render.RenderedFileStatus.State;
+import org.bolabaden.outrider.apply.render.OutputStatus.State;
 import org.bolabaden.outrider.apply.render.engine.RenderLimits;
 import org.bolabaden.outrider.apply.render.model.HopModel;
 import org.bolabaden.outrider.apply.render.model.MaintenancePagesModel;
@@ -55,9 +55,9 @@ class OutputsRunawayTest {
         Files.writeString(Path.of(bad.input()), RUNAWAY);
         node.model = TestModels.model(50, "redis");
 
-        List<RenderedFileStatus> statuses = node.all();
+        List<OutputStatus> statuses = node.all();
 
-        assertThat(statuses).extracting(RenderedFileStatus::state).containsExactly(State.REJECTED, State.LIVE);
+        assertThat(statuses).extracting(OutputStatus::state).containsExactly(State.REJECTED, State.LIVE);
         assertThat(bad.output()).hasContent("backend redis\n weight 100");
         assertThat(good.output()).hasContent("backend redis\n weight 50");
         assertThat(node.reason("output_rejected"))

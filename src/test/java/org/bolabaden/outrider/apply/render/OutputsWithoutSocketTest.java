@@ -143,12 +143,12 @@ class OutputsWithoutSocketTest {
         node.outcome = new ReloadStrategy.Outcome.Failed("haproxy.service is not active");
         plan("node2", "node1:2, node2:2", "");
 
-        assertThat(node.apply().state()).isEqualTo(RenderedFileStatus.State.PENDING);
+        assertThat(node.apply().state()).isEqualTo(OutputStatus.State.PENDING);
         assertThat(template.output()).content().startsWith("redis: node2");
 
         node.outcome = new ReloadStrategy.Outcome.Live(Duration.ZERO);
         assertThat(reloadsAfter(10)).isEqualTo(2);
-        assertThat(node.apply().state()).isEqualTo(RenderedFileStatus.State.LIVE);
+        assertThat(node.apply().state()).isEqualTo(OutputStatus.State.LIVE);
     }
 
     @Test

@@ -5,10 +5,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Map;
-import org.bolabaden.outrider.apply.render.check.RenderedConfigCheck;
+import org.bolabaden.outrider.apply.render.check.OutputCheck;
 import org.bolabaden.outrider.apply.render.engine.RenderLimits;
 import org.bolabaden.outrider.apply.render.engine.Renderer;
-import org.bolabaden.outrider.apply.render.store.RenderedFileStateStore;
+import org.bolabaden.outrider.apply.render.store.OutputStateStore;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.process.ProcessRunner;
@@ -25,16 +25,16 @@ public final class SimulatedOutputs {
     private SimulatedOutputs() {}
 
     /** Outputs whose memory is in that directory. */
-    public static ConfigFileUpdater of(
+    public static OutputUpdater of(
             Path memory,
-            Map<ProxyKind, RenderedConfigCheck> checks,
+            Map<ProxyKind, OutputCheck> checks,
             Map<ProxyKind, ReloadStrategy> reloads,
             ProcessRunner commands,
             EventSink events,
             InstantSource clock) {
-        return new ConfigFileUpdater(
+        return new OutputUpdater(
                 RENDERER,
-                new RenderedFileStateStore(memory, events, clock),
+                new OutputStateStore(memory, events, clock),
                 checks,
                 reloads,
                 commands,

@@ -73,7 +73,7 @@ class CatchAllShadowingExplainerTest {
                                 Drains.NONE,
                                 Instant.EPOCH))
                 .plan();
-        PolledRouterCoexistenceRulesProvider traefik = PolledRouterCoexistenceRulesProvider.asked(node);
+        LiveRouterPlanner traefik = LiveRouterPlanner.asked(node);
         Template only = node.templates().getFirst();
         rendered = new Renderer()
                 .render(

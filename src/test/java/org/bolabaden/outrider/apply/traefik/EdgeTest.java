@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLSocket;
 import org.bolabaden.outrider.apply.traefik.Renderings.ServiceBuilder;
-import org.bolabaden.outrider.config.registry.UpstreamTls;
+import org.bolabaden.outrider.config.registry.BackendTls;
 import org.bolabaden.outrider.fleet.traefik.Asking;
 import org.bolabaden.outrider.fleet.traefik.Asking.Answer;
 import org.bolabaden.outrider.fleet.traefik.LoopbackNames;
@@ -189,7 +189,7 @@ class EdgeTest {
     }
 
     private static ServiceBuilder verified(Path authority) {
-        return service(S).tls(new UpstreamTls(Optional.of(authority), Optional.empty()));
+        return service(S).tls(new BackendTls(Optional.of(authority), Optional.empty()));
     }
 
     @Test

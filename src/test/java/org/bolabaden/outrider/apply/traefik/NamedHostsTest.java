@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.render.check.CandidateConfigFile;
+import org.bolabaden.outrider.apply.render.check.CandidateOutput;
 import org.bolabaden.outrider.apply.traefik.check.DynamicConfigurationCheck;
 import org.bolabaden.outrider.config.registry.CachePolicy;
 import org.bolabaden.outrider.config.registry.DiscoveredServices;
@@ -61,7 +61,7 @@ class NamedHostsTest {
         NodeSettings.Template template =
                 new NodeSettings.Template("builtin:traefik-http", Path.of("nowhere", "out.yaml"), List.of(), List.of());
         assertThat(new DynamicConfigurationCheck()
-                        .problems(List.of(new CandidateConfigFile(template, Path.of("nowhere", ".x"), text))))
+                        .problems(List.of(new CandidateOutput(template, Path.of("nowhere", ".x"), text))))
                 .as(text)
                 .isEmpty();
         return Configs.file(text).http().routers();

@@ -18,13 +18,13 @@ import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.BalanceAlgorithm;
 import org.bolabaden.outrider.config.registry.CachePolicy;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
-import org.bolabaden.outrider.config.registry.UpstreamTls;
+import org.bolabaden.outrider.config.registry.RegistrySection;
+import org.bolabaden.outrider.config.registry.BackendTls;
 import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.checks.HttpStatusRanges;
 import org.bolabaden.outrider.config.registry.checks.HttpVersion;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
+import org.bolabaden.outrider.config.registry.routes.HopConfig;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
 import org.bolabaden.outrider.config.registry.values.BackendId;
@@ -33,7 +33,7 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.values.Weight;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.plan.Plan;
-import org.bolabaden.outrider.plan.PoolBalanceAndCheckOptions;
+import org.bolabaden.outrider.plan.PoolOptions;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServerPlans;
 import org.bolabaden.outrider.plan.ServerStateChangeOptions;
@@ -50,7 +50,7 @@ public final class Renderings {
     private Predicate<Backend> held = backend -> false;
     private NodeSettings.Traefik traefik = NodeSettings.Traefik.DEFAULT;
     private Optional<UserTraefikConfiguration> around = Optional.empty();
-    private NodeForwardingConfig forwarding = NodeForwardingConfig.NONE;
+    private HopConfig forwarding = HopConfig.NONE;
 
     private Renderings(String node) {
         this.node = node;
@@ -92,9 +92,9 @@ public final class Renderings {
     /** This node's copy of that site is busy, and shares its visitors. They come back at that edge. */
     public Renderings sharing(String site, String edge) {
         URI url = URI.create(edge);
-        NodeForwardingConfig.Target own =
-                new NodeForwardingConfig.Target(new NodeName(node), EntryPointScheme.HTTPS, url, Endpoint.of(url));
-        forwarding = NodeForwardingConfig.NONE.withWaysBack(Map.of(new ServiceName(site), List.of(own)));
+        HopConfig.Target own =
+                new HopConfig.Target(new NodeName(node), EntryPointScheme.HTTPS, url, Endpoint.of(url));
+        forwarding = HopConfig.NONE.withWaysBack(Map.of(new ServiceName(site), List.of(own)));
         return this;
     }
 
@@ -188,7 +188,7 @@ public final class Renderings {
                         Optional.empty(),
                         Map.of(),
                         false,
-                        new PoolBalanceAndCheckOptions(
+                        new PoolOptions(
                                 !forwarding.waysBack().isEmpty(), false, false, false, false, false, false))));
         RouterCoexistenceRules routers = around.map(
                         others -> RouterCoexistencePlanner.decide(services, traefik, others, List.of())
@@ -238,7 +238,7 @@ public final class Renderings {
         private List<String> aliases = List.of();
         private BalanceAlgorithm balance = BalanceAlgorithm.ROUNDROBIN;
         private Optional<CachePolicy> cache = Optional.empty();
-        private UpstreamTls tls = UpstreamTls.DEFAULT;
+        private BackendTls tls = BackendTls.DEFAULT;
         private Optional<List<String>> middlewares = Optional.empty();
         private HealthCheckDefinition check = http("/_healthz");
 
@@ -274,7 +274,7 @@ public final class Renderings {
             return this;
         }
 
-        public ServiceBuilder tls(UpstreamTls other) {
+        public ServiceBuilder tls(BackendTls other) {
             tls = other;
             return this;
         }
@@ -330,7 +330,7 @@ public final class Renderings {
         public Service build() {
             return new Service(
                     name,
-                    ServicesYamlSection.HTTP,
+                    RegistrySection.HTTP,
                     aliases,
                     OptionalInt.empty(),
                     balance,

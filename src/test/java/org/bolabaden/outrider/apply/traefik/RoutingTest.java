@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.bolabaden.outrider.apply.render.check.CandidateConfigFile;
+import org.bolabaden.outrider.apply.render.check.CandidateOutput;
 import org.bolabaden.outrider.apply.traefik.Renderings.ServiceBuilder;
 import org.bolabaden.outrider.apply.traefik.check.DynamicConfigurationCheck;
 import org.bolabaden.outrider.config.registry.CachePolicy;
@@ -80,7 +80,7 @@ class RoutingTest {
         Template template =
                 new Template("builtin:traefik-http", traefik.provided().resolve("out.yaml"), List.of(), List.of());
         assertThat(new DynamicConfigurationCheck()
-                        .problems(List.of(new CandidateConfigFile(template, template.output(), text))))
+                        .problems(List.of(new CandidateOutput(template, template.output(), text))))
                 .isEmpty();
         String marker = "m" + System.nanoTime();
         traefik.write("out.yaml", text);
@@ -310,7 +310,7 @@ class RoutingTest {
                 new Template("builtin:traefik-http", traefik.provided().resolve("out.yaml"), List.of(), List.of());
 
         assertThat(new DynamicConfigurationCheck()
-                        .problems(List.of(new CandidateConfigFile(template, template.output(), bad))))
+                        .problems(List.of(new CandidateOutput(template, template.output(), bad))))
                 .first()
                 .asString()
                 .contains("unknown key 'healthChek'");

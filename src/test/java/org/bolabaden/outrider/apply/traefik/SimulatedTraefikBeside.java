@@ -3,13 +3,13 @@ package org.bolabaden.outrider.apply.traefik;
 import java.util.Collection;
 import java.util.List;
 import org.bolabaden.outrider.apply.render.model.RouterCoexistenceRules;
-import org.bolabaden.outrider.apply.render.model.RouterCoexistenceRulesProvider;
+import org.bolabaden.outrider.apply.render.model.RouterPlanner;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.traefik.TraefikSnapshot;
 
-/** Plans Outrider's routers as {@link PolledRouterCoexistenceRulesProvider} does, from snapshots that the simulation hands over. */
-public final class SimulatedTraefikBeside implements RouterCoexistenceRulesProvider {
+/** Plans Outrider's routers as {@link LiveRouterPlanner} does, from snapshots that the simulation hands over. */
+public final class SimulatedTraefikBeside implements RouterPlanner {
 
     private UserTraefikConfiguration around = UserTraefikConfiguration.UNKNOWN;
     private List<UserDefinedRouter> guards = List.of();

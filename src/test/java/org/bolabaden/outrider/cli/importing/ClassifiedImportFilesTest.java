@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.bolabaden.outrider.cli.importing.draft.ServicesYamlWriter;
+import org.bolabaden.outrider.cli.importing.draft.ImportedRegistryWriter;
 import org.bolabaden.outrider.cli.importing.traefik.RunningTraefikConfig;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
@@ -26,7 +26,7 @@ public class ClassifiedImportFilesTest {
     private static final Path FILES = Path.of("src/test/resources/corpus/import");
 
     public static String imported(Path name, byte[] bytes) throws ConfigurationException {
-        return ServicesYamlWriter.of(
+        return ImportedRegistryWriter.of(
                 new ServiceImporter("node1", RunningTraefikConfig.NONE)
                         .ofFiles(List.of(SourceFile.of(name, bytes)), Map.of(), ComposeConfigRunner.NONE),
                 Registry.EMPTY);

@@ -11,12 +11,12 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.render.engine.Renderer;
 import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
-import org.bolabaden.outrider.apply.traefik.PolledRouterCoexistenceRulesProvider;
+import org.bolabaden.outrider.apply.traefik.LiveRouterPlanner;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.HostPathRoute;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.settings.LoadBalancingSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
@@ -79,7 +79,7 @@ final class ImportedRegistry {
                                 Drains.NONE,
                                 Instant.EPOCH))
                 .plan();
-        var models = TemplateModelBuilder.of(settings, "v", plan, PolledRouterCoexistenceRulesProvider.asked(settings));
+        var models = TemplateModelBuilder.of(settings, "v", plan, LiveRouterPlanner.asked(settings));
         List<String> files = new ArrayList<>();
         for (var template : settings.templates()) {
             files.add(new Renderer().render(template.input(), models.apply(template)));
@@ -91,7 +91,7 @@ final class ImportedRegistry {
     Optional<Service> taking(Visit visit) {
         return HostPathRoute.find(
                 registry.services().values().stream()
-                        .filter(service -> service.section() == ServicesYamlSection.HTTP)
+                        .filter(service -> service.section() == RegistrySection.HTTP)
                         .toList(),
                 visit.host() + visit.path());
     }

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.render.engine.Renderer;
 import org.bolabaden.outrider.apply.render.model.RouterCoexistenceRules;
 import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
-import org.bolabaden.outrider.apply.traefik.PolledRouterCoexistenceRulesProvider;
+import org.bolabaden.outrider.apply.traefik.LiveRouterPlanner;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
@@ -110,7 +110,7 @@ class SiteKindsTest {
                 Drains.NONE,
                 Instant.EPOCH);
         Plan plan = Planner.plan(1, input).plan();
-        RouterCoexistenceRules routers = PolledRouterCoexistenceRulesProvider.asked(settings)
+        RouterCoexistenceRules routers = LiveRouterPlanner.asked(settings)
                 .routers(settings, "v", registry.services().values());
         return new Renderer()
                 .render(

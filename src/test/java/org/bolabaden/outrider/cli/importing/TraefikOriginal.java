@@ -15,7 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.cli.importing.draft.ServicesYamlWriter;
+import org.bolabaden.outrider.cli.importing.draft.ImportedRegistryWriter;
 import org.bolabaden.outrider.cli.importing.traefik.RunningTraefikConfig;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
@@ -47,7 +47,7 @@ public record TraefikOriginal(String name, Map<String, String> files) {
         List<SourceFile> sources = new ArrayList<>();
         files.forEach((file, text) ->
                 sources.add(SourceFile.of(Path.of("/original", file), text.getBytes(StandardCharsets.UTF_8))));
-        return ServicesYamlWriter.of(
+        return ImportedRegistryWriter.of(
                 new ServiceImporter(LoopbackNetwork.ADDRESS, RunningTraefikConfig.NONE)
                         .ofFiles(sources, Map.of(), ComposeConfigRunner.NONE),
                 Registry.EMPTY);

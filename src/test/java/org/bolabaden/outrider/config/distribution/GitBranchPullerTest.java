@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.settings.ServicesYamlSyncSettings;
+import org.bolabaden.outrider.config.registry.settings.DistributionSettings;
 import org.bolabaden.outrider.report.notify.send.ReceivingServer;
 import org.bolabaden.outrider.support.files.DirectoryListing;
 import org.junit.jupiter.api.AfterEach;
@@ -33,7 +33,7 @@ class GitBranchPullerTest {
     private GitRepository repository;
     private Path home;
     private GitBranchPuller pull;
-    private ServicesYamlSyncSettings.Git wanted;
+    private DistributionSettings.Git wanted;
 
     @BeforeEach
     void aRepositoryWithOneCommit() {
@@ -49,8 +49,8 @@ class GitBranchPullerTest {
         pull.close();
     }
 
-    private static ServicesYamlSyncSettings.Git from(String repo, Optional<String> path, Optional<Path> signers) {
-        return new ServicesYamlSyncSettings.Git(
+    private static DistributionSettings.Git from(String repo, Optional<String> path, Optional<Path> signers) {
+        return new DistributionSettings.Git(
                 repo,
                 "main",
                 path,
@@ -249,7 +249,7 @@ class GitBranchPullerTest {
         Files.setPosixFilePermissions(ssh, java.nio.file.attribute.PosixFilePermissions.fromString("rwx------"));
         pull = new GitBranchPuller(home, java.util.Map.of("PATH", programs + ":" + System.getenv("PATH")));
         Path key = root.resolve("it's a key");
-        wanted = new ServicesYamlSyncSettings.Git(
+        wanted = new DistributionSettings.Git(
                 "git@example.org:" + repository.bare(),
                 "main",
                 Optional.empty(),

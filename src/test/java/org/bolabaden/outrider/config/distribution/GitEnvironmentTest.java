@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.settings.ServicesYamlSyncSettings;
+import org.bolabaden.outrider.config.registry.settings.DistributionSettings;
 import org.bolabaden.outrider.support.process.ProcessRunner.Result;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,7 +23,7 @@ class GitEnvironmentTest {
 
     private static GitEnvironment access(Optional<Path> key, Optional<Path> hosts, Optional<Path> token) {
         return GitEnvironment.of(
-                new ServicesYamlSyncSettings.Git(
+                new DistributionSettings.Git(
                         "git@example.org:me/infra.git",
                         "main",
                         Optional.empty(),

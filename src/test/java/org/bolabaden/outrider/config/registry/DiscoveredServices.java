@@ -14,12 +14,12 @@ import org.bolabaden.outrider.config.registry.routes.AuthMiddlewarePresence;
 import org.bolabaden.outrider.config.registry.routes.ClientIpRequirements;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.ForwardingRouterSettings;
-import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
+import org.bolabaden.outrider.config.registry.routes.HopRouterSettings;
+import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.support.names.HostNameOrWildcard;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /** Builds a service that containers' labels gave to the Traefik of some nodes, with good defaults. */
 public final class DiscoveredServices {
@@ -35,9 +35,9 @@ public final class DiscoveredServices {
     private boolean http2;
     private boolean sticky;
     private boolean ownerOnly;
-    private ForwardingRouterSettings.HopKind hopKind = ForwardingRouterSettings.HopKind.HEADERS;
+    private HopRouterSettings.HopKind hopKind = HopRouterSettings.HopKind.HEADERS;
     private List<String> allowed = List.of();
-    private ReplicaTrafficPolicy copies = ReplicaTrafficPolicy.UNSAID;
+    private CopyPolicy copies = CopyPolicy.UNSAID;
     private AuthMiddlewarePresence guard = AuthMiddlewarePresence.NONE;
     private BalanceAlgorithm balance = BalanceAlgorithm.ROUNDROBIN;
 
@@ -124,16 +124,16 @@ public final class DiscoveredServices {
     }
 
     public DiscoveredServices oneAtATime() {
-        copies = ReplicaTrafficPolicy.ONE_AT_A_TIME;
+        copies = CopyPolicy.ONE_AT_A_TIME;
         return this;
     }
 
-    public DiscoveredServices by(ForwardingRouterSettings.HopKind other) {
+    public DiscoveredServices by(HopRouterSettings.HopKind other) {
         hopKind = other;
         return this;
     }
 
-    private ForwardingRouterSettings variant(EntryPointScheme scheme, List<Backend> backends) {
+    private HopRouterSettings variant(EntryPointScheme scheme, List<Backend> backends) {
         boolean here = nodes.stream().anyMatch(Node::local);
         ClientIpRequirements terms = new ClientIpRequirements(allowed, ownerOnly, false);
         Map<NodeName, URI> edges = new LinkedHashMap<>();
@@ -144,14 +144,14 @@ public final class DiscoveredServices {
                         scheme == EntryPointScheme.HTTPS
                                 ? backend.url().orElseThrow()
                                 : URI.create("http://" + backend.address())));
-        return new ForwardingRouterSettings(
+        return new HopRouterSettings(
                 scheme,
                 priority,
                 here ? OptionalInt.of(priority + 2) : OptionalInt.empty(),
                 List.of(),
                 Optional.empty(),
                 terms,
-                Optional.of(new ForwardingRouterSettings.Guard(priority + 2, terms, List.of()))
+                Optional.of(new HopRouterSettings.Guard(priority + 2, terms, List.of()))
                         .filter(_ -> here && terms.matter()),
                 edges,
                 hopKind);
@@ -183,14 +183,14 @@ public final class DiscoveredServices {
                         ca,
                         TestBackends.SCHEDULE))
                 .toList();
-        List<ForwardingRouterSettings> variants = Stream.of(EntryPointScheme.values())
+        List<HopRouterSettings> variants = Stream.of(EntryPointScheme.values())
                 .filter(scheme -> scheme == EntryPointScheme.HTTPS ? secure : plain)
                 .map(scheme -> variant(scheme, backends))
                 .toList();
         DiscoveredRoute route = new DiscoveredRoute(
                 "app",
                 rule,
-                new HostNameOrWildcard(host),
+                new ClaimedHost(host),
                 host,
                 path,
                 guard,
@@ -204,7 +204,7 @@ public final class DiscoveredServices {
                 Optional.empty());
         return new Service(
                 name,
-                ServicesYamlSection.HTTP,
+                RegistrySection.HTTP,
                 List.of(),
                 OptionalInt.empty(),
                 balance,

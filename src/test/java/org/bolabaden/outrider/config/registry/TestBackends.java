@@ -39,7 +39,7 @@ public final class TestBackends {
                 local,
                 weight,
                 Optional.empty(),
-                UpstreamTls.DEFAULT,
+                BackendTls.DEFAULT,
                 new HealthCheckDefinition.Tcp(SCHEDULE));
     }
 
@@ -51,7 +51,7 @@ public final class TestBackends {
     public static Service service(List<Backend> backends) {
         return new Service(
                 backends.getFirst().id().service(),
-                ServicesYamlSection.TCP,
+                RegistrySection.TCP,
                 List.of(),
                 OptionalInt.of(6379),
                 BalanceAlgorithm.ROUNDROBIN,

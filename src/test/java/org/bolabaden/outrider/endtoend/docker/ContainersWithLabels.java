@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.acceptance.Outcome;
 import org.bolabaden.outrider.acceptance.Request;
 import org.bolabaden.outrider.acceptance.Scenario;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingHeaders;
+import org.bolabaden.outrider.config.registry.routes.HopHeaders;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -159,7 +159,7 @@ class ContainersWithLabels {
                                 hosts.file("client.key").toString()),
                         "served by vault\n200"::equals);
 
-        String list = NodeForwardingHeaders.LIST + ": " + NodeForwardingHeaders.list(List.of("10.8.0.0/24"));
+        String list = HopHeaders.LIST + ": " + HopHeaders.list(List.of("10.8.0.0/24"));
         for (DockerHost node : hosts.all()) {
             for (String hop : HOPS) {
                 assertThat(hosts.get(

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.TestBackends;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.fleet.discovery.localroutes.RouteUpstreamContainer;
+import org.bolabaden.outrider.fleet.discovery.localroutes.RouteContainer;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
 import org.bolabaden.outrider.fleet.docker.services.ContainerServiceRegistrar;
 import org.bolabaden.outrider.health.probe.FailureReason;
@@ -24,12 +24,12 @@ class LocalContainerPortStatesTest {
 
     private final LocalContainerPortStates own = new LocalContainerPortStates();
     private DiscoveredBackend name;
-    private ServicesYamlSection checked = ServicesYamlSection.HTTP;
+    private RegistrySection checked = RegistrySection.HTTP;
     private Instant now = Instant.EPOCH;
 
     private void given(boolean login, boolean mayWake, Endpoint... ports) {
-        RouteUpstreamContainer container =
-                new RouteUpstreamContainer(RouteUpstreamContainer.Kind.SERVERS, List.of(ports), login, mayWake);
+        RouteContainer container =
+                new RouteContainer(RouteContainer.Kind.SERVERS, List.of(ports), login, mayWake);
         name = new DiscoveredBackend(
                 TestBackends.local("shop", "node1", 443)
                         .with(ContainerServiceRegistrar.check(checked, NodeSettings.HealthChecks.DEFAULT.schedule())),
@@ -157,7 +157,7 @@ class LocalContainerPortStatesTest {
 
     @Test
     void aContainerThatNoCheckMayAskIsJudgedByItsPort() {
-        checked = ServicesYamlSection.TCP;
+        checked = RegistrySection.TCP;
         given(false, false, PORT);
 
         assertThat(opens(PORT)).isEqualTo(ContainerProbeDecision.WELL);

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.fleet.discovery.advertised.EntryPointSummary;
+import org.bolabaden.outrider.fleet.discovery.routes.EntryPointSummary;
 import org.bolabaden.outrider.fleet.discovery.localroutes.LocalEntryPointSummarizer;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.FileConfigParser;

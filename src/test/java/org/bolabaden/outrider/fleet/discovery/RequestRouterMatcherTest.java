@@ -1,10 +1,10 @@
 package org.bolabaden.outrider.fleet.discovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.HERE;
-import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.NOW;
-import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.OTHER;
-import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.at;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.HERE;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.NOW;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.OTHER;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.at;
 
 import java.net.URI;
 import java.nio.file.Files;
@@ -19,14 +19,14 @@ import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRouter;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
-import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
-import org.bolabaden.outrider.fleet.discovery.advertised.XForwardedForHopRequirements;
+import org.bolabaden.outrider.fleet.discovery.routes.OwnerRouter;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
+import org.bolabaden.outrider.fleet.discovery.routes.Offers;
+import org.bolabaden.outrider.fleet.discovery.routes.HeaderHopRequirements;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredServicesMergeResult;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture;
-import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
+import org.bolabaden.outrider.fleet.ownership.AbsentNodes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RequestRouterMatcherTest {
     private static final String SHOP = "shop.example.org";
     private static final String WHOLE = "Host(`" + SHOP + "`)";
-    private static final Map<NodeName, NodeRouteAdvertisement> OFFERS = Map.of(
+    private static final Map<NodeName, NodeRoutes> OFFERS = Map.of(
             HERE,
             at(
                     "10.8.0.1",
@@ -80,14 +80,14 @@ class RequestRouterMatcherTest {
 
     @Test
     void aLabelOfANodeThatRedirectsPlainHttpIsNamedByItsService(@TempDir Path directory) throws Exception {
-        NodeRouteAdvertisement redirecting = new NodeRouteAdvertisement(
+        NodeRoutes redirecting = new NodeRoutes(
                 URI.create("https://10.8.0.1:443"),
                 Optional.of(URI.create("http://10.8.0.1")),
                 new TraefikEntryPointNames(Optional.of("websecure"), Optional.of("web"), true, true),
                 List.of(Offers.route(SHOP)
                         .with(
                                 EntryPointScheme.HTTP,
-                                new AdvertisedRouter(24, 24, "", XForwardedForHopRequirements.NONE))),
+                                new OwnerRouter(24, 24, "", HeaderHopRequirements.NONE))),
                 List.of(),
                 List.of(),
                 Optional.empty(),
@@ -98,7 +98,7 @@ class RequestRouterMatcherTest {
                 .hasValue(new RequestDestination.OfService(new ServiceName(SHOP)));
     }
 
-    private static ConfigWithDiscoveredServices state(Path directory, Map<NodeName, NodeRouteAdvertisement> offers)
+    private static ConfigWithDiscoveredServices state(Path directory, Map<NodeName, NodeRoutes> offers)
             throws Exception {
         Files.writeString(directory.resolve("watcher.yaml"), "node: node1\ndiscovery: {}\n");
         Files.writeString(directory.resolve("services.yaml"), """
@@ -113,6 +113,6 @@ class RequestRouterMatcherTest {
         return SharedServicesFixture.state(
                 new Configuration(settings, files.registry(settings), NOW),
                 new DiscoveredServicesMergeResult.Input(
-                        offers, Map.of(), HopProbeSnapshot.NOTHING, "", DeadAndRenamedNodes.ALL_ALIVE));
+                        offers, Map.of(), HopProbeSnapshot.NOTHING, "", AbsentNodes.ALL_ALIVE));
     }
 }

@@ -1,8 +1,8 @@
 package org.bolabaden.outrider.fleet.discovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.at;
-import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.route;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.at;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.route;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -12,12 +12,12 @@ import java.util.Map;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisementJson;
-import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutesJson;
+import org.bolabaden.outrider.fleet.discovery.routes.Offers;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredServicesMergeResult;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture;
-import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
+import org.bolabaden.outrider.fleet.ownership.AbsentNodes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,7 +31,7 @@ class UnknownOfferTest {
     /** What node1 makes of node2's offer of the blog and the shop, with that key planted in the blog's route. */
     private DiscoveredServicesMergeResult heard(String place, String key) throws Exception {
         ObjectNode told = JsonNodeFactory.instance.objectNode();
-        NodeRouteAdvertisementJson.write(at("10.8.0.2", route("blog.example.org"), route("shop.example.org")), told);
+        NodeRoutesJson.write(at("10.8.0.2", route("blog.example.org"), route("shop.example.org")), told);
         ((ObjectNode) told.at(place)).put(key, "staff");
         Files.writeString(directory.resolve("watcher.yaml"), "{node: node1, discovery: {}}");
         Files.writeString(
@@ -40,11 +40,11 @@ class UnknownOfferTest {
         ConfigurationDirectory files = new ConfigurationDirectory(directory, Map.of());
         NodeSettings settings = files.settings();
         DiscoveredServicesMergeResult.Input known = new DiscoveredServicesMergeResult.Input(
-                Map.of(Offers.OTHER, NodeRouteAdvertisementJson.read(told).orElseThrow()),
+                Map.of(Offers.OTHER, NodeRoutesJson.read(told).orElseThrow()),
                 Map.of(),
                 HopProbeSnapshot.NOTHING,
                 "",
-                DeadAndRenamedNodes.ALL_ALIVE);
+                AbsentNodes.ALL_ALIVE);
         return SharedServicesFixture.shared(settings, files.registry(settings), known, Offers.NOW);
     }
 

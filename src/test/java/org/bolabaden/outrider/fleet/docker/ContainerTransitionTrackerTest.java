@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
-import org.bolabaden.outrider.fleet.docker.StartingOrStoppingContainer.Kind;
+import org.bolabaden.outrider.fleet.docker.ContainerInTransition.Kind;
 import org.bolabaden.outrider.support.json.JsonTrees;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -39,7 +39,7 @@ class ContainerTransitionTrackerTest {
     }
 
     private List<Kind> kinds() {
-        return changes.all().stream().map(StartingOrStoppingContainer::kind).toList();
+        return changes.all().stream().map(ContainerInTransition::kind).toList();
     }
 
     @Test

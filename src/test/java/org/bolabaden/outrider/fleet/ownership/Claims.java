@@ -14,10 +14,10 @@ import org.bolabaden.outrider.config.registry.Node;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.routes.AuthMiddlewarePresence;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
-import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
+import org.bolabaden.outrider.config.registry.routes.HopConfig;
+import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.support.names.HostNameOrWildcard;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /** Builds a claim with good defaults: an open container for all of shop.example.org, by Traefik's labels. */
 public final class Claims {
@@ -32,8 +32,8 @@ public final class Claims {
     private String host = SHOP;
     private String path = "";
     private final Map<EntryPointScheme, Integer> priorities = new EnumMap<>(Map.of(EntryPointScheme.HTTPS, 30));
-    private HostOrPortClaim.Guard guard = HostOrPortClaim.Guard.NONE;
-    private ReplicaTrafficPolicy copies = ReplicaTrafficPolicy.UNSAID;
+    private RouteClaim.Guard guard = RouteClaim.Guard.NONE;
+    private CopyPolicy copies = CopyPolicy.UNSAID;
     private Optional<Instant> gone = Optional.empty();
 
     private Claims(NodeName node, String application, int minute) {
@@ -47,8 +47,8 @@ public final class Claims {
         return new Claims(node, application, minute);
     }
 
-    static HostOrPortClaim published(NodeName node, int minute) {
-        return HostOrPortClaim.published(SHOP, node, at(minute), Optional.empty());
+    static RouteClaim published(NodeName node, int minute) {
+        return RouteClaim.published(SHOP, node, at(minute), Optional.empty());
     }
 
     static Instant at(int minute) {
@@ -63,7 +63,7 @@ public final class Claims {
                 BalanceAlgorithm.ROUNDROBIN, Optional.empty(), List.of(), List.of(listed));
         DiscoveryRules rules =
                 new DiscoveryRules(List.of(), List.of(), DiscoveryRules.ALL.schedule(), Map.of(SHOP, shop));
-        return new Registry("1", nodes, Map.of(), false, rules, NodeForwardingConfig.NONE);
+        return new Registry("1", nodes, Map.of(), false, rules, HopConfig.NONE);
     }
 
     Claims host(String other) {
@@ -93,16 +93,16 @@ public final class Claims {
         return this;
     }
 
-    Claims guard(HostOrPortClaim.Guard other) {
+    Claims guard(RouteClaim.Guard other) {
         guard = other;
         return this;
     }
 
     Claims login() {
-        return guard(new HostOrPortClaim.Guard(List.of(), AuthMiddlewarePresence.LOGIN, false));
+        return guard(new RouteClaim.Guard(List.of(), AuthMiddlewarePresence.LOGIN, false));
     }
 
-    Claims copies(ReplicaTrafficPolicy other) {
+    Claims copies(CopyPolicy other) {
         copies = other;
         return this;
     }
@@ -112,17 +112,17 @@ public final class Claims {
         return this;
     }
 
-    HostOrPortClaim build() {
-        return new HostOrPortClaim(
-                new HostNameOrWildcard(host),
+    RouteClaim build() {
+        return new RouteClaim(
+                new ClaimedHost(host),
                 0,
                 node,
                 host + " " + application,
-                HostOrPortClaim.Asker.router(HostOrPortClaim.Source.TRAEFIK, application, application),
-                new HostOrPortClaim.Requests(host + path, path.isEmpty(), path.isEmpty(), Map.copyOf(priorities)),
+                RouteClaim.Asker.router(RouteClaim.Source.TRAEFIK, application, application),
+                new RouteClaim.Requests(host + path, path.isEmpty(), path.isEmpty(), Map.copyOf(priorities)),
                 guard,
                 copies,
-                HostOrPortClaim.Sharing.SHARED,
+                RouteClaim.Sharing.SHARED,
                 at(minute),
                 gone);
     }

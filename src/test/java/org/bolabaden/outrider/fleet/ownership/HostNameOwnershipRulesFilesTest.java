@@ -29,13 +29,13 @@ class HostNameOwnershipRulesFilesTest {
                         "nodes: {alder: {address: 10.8.0.1}, birch: {address: 10.8.0.2}, cedar: {address: 10.8.0.3}}",
                         services)
                 .read();
-        return new HostNameOwnershipRules(files.registry(files.settings()), DeadAndRenamedNodes.ALL_ALIVE);
+        return new HostNameOwnershipRules(files.registry(files.settings()), AbsentNodes.ALL_ALIVE);
     }
 
     @Test
     void aServiceWithBackendsHasItsHostWhateverLabelsSay() throws Exception {
         HostNameOwnershipRules owners = owners("http: {shop.example.org: {backends: ['cedar:8080']}}");
-        HostOrPortClaim blog = of(BIRCH, "blog", 1).host("blog.example.org").build();
+        RouteClaim blog = of(BIRCH, "blog", 1).host("blog.example.org").build();
 
         HostNameOwnership ownership = owners.of(List.of(of(BIRCH, "shop", 1).build(), blog));
 
@@ -58,7 +58,7 @@ class HostNameOwnershipRulesFilesTest {
     @Test
     void aNodeThatIsNotListedIsToldWhichNodesAre() {
         HostNameOwnershipRules owners =
-                new HostNameOwnershipRules(Claims.registry(ALDER, CEDAR), DeadAndRenamedNodes.ALL_ALIVE);
+                new HostNameOwnershipRules(Claims.registry(ALDER, CEDAR), AbsentNodes.ALL_ALIVE);
 
         assertThat(owners.whyNot(SHOP, BIRCH).orElseThrow())
                 .startsWith("services.yaml gives shop.example.org to alder, cedar; stop the container on birch");

@@ -16,7 +16,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Tag;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.routes.AuthMiddlewarePresence;
-import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
+import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 
 /** What holds for any claims, of few applications, paths and times so that they meet. */
@@ -26,8 +26,8 @@ class HostNameOwnershipRulesPropertiesTest {
     private static final int LAST_MINUTE = 6;
 
     /** A node's Traefik has each router once, and one router for each rule. */
-    private static List<HostOrPortClaim> claims(Random random) {
-        List<HostOrPortClaim> claims = new ArrayList<>();
+    private static List<RouteClaim> claims(Random random) {
+        List<RouteClaim> claims = new ArrayList<>();
         for (NodeName node : NODES) {
             Stream.of("", "/admin")
                     .filter(any -> random.nextInt(3) > 0)
@@ -39,36 +39,36 @@ class HostNameOwnershipRulesPropertiesTest {
         return claims;
     }
 
-    private static HostOrPortClaim routed(NodeName node, String path, Random random) {
+    private static RouteClaim routed(NodeName node, String path, Random random) {
         int application = random.nextInt(3);
         Claims claim = Claims.of(node, "app" + application + path, random.nextInt(LAST_MINUTE))
                 .priority(30 + random.nextInt(2))
                 .path(path)
                 .guard(List.of(
-                                HostOrPortClaim.Guard.NONE,
-                                new HostOrPortClaim.Guard(List.of(), AuthMiddlewarePresence.LOGIN, false),
-                                new HostOrPortClaim.Guard(List.of("10.0.0.0/8"), AuthMiddlewarePresence.NONE, true))
+                                RouteClaim.Guard.NONE,
+                                new RouteClaim.Guard(List.of(), AuthMiddlewarePresence.LOGIN, false),
+                                new RouteClaim.Guard(List.of("10.0.0.0/8"), AuthMiddlewarePresence.NONE, true))
                         .get(application))
-                .copies(ReplicaTrafficPolicy.values()[random.nextInt(3)]);
+                .copies(CopyPolicy.values()[random.nextInt(3)]);
         return (random.nextInt(6) == 0 ? claim.gone(LAST_MINUTE) : claim).build();
     }
 
     private static HostNameOwnershipRules owners(Random random) {
         Registry files = random.nextInt(4) == 0 ? Claims.registry(BIRCH, ALDER) : Claims.registry();
-        DeadAndRenamedNodes alderIsDead =
-                new DeadAndRenamedNodes(Map.of(ALDER, Claims.at(random.nextInt(LAST_MINUTE))), Map.of());
-        return new HostNameOwnershipRules(files, random.nextBoolean() ? alderIsDead : DeadAndRenamedNodes.ALL_ALIVE);
+        AbsentNodes alderIsDead =
+                new AbsentNodes(Map.of(ALDER, Claims.at(random.nextInt(LAST_MINUTE))), Map.of());
+        return new HostNameOwnershipRules(files, random.nextBoolean() ? alderIsDead : AbsentNodes.ALL_ALIVE);
     }
 
-    private static List<HostOrPortClaim> serving(HostNameOwnership ownership) {
+    private static List<RouteClaim> serving(HostNameOwnership ownership) {
         return ownership.served().stream().flatMap(List::stream).toList();
     }
 
     @Property(tries = 3000, seed = "1")
     void allNodesThatHeardTheSameDecideTheSame(@ForAll Random random) {
-        List<HostOrPortClaim> claims = claims(random);
+        List<RouteClaim> claims = claims(random);
         HostNameOwnershipRules owners = owners(random);
-        List<HostOrPortClaim> otherwise = new ArrayList<>(claims);
+        List<RouteClaim> otherwise = new ArrayList<>(claims);
         Collections.shuffle(otherwise, random);
 
         assertThat(owners.of(otherwise)).isEqualTo(owners.of(claims));
@@ -76,28 +76,28 @@ class HostNameOwnershipRulesPropertiesTest {
 
     @Property(tries = 3000, seed = "2")
     void eachRunningClaimServesOrIsToldWhyNotAndOneKindOfLabelServes(@ForAll Random random) {
-        List<HostOrPortClaim> claims = claims(random);
+        List<RouteClaim> claims = claims(random);
         HostNameOwnershipRules owners = owners(random);
         HostNameOwnership ownership = owners.of(claims);
         List<NodeName> listed = owners.files().discovery().of(Claims.SHOP).nodes();
 
         assertThat(Stream.concat(
-                        serving(ownership).stream().filter(HostOrPortClaim::runs),
+                        serving(ownership).stream().filter(RouteClaim::runs),
                         ownership.refused().stream().map(RejectedHostNameClaim::claim)))
                 .containsExactlyInAnyOrderElementsOf(
-                        claims.stream().filter(HostOrPortClaim::runs).toList());
-        assertThat(serving(ownership).stream().map(HostOrPortClaim::source).distinct())
+                        claims.stream().filter(RouteClaim::runs).toList());
+        assertThat(serving(ownership).stream().map(RouteClaim::source).distinct())
                 .hasSizeLessThan(2);
         assertThat(serving(ownership)).allMatch(claim -> listed.isEmpty() || listed.contains(claim.node()));
     }
 
     @Property(tries = 3000, seed = "3")
     void aNewContainerOfAnotherKindOrUnderTheSameRuleTakesNothingFromALivingOwner(@ForAll Random random) {
-        List<HostOrPortClaim> claims =
-                claims(random).stream().filter(HostOrPortClaim::runs).toList();
-        HostNameOwnershipRules owners = new HostNameOwnershipRules(Claims.registry(), DeadAndRenamedNodes.ALL_ALIVE);
+        List<RouteClaim> claims =
+                claims(random).stream().filter(RouteClaim::runs).toList();
+        HostNameOwnershipRules owners = new HostNameOwnershipRules(Claims.registry(), AbsentNodes.ALL_ALIVE);
         NodeName elm = new NodeName("elm");
-        HostOrPortClaim newest = random.nextBoolean()
+        RouteClaim newest = random.nextBoolean()
                 ? Claims.published(elm, LAST_MINUTE)
                 : Claims.of(elm, "app" + random.nextInt(3), LAST_MINUTE).build();
 
@@ -108,10 +108,10 @@ class HostNameOwnershipRulesPropertiesTest {
 
     @Property(tries = 10_000, seed = "4")
     void aDeathAloneGivesNoGuardedRequestsToAnotherApplication(@ForAll Random random) {
-        List<HostOrPortClaim> claims = claims(random);
-        DeadAndRenamedNodes death = new DeadAndRenamedNodes(Map.of(ALDER, Claims.at(LAST_MINUTE)), Map.of());
-        List<HostOrPortClaim> guarded =
-                serving(new HostNameOwnershipRules(Claims.registry(), DeadAndRenamedNodes.ALL_ALIVE).of(claims))
+        List<RouteClaim> claims = claims(random);
+        AbsentNodes death = new AbsentNodes(Map.of(ALDER, Claims.at(LAST_MINUTE)), Map.of());
+        List<RouteClaim> guarded =
+                serving(new HostNameOwnershipRules(Claims.registry(), AbsentNodes.ALL_ALIVE).of(claims))
                         .stream()
                         .filter(claim -> claim.isGuarded() && claim.runs())
                         .toList();
@@ -122,13 +122,13 @@ class HostNameOwnershipRulesPropertiesTest {
 
     @Property(tries = 10_000, seed = "5")
     void aRescueAfterTheDeathOfTheOnlyOwnerServes(@ForAll Random random) {
-        List<HostOrPortClaim> claims = new ArrayList<>(claims(random));
+        List<RouteClaim> claims = new ArrayList<>(claims(random));
         claims.removeIf(claim -> !claim.node().equals(ALDER));
-        HostOrPortClaim rescue = Claims.of(BIRCH, "rescue", LAST_MINUTE + 1)
+        RouteClaim rescue = Claims.of(BIRCH, "rescue", LAST_MINUTE + 1)
                 .priority(20 + random.nextInt(20))
                 .build();
         claims.add(rescue);
-        DeadAndRenamedNodes death = new DeadAndRenamedNodes(Map.of(ALDER, Claims.at(LAST_MINUTE)), Map.of());
+        AbsentNodes death = new AbsentNodes(Map.of(ALDER, Claims.at(LAST_MINUTE)), Map.of());
 
         assertThat(serving(new HostNameOwnershipRules(Claims.registry(), death).of(claims)))
                 .filteredOn(claim -> claim.requests().all())

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
+import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,23 +20,23 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Who owns a name. */
 class HostNameOwnershipRulesTest {
     private Registry files = Claims.registry();
-    private DeadAndRenamedNodes nodes = DeadAndRenamedNodes.ALL_ALIVE;
+    private AbsentNodes nodes = AbsentNodes.ALL_ALIVE;
 
     private void alderDiesAt(int minute) {
-        nodes = new DeadAndRenamedNodes(Map.of(ALDER, Claims.at(minute)), Map.of());
+        nodes = new AbsentNodes(Map.of(ALDER, Claims.at(minute)), Map.of());
     }
 
-    private HostNameOwnership decide(HostOrPortClaim... claims) {
+    private HostNameOwnership decide(RouteClaim... claims) {
         return new HostNameOwnershipRules(files, nodes).of(List.of(claims));
     }
 
-    private List<HostOrPortClaim> serving(HostOrPortClaim... claims) {
+    private List<RouteClaim> serving(RouteClaim... claims) {
         return decide(claims).served().stream().flatMap(List::stream).toList();
     }
 
     @Test
     void theOlderKindOfLabelKeepsTheWholeHost() {
-        HostOrPortClaim path = of(ALDER, "api", 1).path("/api").build();
+        RouteClaim path = of(ALDER, "api", 1).path("/api").build();
 
         assertThat(serving(path, published(BIRCH, 2))).containsExactly(path);
         assertThat(serving(path, published(BIRCH, 0))).containsExactly(published(BIRCH, 0));
@@ -45,9 +45,9 @@ class HostNameOwnershipRulesTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 2, 4})
     void aRedirectThatTwoNodesShareIsNoContestWhicheverNodeCameFirst(int minute) {
-        HostOrPortClaim higher = of(ALDER, "shop", 1).priority(56).build();
-        HostOrPortClaim lower = of(CEDAR, "other", 3).priority(27).plain(27).build();
-        HostOrPortClaim withBothContainers =
+        RouteClaim higher = of(ALDER, "shop", 1).priority(56).build();
+        RouteClaim lower = of(CEDAR, "other", 3).priority(27).plain(27).build();
+        RouteClaim withBothContainers =
                 of(BIRCH, "shop", minute).priority(56).plain(27).build();
 
         assertThat(serving(higher, withBothContainers, lower))
@@ -56,7 +56,7 @@ class HostNameOwnershipRulesTest {
 
     @Test
     void plainRoutersOfEqualPriorityContestANameUnlessBothApplicationsServeHttps() {
-        HostOrPortClaim older = of(ALDER, "shop", 1).plain(27).build();
+        RouteClaim older = of(ALDER, "shop", 1).plain(27).build();
         Claims younger = of(BIRCH, "other", 2).withoutHttps();
 
         assertThat(serving(older, younger.plain(27).build())).containsExactly(older);
@@ -67,8 +67,8 @@ class HostNameOwnershipRulesTest {
     @ValueSource(booleans = {false, true})
     void anOlderRouterForPlainHttpLeavesHttpsToTheContainerThatServesIt(boolean listed) {
         files = listed ? Claims.registry(ALDER, BIRCH) : Claims.registry();
-        HostOrPortClaim plain = of(ALDER, "landing", 1).withoutHttps().plain(27).build();
-        HostOrPortClaim both = of(BIRCH, "shop", 2).login().plain(27).build();
+        RouteClaim plain = of(ALDER, "landing", 1).withoutHttps().plain(27).build();
+        RouteClaim both = of(BIRCH, "shop", 2).login().plain(27).build();
 
         assertThat(serving(plain, both)).containsExactly(plain, both.at(EntryPointScheme.HTTPS));
         assertThat(decide(plain, both).refused()).singleElement().satisfies(refusal -> {
@@ -79,7 +79,7 @@ class HostNameOwnershipRulesTest {
 
     @Test
     void aGuardedHostDoesNotFallToTheOtherKindOfLabelWhileItsContainerRestarts() {
-        HostOrPortClaim restarting = of(ALDER, "shop", 1).login().gone(5).build();
+        RouteClaim restarting = of(ALDER, "shop", 1).login().gone(5).build();
 
         assertThat(serving(restarting, published(BIRCH, 2))).containsExactly(restarting);
         assertThat(serving(restarting, published(BIRCH, 6))).containsExactly(published(BIRCH, 6));
@@ -87,8 +87,8 @@ class HostNameOwnershipRulesTest {
 
     @Test
     void aCopyWithoutTheLoginDoesNotGetTheNameWhileTheOwnerRestartsUnlessItWasStartedToReplaceIt() {
-        HostOrPortClaim restarting = of(ALDER, "shop", 1).login().gone(5).build();
-        HostOrPortClaim replacement = of(BIRCH, "shop", 6).build();
+        RouteClaim restarting = of(ALDER, "shop", 1).login().gone(5).build();
+        RouteClaim replacement = of(BIRCH, "shop", 6).build();
 
         assertThat(serving(restarting, of(BIRCH, "shop", 2).build())).containsExactly(restarting);
         assertThat(serving(restarting, replacement)).containsExactly(replacement);
@@ -96,9 +96,9 @@ class HostNameOwnershipRulesTest {
 
     @Test
     void aGuardedTwinInheritsAnAgeAboveThatOfTheRivalWhichHadLost() {
-        HostOrPortClaim owner = of(ALDER, "shop", 1).login().build();
-        HostOrPortClaim rival = of(BIRCH, "shop", 2).build();
-        HostOrPortClaim twin = of(CEDAR, "shop", 3).login().build();
+        RouteClaim owner = of(ALDER, "shop", 1).login().build();
+        RouteClaim rival = of(BIRCH, "shop", 2).build();
+        RouteClaim twin = of(CEDAR, "shop", 3).login().build();
 
         HostNameOwnership decided = decide(owner, rival, twin);
 
@@ -111,10 +111,10 @@ class HostNameOwnershipRulesTest {
 
     @Test
     void aCopyWithoutTheLoginDoesNotGetTheNameWhenTheOwnerLeavesItToAYoungerTwin() {
-        HostOrPortClaim stopped = of(ALDER, "shop", 1).login().gone(5).build();
-        HostOrPortClaim open = of(BIRCH, "shop", 2).build();
-        HostOrPortClaim twin = of(CEDAR, "shop", 3).login().build();
-        HostOrPortClaim moved = of(CEDAR, "store", 6).login().build();
+        RouteClaim stopped = of(ALDER, "shop", 1).login().gone(5).build();
+        RouteClaim open = of(BIRCH, "shop", 2).build();
+        RouteClaim twin = of(CEDAR, "shop", 3).login().build();
+        RouteClaim moved = of(CEDAR, "store", 6).login().build();
 
         assertThat(serving(stopped, open, twin)).containsExactly(twin);
         assertThat(serving(stopped, open, moved)).containsExactly(moved);
@@ -122,8 +122,8 @@ class HostNameOwnershipRulesTest {
 
     @Test
     void aCopyWithoutTheLoginJoinsNoPoolEvenOnAListedNodeOrAfterTheOwnersDeath() {
-        HostOrPortClaim guarded = of(ALDER, "shop", 1).login().build();
-        HostOrPortClaim open = of(BIRCH, "shop", 2).build();
+        RouteClaim guarded = of(ALDER, "shop", 1).login().build();
+        RouteClaim open = of(BIRCH, "shop", 2).build();
         assertThat(serving(guarded, open)).containsExactly(guarded);
 
         alderDiesAt(5);
@@ -135,8 +135,8 @@ class HostNameOwnershipRulesTest {
 
     @Test
     void routersForDifferentPathsOfAHostServeFromDifferentNodes() {
-        HostOrPortClaim whole = of(ALDER, "mesh", 1).build();
-        HostOrPortClaim path = of(BIRCH, "ui", 2).path("/ui").build();
+        RouteClaim whole = of(ALDER, "mesh", 1).build();
+        RouteClaim path = of(BIRCH, "ui", 2).path("/ui").build();
 
         assertThat(serving(whole, path)).containsExactly(whole, path);
     }
@@ -144,8 +144,8 @@ class HostNameOwnershipRulesTest {
     @Test
     void nodesOfServicesYamlBindEveryRuleAndEveryKindOfLabel() {
         files = Claims.registry(CEDAR);
-        HostOrPortClaim listed = of(CEDAR, "shop", 9).build();
-        HostOrPortClaim path = of(ALDER, "api", 1).path("/api").build();
+        RouteClaim listed = of(CEDAR, "shop", 9).build();
+        RouteClaim path = of(ALDER, "api", 1).path("/api").build();
 
         assertThat(serving(listed, path, published(BIRCH, 0))).containsExactly(listed);
         assertThat(serving(of(ALDER, "shop", 1).build())).isEmpty();
@@ -155,16 +155,16 @@ class HostNameOwnershipRulesTest {
     void aListedNodeKeepsItsNameWhileItIsStillHeardUnderItsFormerOne() {
         files = Claims.registry(CEDAR);
         NodeName former = new NodeName("node3");
-        nodes = new DeadAndRenamedNodes(Map.of(), Map.of(former, CEDAR));
+        nodes = new AbsentNodes(Map.of(), Map.of(former, CEDAR));
 
         assertThat(serving(of(former, "shop", 1).build())).hasSize(1);
     }
 
     @Test
     void aHostWithAnotherNodesNameIsRefusedUnlessThatIsItsDomain() {
-        HostOrPortClaim foreign =
+        RouteClaim foreign =
                 of(BIRCH, "logs", 1).host("logs.alder.example.org").build();
-        HostOrPortClaim inDomain = of(BIRCH, "logs", 1).host("logs.alder.org").build();
+        RouteClaim inDomain = of(BIRCH, "logs", 1).host("logs.alder.org").build();
 
         assertThat(serving(foreign, inDomain)).containsExactly(inDomain);
         assertThat(decide(foreign).refused().getFirst().reason()).contains("the node alder", "nodes: [birch]");
@@ -172,8 +172,8 @@ class HostNameOwnershipRulesTest {
 
     @Test
     void aContainerThatIsStartedAfterANodesDeathGetsItsNameWhateverItIsCalled() {
-        HostOrPortClaim dead = of(ALDER, "shop", 1).login().priority(50).build();
-        HostOrPortClaim rescue = of(BIRCH, "shop-rescue", 6).build();
+        RouteClaim dead = of(ALDER, "shop", 1).login().priority(50).build();
+        RouteClaim rescue = of(BIRCH, "shop-rescue", 6).build();
         alderDiesAt(5);
 
         assertThat(serving(dead, rescue)).containsExactly(rescue);
@@ -181,7 +181,7 @@ class HostNameOwnershipRulesTest {
 
     @Test
     void anOpenNameOfADeadNodePassesToTheApplicationThatHadLostIt() {
-        HostOrPortClaim waiting = of(BIRCH, "other", 2).build();
+        RouteClaim waiting = of(BIRCH, "other", 2).build();
         alderDiesAt(5);
 
         assertThat(serving(of(ALDER, "shop", 1).build(), waiting)).containsExactly(waiting);
@@ -189,9 +189,9 @@ class HostNameOwnershipRulesTest {
 
     @Test
     void aGuardedNameOfADeadNodeDoesNotPassToTheApplicationThatHadLostIt() {
-        HostOrPortClaim dead = of(ALDER, "shop", 1).login().build();
-        HostOrPortClaim waiting = of(BIRCH, "other", 2).build();
-        HostOrPortClaim rescue = of(CEDAR, "shop-rescue", 6).login().build();
+        RouteClaim dead = of(ALDER, "shop", 1).login().build();
+        RouteClaim waiting = of(BIRCH, "other", 2).build();
+        RouteClaim rescue = of(CEDAR, "shop-rescue", 6).login().build();
         alderDiesAt(5);
 
         assertThat(serving(dead, waiting)).containsExactly(dead);
@@ -202,8 +202,8 @@ class HostNameOwnershipRulesTest {
 
     @Test
     void aGuardedPathOfADeadNodeDoesNotFallToARouterForTheWholeHost() {
-        HostOrPortClaim admin = of(ALDER, "admin", 1).path("/admin").login().build();
-        HostOrPortClaim rescue = of(BIRCH, "shop", 6).build();
+        RouteClaim admin = of(ALDER, "admin", 1).path("/admin").login().build();
+        RouteClaim rescue = of(BIRCH, "shop", 6).build();
         alderDiesAt(5);
 
         assertThat(serving(admin, rescue)).containsExactly(admin, rescue);
@@ -211,8 +211,8 @@ class HostNameOwnershipRulesTest {
 
     @Test
     void aDeadNodesLivingTwinKeepsTheName() {
-        HostOrPortClaim dead = of(ALDER, "shop", 1).build();
-        HostOrPortClaim twin = of(CEDAR, "shop", 3).build();
+        RouteClaim dead = of(ALDER, "shop", 1).build();
+        RouteClaim twin = of(CEDAR, "shop", 3).build();
         alderDiesAt(5);
 
         assertThat(serving(dead, of(BIRCH, "other", 2).build(), twin)).containsExactly(dead, twin);
@@ -220,11 +220,11 @@ class HostNameOwnershipRulesTest {
 
     @Test
     void copiesTakeTurnsByAgeOrInTheOrderOfNodes() {
-        HostOrPortClaim older = of(CEDAR, "ledger", 1)
-                .copies(ReplicaTrafficPolicy.ONE_AT_A_TIME)
+        RouteClaim older = of(CEDAR, "ledger", 1)
+                .copies(CopyPolicy.ONE_AT_A_TIME)
                 .build();
-        HostOrPortClaim newer = of(ALDER, "ledger-spare", 2)
-                .copies(ReplicaTrafficPolicy.ONE_AT_A_TIME)
+        RouteClaim newer = of(ALDER, "ledger-spare", 2)
+                .copies(CopyPolicy.ONE_AT_A_TIME)
                 .build();
 
         assertThat(decide(newer, older).served()).containsExactly(List.of(older, newer));
@@ -243,6 +243,6 @@ class HostNameOwnershipRulesTest {
         assertThat(owners.served())
                 .hasSize(2)
                 .allSatisfy(twins ->
-                        assertThat(twins).extracting(HostOrPortClaim::node).containsExactly(BIRCH, ALDER));
+                        assertThat(twins).extracting(RouteClaim::node).containsExactly(BIRCH, ALDER));
     }
 }

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.TestBackends;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.docker.ContainerNameAndImage;
+import org.bolabaden.outrider.fleet.docker.ContainerSummary;
 import org.bolabaden.outrider.fleet.routing.ContainerNamesByService;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainId;
@@ -60,8 +60,8 @@ class NodeReportJsonTest {
                 .running(new ContainerNamesByService(Map.of(
                         "wiki",
                         List.of(
-                                new ContainerNameAndImage("wiki-1", Optional.of("wiki:2")),
-                                new ContainerNameAndImage("wiki-2", Optional.empty())))))
+                                new ContainerSummary("wiki-1", Optional.of("wiki:2")),
+                                new ContainerSummary("wiki-2", Optional.empty())))))
                 .withEjected(Set.of("wiki"))
                 .withReceivers(List.of(new AlertDeliveryReport(
                         "phone",
@@ -139,6 +139,6 @@ class NodeReportJsonTest {
                 """));
 
         assertThat(view.runs().byService().get("wiki"))
-                .containsExactly(new ContainerNameAndImage("wiki-1", Optional.of("0123456789ab")));
+                .containsExactly(new ContainerSummary("wiki-1", Optional.of("0123456789ab")));
     }
 }

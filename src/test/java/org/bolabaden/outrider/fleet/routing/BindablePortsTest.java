@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.settings.TcpBindAddresses;
-import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
+import org.bolabaden.outrider.fleet.discovery.routes.Offers;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.fleet.docker.services.SavedContainersFile;
 import org.bolabaden.outrider.support.process.FreePorts;
@@ -34,7 +34,7 @@ class BindablePortsTest {
     @Test
     void aProgramThatStartsAfterOutriderKeepsItsPort() {
         PublishedPortService db =
-                new PublishedPortService(ServicesYamlSection.TCP, "db", port, 15432, Optional.empty());
+                new PublishedPortService(RegistrySection.TCP, "db", port, 15432, Optional.empty());
         SavedContainersFile saved = new SavedContainersFile(Map.of(Offers.OTHER, List.of(db)), Set.of());
 
         assertThat(free(new BindablePorts(saved), false)).isEmpty();

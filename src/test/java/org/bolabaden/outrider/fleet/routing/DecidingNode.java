@@ -16,19 +16,19 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
-import org.bolabaden.outrider.config.registry.routes.NodeToNodeRequestSecret;
+import org.bolabaden.outrider.config.registry.routes.HopSecret;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.fleet.discovery.TraefikPollResult;
-import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
+import org.bolabaden.outrider.fleet.discovery.routes.Offers;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughObservedState;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.fleet.docker.SimulatedDocker;
-import org.bolabaden.outrider.fleet.election.PeerElectionReports;
-import org.bolabaden.outrider.fleet.missing.GoneReportJson;
+import org.bolabaden.outrider.fleet.holders.PeerHolderReports;
+import org.bolabaden.outrider.fleet.gone.GoneReportJson;
 import org.bolabaden.outrider.fleet.routing.reports.HostOwnershipTimestampReportJson;
 import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
 import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
@@ -79,7 +79,7 @@ final class DecidingNode {
         this.name = name;
         this.directory = directory;
         this.files = new Configuration(read.settings(), read.registry(read.settings()), now);
-        this.memory = PreviousRoutingState.of(SavedRouting.NONE, files, NodeToNodeRequestSecret.random(), now);
+        this.memory = PreviousRoutingState.of(SavedRouting.NONE, files, HopSecret.random(), now);
     }
 
     DecidingNode restarted(RoutingDecision last, Instant now) {
@@ -87,7 +87,7 @@ final class DecidingNode {
     }
 
     DecidingNode restarted(SavedRouting saved, Instant now) {
-        memory = PreviousRoutingState.of(saved, files, NodeToNodeRequestSecret.random(), now);
+        memory = PreviousRoutingState.of(saved, files, HopSecret.random(), now);
         heard.clear();
         return this;
     }
@@ -162,7 +162,7 @@ final class DecidingNode {
                                 part(LocalRoutingReport::ages),
                                 part(LocalRoutingReport::gone),
                                 dead.keySet())
-                        .with(new PeerElectionReports(
+                        .with(new PeerHolderReports(
                                 part(told -> Optional.of(told.holders()).filter(_ -> !besideEarlierRelease)),
                                 dead.isEmpty() ? Set.copyOf(heard.keySet()) : Set.of(),
                                 Set.of())),

@@ -1,9 +1,9 @@
 package org.bolabaden.outrider.fleet.routing;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.HERE;
-import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.NOW;
-import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.OTHER;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.HERE;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.NOW;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.OTHER;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,12 +18,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
-import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
-import org.bolabaden.outrider.fleet.missing.FleetMissingServiceNotices;
-import org.bolabaden.outrider.fleet.missing.MissingServices;
-import org.bolabaden.outrider.fleet.missing.MissingServicesFile;
-import org.bolabaden.outrider.fleet.routing.names.RequestedHostOrPort;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
+import org.bolabaden.outrider.fleet.discovery.routes.Offers;
+import org.bolabaden.outrider.fleet.gone.GoneNotes;
+import org.bolabaden.outrider.fleet.gone.GoneServices;
+import org.bolabaden.outrider.fleet.gone.GoneFile;
+import org.bolabaden.outrider.fleet.routing.names.RequestedName;
 import org.bolabaden.outrider.fleet.routing.reports.HostOwnershipTimestampReport;
 import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
 import org.bolabaden.outrider.fleet.routing.saved.RoutingStateStore;
@@ -151,14 +151,14 @@ class GoneServicesTest {
 
         void restart() throws Exception {
             Path state = Files.createTempDirectory(directory, "state");
-            FleetMissingServiceNotices saved =
+            GoneNotes saved =
                     last.discovered().orElseThrow().saved().gone();
-            MissingServicesFile.write(state, saved);
-            assertThat(MissingServicesFile.read(state)).isEqualTo(saved);
+            GoneFile.write(state, saved);
+            assertThat(GoneFile.read(state)).isEqualTo(saved);
             last = node.restarted(last, now).unread().decides(now);
         }
 
-        MissingServices gone() {
+        GoneServices gone() {
             return last.planned().gone();
         }
 
@@ -176,7 +176,7 @@ class GoneServicesTest {
 
         List<String> askers() {
             return last.planned().names().rows().stream()
-                    .map(RequestedHostOrPort::description)
+                    .map(RequestedName::description)
                     .distinct()
                     .toList();
         }
@@ -396,7 +396,7 @@ class GoneServicesTest {
     @Test
     void anOwnerOfAnEarlierReleaseSaysNothingSoItsNameIsForgottenAfterTenMinutes() throws Exception {
         owner.up = false;
-        AdvertisedRoute stopped = Offers.route("shop.example.org").gone(now);
+        NodeRoute stopped = Offers.route("shop.example.org").gone(now);
         other.node.hears(new LocalRoutingReport(
                 Optional.of(Offers.at("10.8.0.1", stopped)), List.of(), HostOwnershipTimestampReport.NONE));
         after(Duration.ofMinutes(9));

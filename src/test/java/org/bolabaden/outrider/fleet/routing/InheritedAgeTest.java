@@ -1,15 +1,15 @@
 package org.bolabaden.outrider.fleet.routing;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.HERE;
-import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.NOW;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.HERE;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.NOW;
 
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
-import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
+import org.bolabaden.outrider.fleet.discovery.routes.Offers;
 import org.bolabaden.outrider.fleet.routing.reports.HostOwnershipTimestampReport;
 import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
 import org.bolabaden.outrider.fleet.traefik.model.Configs;
@@ -36,7 +36,7 @@ class InheritedAgeTest {
 
     @Test
     void theReplacementOfTheOwnerKeepsTheNameWhenTheOwnerIsForgotten() throws Exception {
-        AdvertisedRoute rival =
+        NodeRoute rival =
                 Offers.route("shop.example.org", RULE, "open@docker", 8080, NOW.plusSeconds(60), RULE.length());
         DecidingNode node1 = new DecidingNode(HERE, directory, NOW);
         node1.reads(guarded("shop")).decides(NOW);

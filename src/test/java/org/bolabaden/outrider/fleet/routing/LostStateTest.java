@@ -1,19 +1,19 @@
 package org.bolabaden.outrider.fleet.routing;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.HERE;
-import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.NOW;
-import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.OTHER;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.HERE;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.NOW;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.OTHER;
 
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
-import org.bolabaden.outrider.fleet.discovery.advertised.HostNameOwnershipTimestamp;
-import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
+import org.bolabaden.outrider.config.registry.RegistrySection;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
+import org.bolabaden.outrider.fleet.discovery.routes.HostNameOwnershipTimestamp;
+import org.bolabaden.outrider.fleet.discovery.routes.Offers;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.fleet.routing.reports.HostOwnershipTimestampReport;
 import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
@@ -34,7 +34,7 @@ class LostStateTest {
             new LocalRoutingReport(Optional.empty(), List.of(), JUST_BEGUN);
 
     private static final PublishedPortService SITE =
-            new PublishedPortService(ServicesYamlSection.HTTP, "ledger.example.org", 0, 8080, Optional.empty());
+            new PublishedPortService(RegistrySection.HTTP, "ledger.example.org", 0, 8080, Optional.empty());
 
     @TempDir
     Path directory;
@@ -63,7 +63,7 @@ class LostStateTest {
 
     private static PublishedPortService db(String project, Instant since) {
         return new PublishedPortService(
-                ServicesYamlSection.TCP, "db", 5432, 15432, Optional.empty(), Optional.of(project), since);
+                RegistrySection.TCP, "db", 5432, 15432, Optional.empty(), Optional.of(project), since);
     }
 
     @ParameterizedTest
@@ -119,8 +119,8 @@ class LostStateTest {
 
     @Test
     void aStoppedOwnerWithAGuardStillCompetesByItsAge() {
-        AdvertisedRoute guarded = Offers.allowing(Offers.route("ledger.example.org"), "10.0.0.0/8");
-        AdvertisedRoute stopped = guarded.since(YESTERDAY).gone(NOW);
+        NodeRoute guarded = Offers.allowing(Offers.route("ledger.example.org"), "10.0.0.0/8");
+        NodeRoute stopped = guarded.since(YESTERDAY).gone(NOW);
         LocalRoutingReport node1 = new LocalRoutingReport(
                 Optional.of(Offers.at("10.8.0.1", stopped)), List.of(), HostOwnershipTimestampReport.NONE);
 

@@ -1,9 +1,9 @@
 package org.bolabaden.outrider.fleet.routing;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.HERE;
-import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.NOW;
-import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.OTHER;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.HERE;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.NOW;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.OTHER;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,11 +13,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
-import org.bolabaden.outrider.fleet.election.HostClaimPrecedence;
-import org.bolabaden.outrider.fleet.election.RouteHolderElectionReport;
+import org.bolabaden.outrider.fleet.holders.ClaimRank;
+import org.bolabaden.outrider.fleet.holders.HolderReport;
 import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.fleet.traefik.model.ApiConfigParser;
@@ -68,7 +68,7 @@ class RanksTest {
 
         void decide() {
             PublishedPortService site =
-                    new PublishedPortService(ServicesYamlSection.HTTP, HOST, 0, 8080, Optional.empty());
+                    new PublishedPortService(RegistrySection.HTTP, HOST, 0, 8080, Optional.empty());
             last = (runs && label == Label.OUTRIDER_HTTP ? node.runs(site) : node.runs())
                     .reads(Configs.api(
                             "[{name: websecure, address: ':443', proxyProtocol: {trustedIPs: [10.8.0.0/24]}}]",
@@ -210,7 +210,7 @@ class RanksTest {
         rivalStarts();
         rival.node.knowsDead(Map.of(OTHER, now));
         pass(60);
-        RouteHolderElectionReport settled = holder.last.report().holders();
+        HolderReport settled = holder.last.report().holders();
 
         pass(60);
 
@@ -227,7 +227,7 @@ class RanksTest {
 
         assertThat(holder.last.report().offers().orElseThrow().routes()).isEmpty();
         assertThat(holder.last.report().holders().ranks())
-                .filteredOn(HostClaimPrecedence::ended)
+                .filteredOn(ClaimRank::ended)
                 .extracting(rank -> rank.claim().node())
                 .containsExactly(OTHER);
     }
@@ -236,6 +236,6 @@ class RanksTest {
     void aSiteWithoutARivalNeedsNoRecord() throws Exception {
         holderRuns(Label.HTTP_ROUTER);
 
-        assertThat(holder.last.report().holders()).isEqualTo(RouteHolderElectionReport.EMPTY);
+        assertThat(holder.last.report().holders()).isEqualTo(HolderReport.EMPTY);
     }
 }

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.apply.render.check.CandidateConfigFile;
+import org.bolabaden.outrider.apply.render.check.CandidateOutput;
 import org.bolabaden.outrider.apply.traefik.NestedRouterFlattener;
 import org.bolabaden.outrider.apply.traefik.check.DynamicConfigurationCheck;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
@@ -49,7 +49,7 @@ public final class HostileTraefik {
                         .by(new LinesGrammar(0, "\"")),
                 Target.answering(
                                 "traefik-file",
-                                input -> judged(new CandidateConfigFile(template, template.output(), text(input))))
+                                input -> judged(new CandidateOutput(template, template.output(), text(input))))
                         .by(new YamlGrammar()),
                 Target.refusing("traefik-rule", RuleException.class, input -> rule(text(input))),
                 Target.answering("traefik-yaml", input -> planned(FileConfigParser.read("a.yaml", text(input))))
@@ -60,7 +60,7 @@ public final class HostileTraefik {
                         .by(new LinesGrammar(0, "=")),
                 Target.answering("traefik-sibling", input -> {
                             Files.write(beside.resolve("theirs.yml"), input);
-                            return judged(new CandidateConfigFile(other, other.output(), plain));
+                            return judged(new CandidateOutput(other, other.output(), plain));
                         })
                         .by(new YamlGrammar()));
     }
@@ -100,7 +100,7 @@ public final class HostileTraefik {
         return new String(input, StandardCharsets.UTF_8);
     }
 
-    private static Reading judged(CandidateConfigFile candidate) {
+    private static Reading judged(CandidateOutput candidate) {
         List<String> problems = new DynamicConfigurationCheck().problems(List.of(candidate));
         return problems.isEmpty() ? Reading.taken() : Reading.refused(problems);
     }

@@ -79,7 +79,7 @@ class TraefikApiRouterInstallerTest {
                 directory.resolve("outrider.yaml"),
                 NodeSettings.Traefik.DEFAULT,
                 candidates,
-                status -> ApiRouterRefusalAdvice.explain(status, TraefikConfig.EMPTY, files(directory)));
+                status -> ApiRouterRemedies.explain(status, TraefikConfig.EMPTY, files(directory)));
     }
 
     private TraefikApi awaitApi(TraefikProcess traefik, String... entryPoints) {

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.render.model.RouterCoexistenceRules;
-import org.bolabaden.outrider.apply.traefik.PolledRouterCoexistenceRulesProvider;
+import org.bolabaden.outrider.apply.traefik.LiveRouterPlanner;
 import org.bolabaden.outrider.apply.traefik.Renderings;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Registry;
@@ -60,7 +60,7 @@ class TraefikPollerTest {
             NodeSettings settings = new ConfigurationDirectory(directory, Map.of()).settings();
             Configuration configuration = new Configuration(settings, Registry.EMPTY, Instant.EPOCH);
             List<TraefikConfig> discovered = new CopyOnWriteArrayList<>();
-            PolledRouterCoexistenceRulesProvider planner = PolledRouterCoexistenceRulesProvider.following(
+            LiveRouterPlanner planner = LiveRouterPlanner.following(
                     new ApiHealth(event -> {}), () -> settings, () -> {}, event -> {});
             try (TraefikPoller poller = new TraefikPoller(
                     () -> configuration,

@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 import org.bolabaden.outrider.config.registry.DiscoveredServices;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.AuthMiddlewarePresence;
-import org.bolabaden.outrider.config.registry.routes.ForwardingRouterSettings;
+import org.bolabaden.outrider.config.registry.routes.HopRouterSettings;
 import org.bolabaden.outrider.config.registry.settings.LoadBalancingSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.health.weights.PoolBalancingConfig;
@@ -37,7 +37,7 @@ final class SimulatedNode {
     private final Map<Set<BackendId>, RequestOutcomes> inTraefik = new HashMap<>();
     private final int[] open;
     private PoolWeightAdjustments inFile = PoolWeightAdjustments.NONE;
-    private Optional<LocalAndRemoteProbeLatency> race = Optional.empty();
+    private Optional<ComparedLatency> race = Optional.empty();
     private double raceEnds;
     private int turn;
     int rewrites;
@@ -47,7 +47,7 @@ final class SimulatedNode {
         this.number = number;
         this.byProxy = byProxy;
         DiscoveredServices shop = DiscoveredServices.of(SHOP)
-                .by(byProxy ? ForwardingRouterSettings.HopKind.PROXY : ForwardingRouterSettings.HopKind.HEADERS)
+                .by(byProxy ? HopRouterSettings.HopKind.PROXY : HopRouterSettings.HopKind.HEADERS)
                 .guard(asked ? AuthMiddlewarePresence.NONE : AuthMiddlewarePresence.LOGIN);
         for (int node = 0; node < nodes; node++) {
             String edge = "https://10.8.0." + (node + 1);
@@ -156,8 +156,8 @@ final class SimulatedNode {
                     .mapToDouble(frontPage::applyAsDouble)
                     .min()
                     .orElseThrow();
-            double own = Math.min(frontPage.applyAsDouble(number), Math.min(8, LocalAndRemoteProbeLatency.limit(twin)));
-            race = Optional.of(new LocalAndRemoteProbeLatency(own, twin > 8 ? Double.POSITIVE_INFINITY : twin));
+            double own = Math.min(frontPage.applyAsDouble(number), Math.min(8, ComparedLatency.limit(twin)));
+            race = Optional.of(new ComparedLatency(own, twin > 8 ? Double.POSITIVE_INFINITY : twin));
             raceEnds = time + Math.min(8, Math.max(own, twin));
             races++;
         }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.health.sentinel.decision.FailoverFixture;
-import org.bolabaden.outrider.health.sentinel.replies.PrimarySettingsAndState;
+import org.bolabaden.outrider.health.sentinel.replies.PrimaryInfo;
 import org.bolabaden.outrider.health.sentinel.replies.RedisInfoReply;
 import org.bolabaden.outrider.support.observe.Event;
 import org.junit.jupiter.api.Test;
@@ -18,7 +18,7 @@ class RedisDataLossDetectorTest {
     private final RedisDataLossDetector watch = new RedisDataLossDetector();
 
     private List<String> look(String runId, long keys, boolean appendOnly, Optional<Boolean> snapshots) {
-        PrimarySettingsAndState facts = PrimarySettingsAndState.NONE
+        PrimaryInfo facts = PrimaryInfo.NONE
                 .withSnapshots(snapshots)
                 .withInfo(new RedisInfoReply(runId, keys, appendOnly));
         return watch

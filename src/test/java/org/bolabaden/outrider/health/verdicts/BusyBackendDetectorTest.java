@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class BusyBackendDetectorTest implements BusyOrDeadProber {
+class BusyBackendDetectorTest implements BusyBackendProber {
     private static final Backend ONE = TestBackends.peer("shop", "node1", 80);
     private static final Backend TWO = TestBackends.peer("shop", "node2", 80);
 

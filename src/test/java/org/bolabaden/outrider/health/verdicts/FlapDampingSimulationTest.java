@@ -49,7 +49,7 @@ class FlapDampingSimulationTest {
                     tally::count,
                     new NobodyElsewhere(),
                     ReducedCheckFrequencyPolicy.CLOSE,
-                    BusyOrDeadProber.NONE);
+                    BusyBackendProber.NONE);
             board.replace(List.of(backend));
         }
 

@@ -33,7 +33,7 @@ class HealthEventsTest {
             change -> events.of(change).ifPresent(told::add),
             new NobodyElsewhere(),
             ReducedCheckFrequencyPolicy.CLOSE,
-            BusyOrDeadProber.NONE);
+            BusyBackendProber.NONE);
 
     HealthEventsTest() {
         board.replace(List.of(BACKEND));

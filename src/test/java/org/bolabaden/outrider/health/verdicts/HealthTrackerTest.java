@@ -44,7 +44,7 @@ class HealthTrackerTest {
             changes::add,
             new NobodyElsewhere(),
             (_, _) -> pace,
-            BusyOrDeadProber.NONE);
+            BusyBackendProber.NONE);
 
     private static ProbeResult result(Optional<FailureReason> failure, String address) {
         InetSocketAddress where = new InetSocketAddress(

@@ -46,7 +46,7 @@ class NeverPassedTest {
             changes::add,
             new NobodyElsewhere(),
             ReducedCheckFrequencyPolicy.CLOSE,
-            BusyOrDeadProber.NONE);
+            BusyBackendProber.NONE);
 
     private static Backend asked(Backend backend, String path) {
         HealthCheckDefinition check = new HealthCheckDefinition.Http(

@@ -76,7 +76,7 @@ final class SimulatedNetwork implements ReachabilityCheck {
                 this::changed,
                 this,
                 ReducedCheckFrequencyPolicy.CLOSE,
-                BusyOrDeadProber.NONE);
+                BusyBackendProber.NONE);
         board.replace(backends);
         backends.forEach(backend -> {
             Target target = new Target(backend);

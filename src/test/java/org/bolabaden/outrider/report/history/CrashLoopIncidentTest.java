@@ -7,9 +7,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.bolabaden.outrider.report.verdict.CrashLoops;
-import org.bolabaden.outrider.report.verdict.RedeployAlertSuppression;
-import org.bolabaden.outrider.report.verdict.Verdict;
+import org.bolabaden.outrider.report.overview.CrashLoops;
+import org.bolabaden.outrider.report.overview.RedeployAlertSuppression;
+import org.bolabaden.outrider.report.overview.Overview;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
@@ -29,8 +29,8 @@ class CrashLoopIncidentTest {
             boolean down = second < 120 && second % 12 < 8;
             Condition condition = down ? Condition.DOWN : Condition.WELL;
             Cause crash = Cause.ofOutage(CauseKind.GONE, "wiki", "wiki is down", "exited", "", now, List.of("wiki"));
-            Verdict verdict =
-                    new Verdict(condition, "", down ? List.of(crash) : List.of(), Map.of("wiki", condition), Map.of());
+            Overview verdict =
+                    new Overview(condition, "", down ? List.of(crash) : List.of(), Map.of("wiki", condition), Map.of());
             loops = loops.after(verdict, now);
             ended.addAll(open.see(loops.addedTo(verdict).causes(), RedeployAlertSuppression.NONE, now));
         }
@@ -56,8 +56,8 @@ class CrashLoopIncidentTest {
                 start,
                 down.about(),
                 down.down());
-        Verdict waiting = new Verdict(Condition.DOWN, "", List.of(awaited), Map.of("wiki", Condition.DOWN), Map.of());
-        Verdict well = new Verdict(Condition.WELL, "", List.of(), Map.of("wiki", Condition.WELL), Map.of());
+        Overview waiting = new Overview(Condition.DOWN, "", List.of(awaited), Map.of("wiki", Condition.DOWN), Map.of());
+        Overview well = new Overview(Condition.WELL, "", List.of(), Map.of("wiki", Condition.WELL), Map.of());
         CrashLoops loops = CrashLoops.NONE;
 
         for (int second = 0; second < 10; second++) {

@@ -19,9 +19,9 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.bolabaden.outrider.apply.haproxy.traffic.DryRunObserver;
-import org.bolabaden.outrider.report.verdict.RedeployAlertSuppression;
-import org.bolabaden.outrider.report.verdict.StartupAndMaintenanceDiagnostics;
-import org.bolabaden.outrider.report.verdict.Verdict;
+import org.bolabaden.outrider.report.overview.RedeployAlertSuppression;
+import org.bolabaden.outrider.report.overview.NotReadyDiagnostics;
+import org.bolabaden.outrider.report.overview.Overview;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
@@ -78,7 +78,7 @@ class HistoryRecordingStageTest {
                 new Cause.About(Optional.empty(), Optional.of("www"), Optional.empty()),
                 List.of("www"));
         return new HistoryRecordingStage.Sample(
-                new Verdict(
+                new Overview(
                         condition,
                         "",
                         condition == Condition.DOWN ? List.of(down) : List.of(),
@@ -158,7 +158,7 @@ class HistoryRecordingStageTest {
     void aPartThatIsMerelyNotReadyIsNoIncidentHoweverLongItLasts() {
         OpenIncidents open = new OpenIncidents(List.of(), now, now);
         List<Cause> causes = List.of(
-                StartupAndMaintenanceDiagnostics.waiting("http.cfg", "http.cfg is being checked", "why", now),
+                NotReadyDiagnostics.waiting("http.cfg", "http.cfg is being checked", "why", now),
                 Cause.ofConfiguration(CauseKind.DNS, "", "the records are not right", "why", "next", now));
 
         open.see(causes, RedeployAlertSuppression.NONE, now);

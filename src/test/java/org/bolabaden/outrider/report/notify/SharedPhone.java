@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.settings.NotificationReceiver;
 import org.bolabaden.outrider.fleet.peers.AlertDeliveryReport;
-import org.bolabaden.outrider.report.verdict.Verdict;
+import org.bolabaden.outrider.report.overview.Overview;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.observe.Event;
@@ -81,7 +81,7 @@ final class SharedPhone {
         }
 
         private void work() {
-            Verdict verdict = new Verdict(
+            Overview verdict = new Overview(
                     Condition.WELL,
                     "",
                     causes,

@@ -11,10 +11,10 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
-import org.bolabaden.outrider.report.verdict.CrashLoops;
-import org.bolabaden.outrider.report.verdict.RedeployAlertSuppression;
-import org.bolabaden.outrider.report.verdict.Verdict;
-import org.bolabaden.outrider.report.verdict.VerdictInput;
+import org.bolabaden.outrider.report.overview.CrashLoops;
+import org.bolabaden.outrider.report.overview.RedeployAlertSuppression;
+import org.bolabaden.outrider.report.overview.Overview;
+import org.bolabaden.outrider.report.overview.OverviewInput;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
@@ -29,8 +29,8 @@ class VerdictMessagesTest {
     private final List<String> headlines = new ArrayList<>();
     private Set<String> muted = Set.of();
 
-    private static VerdictInput.OfService site(String name, String node, boolean up) {
-        VerdictInput.OfBackend backend = new VerdictInput.OfBackend(
+    private static OverviewInput.OfService site(String name, String node, boolean up) {
+        OverviewInput.OfBackend backend = new OverviewInput.OfBackend(
                 node + ":80",
                 node,
                 up ? BackendVerdict.Status.UP : BackendVerdict.Status.DOWN,
@@ -39,35 +39,35 @@ class VerdictMessagesTest {
                 false,
                 Heard.START,
                 "refused");
-        return new VerdictInput.OfService(name, true, List.of(backend), List.of(), Optional.empty(), Optional.empty());
+        return new OverviewInput.OfService(name, true, List.of(backend), List.of(), Optional.empty(), Optional.empty());
     }
 
-    private static Verdict verdict(VerdictInput.Contact birch, List<Cause> noted, VerdictInput.OfService... services) {
-        return Verdict.of(facts(birch, noted, services));
+    private static Overview verdict(OverviewInput.Contact birch, List<Cause> noted, OverviewInput.OfService... services) {
+        return Overview.of(facts(birch, noted, services));
     }
 
-    private static VerdictInput facts(
-            VerdictInput.Contact birch, List<Cause> noted, VerdictInput.OfService... services) {
-        return new VerdictInput(
+    private static OverviewInput facts(
+            OverviewInput.Contact birch, List<Cause> noted, OverviewInput.OfService... services) {
+        return new OverviewInput(
                 Heard.START,
                 List.of(
-                        new VerdictInput.OfNode(
-                                "alder", VerdictInput.Contact.ANSWERS, Heard.START, "", Map.of(), false),
-                        new VerdictInput.OfNode("birch", birch, Heard.START, "timeout", Map.of(), false)),
+                        new OverviewInput.OfNode(
+                                "alder", OverviewInput.Contact.ANSWERS, Heard.START, "", Map.of(), false),
+                        new OverviewInput.OfNode("birch", birch, Heard.START, "timeout", Map.of(), false)),
                 List.of(services),
                 List.of(),
                 Optional.empty(),
                 noted);
     }
 
-    private static Verdict wiki(boolean up, Cause... noted) {
-        return verdict(VerdictInput.Contact.ANSWERS, List.of(noted), site("wiki", "alder", up));
+    private static Overview wiki(boolean up, Cause... noted) {
+        return verdict(OverviewInput.Contact.ANSWERS, List.of(noted), site("wiki", "alder", up));
     }
 
-    private void lasts(int seconds, Verdict verdict) {
+    private void lasts(int seconds, Overview verdict) {
         for (int second = 0; second < seconds; second++) {
             loops = loops.after(verdict, heard.now());
-            Verdict published = loops.addedTo(verdict);
+            Overview published = loops.addedTo(verdict);
             headlines.add(published.headline());
             var _ = heard.digest().judged(new FiringAlerts(published, muted::contains), heard.now());
             heard.told().ifPresent(sent::add);
@@ -105,9 +105,9 @@ class VerdictMessagesTest {
         assertThat(titles()).containsExactly("wiki is down", "wiki is back, after 40 s");
     }
 
-    private static Verdict unverifiedWiki() {
-        Verdict well = wiki(true);
-        return new Verdict(
+    private static Overview unverifiedWiki() {
+        Overview well = wiki(true);
+        return new Overview(
                 Condition.UNKNOWN,
                 "wiki is not verified",
                 List.of(),
@@ -143,14 +143,14 @@ class VerdictMessagesTest {
         lasts(
                 30,
                 verdict(
-                        VerdictInput.Contact.SILENT,
+                        OverviewInput.Contact.SILENT,
                         List.of(),
                         site("shop", "birch", false),
                         site("wiki", "birch", false)));
         lasts(
                 30,
                 verdict(
-                        VerdictInput.Contact.ANSWERS,
+                        OverviewInput.Contact.ANSWERS,
                         List.of(),
                         site("shop", "birch", true),
                         site("wiki", "birch", true)));
@@ -166,7 +166,7 @@ class VerdictMessagesTest {
         lasts(
                 30,
                 verdict(
-                        VerdictInput.Contact.SILENT,
+                        OverviewInput.Contact.SILENT,
                         List.of(),
                         site("shop", "birch", false),
                         site("wiki", "birch", false)));
@@ -181,7 +181,7 @@ class VerdictMessagesTest {
         lasts(
                 30,
                 verdict(
-                        VerdictInput.Contact.ANSWERS,
+                        OverviewInput.Contact.ANSWERS,
                         List.of(),
                         twin("api", false, false),
                         twin("admin", false, false)));
@@ -195,7 +195,7 @@ class VerdictMessagesTest {
         lasts(
                 30,
                 verdict(
-                        VerdictInput.Contact.ANSWERS,
+                        OverviewInput.Contact.ANSWERS,
                         List.of(),
                         site("a", "alder", false),
                         site("b", "alder", false),
@@ -210,10 +210,10 @@ class VerdictMessagesTest {
 
     @Test
     void aRecoveryNamesWhatWasReported() {
-        Verdict hung = verdict(VerdictInput.Contact.SILENT, List.of(), site("wiki", "alder", true));
+        Overview hung = verdict(OverviewInput.Contact.SILENT, List.of(), site("wiki", "alder", true));
         lasts(40, hung);
         lasts(30, wiki(true));
-        lasts(30, verdict(VerdictInput.Contact.SILENT, List.of(), twin("wiki", true, false)));
+        lasts(30, verdict(OverviewInput.Contact.SILENT, List.of(), twin("wiki", true, false)));
         lasts(10, hung);
         lasts(30, wiki(true));
 
@@ -227,15 +227,15 @@ class VerdictMessagesTest {
 
     @Test
     void aSiteThatOtherNodesServeFailsOnlyForTheClientsOfADeadProxy() {
-        Function<VerdictInput.OfService, VerdictInput.OfService> behindIt = site -> new VerdictInput.OfService(
-                site.name(), true, site.backends(), List.of(), Optional.empty(), Optional.of(VerdictInput.TRAEFIK));
-        VerdictInput usual = facts(VerdictInput.Contact.ANSWERS, List.of());
-        VerdictInput.OfNode alder = new VerdictInput.OfNode(
-                "alder", VerdictInput.Contact.ANSWERS, Heard.START, "", Map.of(VerdictInput.TRAEFIK, "refused"), false);
+        Function<OverviewInput.OfService, OverviewInput.OfService> behindIt = site -> new OverviewInput.OfService(
+                site.name(), true, site.backends(), List.of(), Optional.empty(), Optional.of(OverviewInput.TRAEFIK));
+        OverviewInput usual = facts(OverviewInput.Contact.ANSWERS, List.of());
+        OverviewInput.OfNode alder = new OverviewInput.OfNode(
+                "alder", OverviewInput.Contact.ANSWERS, Heard.START, "", Map.of(OverviewInput.TRAEFIK, "refused"), false);
 
         lasts(
                 30,
-                Verdict.of(new VerdictInput(
+                Overview.of(new OverviewInput(
                         Heard.START,
                         List.of(alder, usual.nodes().getLast()),
                         Stream.of(site("wiki", "alder", false), site("shop", "birch", true))
@@ -274,7 +274,7 @@ class VerdictMessagesTest {
 
     @Test
     void aSilentNodeWithoutBackendsIsReportedButARestartOfItsOutriderIsNot() {
-        Verdict silent = verdict(VerdictInput.Contact.SILENT, List.of(), site("wiki", "alder", true));
+        Overview silent = verdict(OverviewInput.Contact.SILENT, List.of(), site("wiki", "alder", true));
         lasts(15, silent);
         lasts(60, wiki(true));
         assertThat(sent).isEmpty();
@@ -400,7 +400,7 @@ class VerdictMessagesTest {
     @Test
     void aSiteThatIsRemovedHasNotRecovered() {
         lasts(20, wiki(false));
-        lasts(20, verdict(VerdictInput.Contact.ANSWERS, List.of()));
+        lasts(20, verdict(OverviewInput.Contact.ANSWERS, List.of()));
 
         assertThat(titles())
                 .containsExactly(
@@ -427,17 +427,17 @@ class VerdictMessagesTest {
     }
 
     /** Shop and wiki have a container on alder, which is up or not, and each one on birch that has the given state. Both are being updated. */
-    private static Verdict twins(
-            boolean onAlder, boolean shopOnBirch, boolean wikiOnBirch, VerdictInput.Contact birch) {
-        VerdictInput facts =
+    private static Overview twins(
+            boolean onAlder, boolean shopOnBirch, boolean wikiOnBirch, OverviewInput.Contact birch) {
+        OverviewInput facts =
                 facts(birch, List.of(), twin("shop", onAlder, shopOnBirch), twin("wiki", onAlder, wikiOnBirch));
-        Verdict verdict = Verdict.of(facts);
+        Overview verdict = Overview.of(facts);
         return verdict.allowing(
                 RedeployAlertSuppression.of(facts, verdict, Set.of("shop", "wiki"), Set.of("shop", "wiki")));
     }
 
-    private static VerdictInput.OfService twin(String name, boolean onAlder, boolean onBirch) {
-        return new VerdictInput.OfService(
+    private static OverviewInput.OfService twin(String name, boolean onAlder, boolean onBirch) {
+        return new OverviewInput.OfService(
                 name,
                 true,
                 List.of(
@@ -449,9 +449,9 @@ class VerdictMessagesTest {
     }
 
     private void wikiFailsOnBirch(int seconds, boolean shopToo) {
-        lasts(20, twins(true, true, true, VerdictInput.Contact.ANSWERS));
+        lasts(20, twins(true, true, true, OverviewInput.Contact.ANSWERS));
         heard.hears(Heard.down("wiki", "birch:80"));
-        lasts(seconds, twins(true, !shopToo, false, VerdictInput.Contact.ANSWERS));
+        lasts(seconds, twins(true, !shopToo, false, OverviewInput.Contact.ANSWERS));
     }
 
     @Test
@@ -463,7 +463,7 @@ class VerdictMessagesTest {
         }
         wikiFailsOnBirch(12, false);
         heard.hears(Event.info("backend_absent").service("wiki").backend("birch:80"));
-        lasts(600, twins(true, true, true, VerdictInput.Contact.ANSWERS));
+        lasts(600, twins(true, true, true, OverviewInput.Contact.ANSWERS));
 
         assertThat(sent).isEmpty();
     }
@@ -482,14 +482,14 @@ class VerdictMessagesTest {
     @Test
     void anOutageDuringAnUpdateDoesNotWait() {
         wikiFailsOnBirch(20, false);
-        lasts(11, twins(false, true, false, VerdictInput.Contact.ANSWERS));
+        lasts(11, twins(false, true, false, OverviewInput.Contact.ANSWERS));
 
         assertThat(titles()).containsExactly("all backends on alder are down; wiki is down");
     }
 
     @Test
     void aDeadNodeDoesNotWaitAlthoughTwinsServe() {
-        lasts(11, twins(true, false, false, VerdictInput.Contact.SILENT));
+        lasts(11, twins(true, false, false, OverviewInput.Contact.SILENT));
 
         assertThat(titles()).containsExactly("birch does not answer");
     }

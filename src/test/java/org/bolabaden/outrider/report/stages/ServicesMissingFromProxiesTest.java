@@ -9,8 +9,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.apply.render.RenderedFileStatus;
-import org.bolabaden.outrider.apply.render.RenderedFileStatus.State;
+import org.bolabaden.outrider.apply.render.OutputStatus;
+import org.bolabaden.outrider.apply.render.OutputStatus.State;
 import org.bolabaden.outrider.config.registry.DiscoveredServices;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.TestBackends;
@@ -38,7 +38,7 @@ class ServicesMissingFromProxiesTest {
     private List<String> missing(String input, String file, State state, Set<String> inHaproxy) {
         Template template = new Template(input, directory.resolve(file), List.of(), List.of());
         return unrendered.of(
-                new RenderedFileStatus(template, state, Optional.empty(), Instant.EPOCH),
+                new OutputStatus(template, state, Optional.empty(), Instant.EPOCH),
                 List.of(template),
                 registry,
                 inHaproxy);

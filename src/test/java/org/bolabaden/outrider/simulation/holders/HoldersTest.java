@@ -9,10 +9,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.election.StoredRouteHolders;
-import org.bolabaden.outrider.fleet.missing.FleetMissingServiceNotices;
-import org.bolabaden.outrider.fleet.missing.MissingServiceNotice;
-import org.bolabaden.outrider.fleet.missing.StoredRouteClaimKey;
+import org.bolabaden.outrider.fleet.holders.StoredHolders;
+import org.bolabaden.outrider.fleet.gone.GoneNotes;
+import org.bolabaden.outrider.fleet.gone.GoneNote;
+import org.bolabaden.outrider.fleet.gone.RouteClaimKey;
 import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.support.cause.Cause;
@@ -542,16 +542,16 @@ class HoldersTest {
         DatabaseHost restored = node(1);
         FleetRouteClaims claims = FleetRouteClaims.of(
                 restored.name, Optional.empty(), restored.decided().report().containers());
-        MissingServiceNotice awaited = MissingServiceNotice.notRestored(
-                StoredRouteClaimKey.of(claims.all().getFirst()), fleet.now);
+        GoneNote awaited = GoneNote.notRestored(
+                RouteClaimKey.of(claims.all().getFirst()), fleet.now);
         fleet.down(shop);
         restored.saved = new SavedRouting(
                 SavedRouting.NONE.routes(),
                 SavedRouting.NONE.containers(),
                 SavedRouting.NONE.owners(),
-                new FleetMissingServiceNotices(Map.of(restored.name, List.of(awaited)), List.of()),
+                new GoneNotes(Map.of(restored.name, List.of(awaited)), List.of()),
                 SavedRouting.NONE.labels(),
-                StoredRouteHolders.UNSAVED);
+                StoredHolders.UNSAVED);
         restored.startOutrider();
 
         up(2, "blog", SINGLE);

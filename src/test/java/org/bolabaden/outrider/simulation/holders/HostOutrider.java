@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.routes.NodeToNodeRequestSecret;
+import org.bolabaden.outrider.config.registry.routes.HopSecret;
 import org.bolabaden.outrider.config.registry.settings.LoadBalancingSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
@@ -32,15 +32,15 @@ import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughObservedState;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
 import org.bolabaden.outrider.fleet.docker.SimulatedDocker;
-import org.bolabaden.outrider.fleet.election.ActiveCopyEligibility;
-import org.bolabaden.outrider.fleet.election.PeerElectionReports;
-import org.bolabaden.outrider.fleet.election.RouteHolderElectionReport;
-import org.bolabaden.outrider.fleet.election.RouteHolderRecord;
-import org.bolabaden.outrider.fleet.election.StoredRouteHolders;
-import org.bolabaden.outrider.fleet.ownership.PortOrHostName;
+import org.bolabaden.outrider.fleet.holders.TurnEligibility;
+import org.bolabaden.outrider.fleet.holders.PeerHolderReports;
+import org.bolabaden.outrider.fleet.holders.HolderReport;
+import org.bolabaden.outrider.fleet.holders.HolderRecord;
+import org.bolabaden.outrider.fleet.holders.StoredHolders;
+import org.bolabaden.outrider.fleet.ownership.ClaimedPlace;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.NodeReportJson;
-import org.bolabaden.outrider.fleet.routing.ActiveCopyEligibilityEvaluator;
+import org.bolabaden.outrider.fleet.routing.TurnEligibilityEvaluator;
 import org.bolabaden.outrider.fleet.routing.FleetRoutingCalculator;
 import org.bolabaden.outrider.fleet.routing.FleetRoutingInput;
 import org.bolabaden.outrider.fleet.routing.PreviousRoutingState;
@@ -85,19 +85,19 @@ final class HostOutrider {
         }
         dead = new TreeMap<>(saved.owners().dead());
         decide(
-                PreviousRoutingState.of(saved, host.files, new NodeToNodeRequestSecret("0".repeat(32)), host.now()),
+                PreviousRoutingState.of(saved, host.files, new HopSecret("0".repeat(32)), host.now()),
                 Map.of());
         host.lostState = false;
     }
 
     /** Returns the state as a release without holders has it. */
     static SavedRouting withoutHolders(SavedRouting saved) {
-        return withHolders(saved, StoredRouteHolders.UNSAVED);
+        return withHolders(saved, StoredHolders.UNSAVED);
     }
 
-    private static StoredRouteHolders withoutRefusals(StoredRouteHolders ledger) {
-        Map<PortOrHostName, RouteHolderRecord> all = new TreeMap<>(ledger.holders());
-        all.replaceAll((place, one) -> new RouteHolderRecord(
+    private static StoredHolders withoutRefusals(StoredHolders ledger) {
+        Map<ClaimedPlace, HolderRecord> all = new TreeMap<>(ledger.holders());
+        all.replaceAll((place, one) -> new HolderRecord(
                 place,
                 one.term(),
                 one.revision() + 1,
@@ -107,11 +107,11 @@ final class HostOutrider {
                 Set.of(),
                 one.names(),
                 one.turn()));
-        return new StoredRouteHolders(
+        return new StoredHolders(
                 ledger.knowledge(), ledger.waits(), all, List.of(), ledger.ranks(), ledger.addresses());
     }
 
-    static SavedRouting withHolders(SavedRouting saved, StoredRouteHolders holders) {
+    static SavedRouting withHolders(SavedRouting saved, StoredHolders holders) {
         return new SavedRouting(
                 saved.routes(), saved.containers(), saved.owners(), saved.gone(), saved.labels(), holders);
     }
@@ -187,8 +187,8 @@ final class HostOutrider {
         return !before.equals(Arrays.asList(heard.get(name), answers.get(name), dead.get(name), host.drains()));
     }
 
-    private Map<ActiveCopyEligibility.Of, ActiveCopyEligibility> checked() {
-        return ActiveCopyEligibilityEvaluator.of(
+    private Map<TurnEligibility.Of, TurnEligibility> checked() {
+        return TurnEligibilityEvaluator.of(
                 last, id -> Optional.ofNullable(verdicts.get(id)), host.drains(), host.now());
     }
 
@@ -200,7 +200,7 @@ final class HostOutrider {
         return true;
     }
 
-    private void decide(PreviousRoutingState memory, Map<ActiveCopyEligibility.Of, ActiveCopyEligibility> checked) {
+    private void decide(PreviousRoutingState memory, Map<TurnEligibility.Of, TurnEligibility> checked) {
         RoutingDecision before = last;
         last = FleetRoutingCalculator.decide(
                 new FleetRoutingInput(
@@ -254,10 +254,10 @@ final class HostOutrider {
                         part(NodeReport::ages),
                         part(NodeReport::gone),
                         those(Boolean.FALSE::equals))
-                .with(new PeerElectionReports(
+                .with(new PeerHolderReports(
                                 part(NodeReport::holders), those(Boolean.TRUE::equals), those(Objects::isNull))
                         .overdue(fleet.planted != HolderFault.WAITS_WITHOUT_END
-                                && !fleet.now.isBefore(started.plus(StoredRouteHolders.LONGEST_WAIT))));
+                                && !fleet.now.isBefore(started.plus(StoredHolders.LONGEST_WAIT))));
     }
 
     private Set<NodeName> those(Predicate<Boolean> answer) {
@@ -272,7 +272,7 @@ final class HostOutrider {
     }
 
     private NodeReport told(LocalRoutingReport own) {
-        RouteHolderElectionReport holders = new RouteHolderElectionReport(
+        HolderReport holders = new HolderReport(
                 own.holders().holders().stream()
                         .filter(one -> fleet.planted != HolderFault.DOES_NOT_REPEAT_THE_PEERS
                                 || one.node().equals(host.name))

@@ -16,14 +16,14 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.FailureReason.Kind;
 import org.bolabaden.outrider.health.probe.ProbeResult;
-import org.bolabaden.outrider.health.verdicts.BusyOrDeadProber;
+import org.bolabaden.outrider.health.verdicts.BusyBackendProber;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.health.verdicts.ReachabilityCheck;
 import org.bolabaden.outrider.health.verdicts.ReducedCheckFrequencyPolicy;
 import org.bolabaden.outrider.health.verdicts.SuspectedPartition;
 
 /** Stands in for the probe engine: it makes the health checks that the real tracker asks for. */
-final class PoolProbes implements BusyOrDeadProber, ReachabilityCheck {
+final class PoolProbes implements BusyBackendProber, ReachabilityCheck {
     static final InetAddress ADDRESS = InetAddress.ofLiteral("192.0.2.1");
 
     final HealthTracker health;

@@ -17,9 +17,9 @@ import java.util.stream.IntStream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.TestBackends;
-import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
+import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
@@ -65,10 +65,10 @@ final class SimulatedPool {
         backends.forEach(backend -> servers.put(backend.id(), new PoolServer(backend)));
         Service site = Service.ofContainers(
                 backends.getFirst().id().service(),
-                ServicesYamlSection.HTTP,
+                RegistrySection.HTTP,
                 OptionalInt.empty(),
                 backends,
-                ReplicaTrafficPolicy.UNSAID);
+                CopyPolicy.UNSAID);
         Configuration running = new Configuration(settings, TestBackends.registry(site), clock.instant());
         proxy = new PoolProxy(clock, servers);
         probes = new PoolProbes(clock, servers, running, this::replan);

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import org.bolabaden.outrider.config.registry.routes.NodeToNodeRequestSecret;
+import org.bolabaden.outrider.config.registry.routes.HopSecret;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughStateFile;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
@@ -50,8 +50,8 @@ final class OutriderProcess {
         this.fleet = fleet;
         this.sources = new SimulatedSources(machine, fleet);
         this.outputs = new SimulatedOutputs(machine, fleet);
-        NodeToNodeRequestSecret mark =
-                new NodeToNodeRequestSecret("%016x%016x".formatted(machine.state.losses, machine.address.hashCode()));
+        HopSecret mark =
+                new HopSecret("%016x%016x".formatted(machine.state.losses, machine.address.hashCode()));
         this.last = decideFrom(PreviousRoutingState.of(machine.state.routing, machine.files, mark, fleet.now()));
         this.report = reportOf(last.routing().report());
     }

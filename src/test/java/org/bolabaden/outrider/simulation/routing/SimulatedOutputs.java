@@ -17,8 +17,8 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
-import org.bolabaden.outrider.fleet.election.ActiveCopyEligibility;
-import org.bolabaden.outrider.fleet.routing.ActiveCopyEligibilityEvaluator;
+import org.bolabaden.outrider.fleet.holders.TurnEligibility;
+import org.bolabaden.outrider.fleet.routing.TurnEligibilityEvaluator;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.fleet.routing.RoutingDecision;
 import org.bolabaden.outrider.fleet.traefik.OutriderOwnedRouterFile;
@@ -34,7 +34,7 @@ import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
- * Checks the backends, plans, and writes the proxies' files in the order of {@code RouterAndCertificateWriter} and {@code ConfigFileUpdateLoop}: a plan's small
+ * Checks the backends, plans, and writes the proxies' files in the order of {@code ProxyFileWriter} and {@code OutputUpdateLoop}: a plan's small
  * files first, and its rendered file at a later step. Each step returns true if it has changed something.
  */
 final class SimulatedOutputs {
@@ -85,8 +85,8 @@ final class SimulatedOutputs {
         return !next.equals(before);
     }
 
-    Map<ActiveCopyEligibility.Of, ActiveCopyEligibility> checked(OutriderProcess.Decision decided) {
-        return ActiveCopyEligibilityEvaluator.of(
+    Map<TurnEligibility.Of, TurnEligibility> checked(OutriderProcess.Decision decided) {
+        return TurnEligibilityEvaluator.of(
                 decided.routing(),
                 id -> Optional.ofNullable(verdicts.get(id)),
                 decided.facts().drains(),

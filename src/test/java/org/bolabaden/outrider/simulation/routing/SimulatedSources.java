@@ -24,14 +24,14 @@ import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
 import org.bolabaden.outrider.fleet.discovery.connectivity.PassthroughPortProber;
-import org.bolabaden.outrider.fleet.discovery.passthrough.OrphanedSniRouterStatus;
+import org.bolabaden.outrider.fleet.discovery.passthrough.OrphanedRouterStatus;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughObservedState;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
 import org.bolabaden.outrider.fleet.docker.SimulatedDocker;
-import org.bolabaden.outrider.fleet.election.ActiveCopyEligibility;
-import org.bolabaden.outrider.fleet.election.HostClaimPrecedence;
-import org.bolabaden.outrider.fleet.election.PeerElectionReports;
-import org.bolabaden.outrider.fleet.election.RouteHolderElectionReport;
+import org.bolabaden.outrider.fleet.holders.TurnEligibility;
+import org.bolabaden.outrider.fleet.holders.ClaimRank;
+import org.bolabaden.outrider.fleet.holders.PeerHolderReports;
+import org.bolabaden.outrider.fleet.holders.HolderReport;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.NodeReportJson;
 import org.bolabaden.outrider.fleet.routing.FleetRoutingInput;
@@ -71,7 +71,7 @@ final class SimulatedSources {
     private Map<NodeName, Instant> dead;
     private PassthroughPortProber.Results ports;
     private OptionalLong loaded = OptionalLong.empty();
-    private OrphanedSniRouterStatus unleased;
+    private OrphanedRouterStatus unleased;
     private List<NodeName> answering;
 
     SimulatedSources(Machine machine, SimulatedFleet fleet) {
@@ -81,11 +81,11 @@ final class SimulatedSources {
         this.answering = fleet.peersOf(machine).stream().map(peer -> peer.name).toList();
         this.dead = machine.state.routing.owners().dead();
         this.ports = new PassthroughPortProber.Results(machine.state.leases.proven(), Set.of());
-        this.unleased = OrphanedSniRouterStatus.atStart(
+        this.unleased = OrphanedRouterStatus.atStart(
                 machine.state.leases.leases(), machine.written.passesTo().isPresent());
     }
 
-    FleetRoutingInput facts(Map<ActiveCopyEligibility.Of, ActiveCopyEligibility> checked) {
+    FleetRoutingInput facts(Map<TurnEligibility.Of, TurnEligibility> checked) {
         readingWasUsed = true;
         return new FleetRoutingInput(
                 machine.files,
@@ -118,10 +118,10 @@ final class SimulatedSources {
         return reused;
     }
 
-    private PeerElectionReports holders() {
+    private PeerHolderReports holders() {
         Map<Boolean, Set<NodeName>> byHeard =
                 answering.stream().collect(Collectors.partitioningBy(heard::containsKey, Collectors.toSet()));
-        return new PeerElectionReports(
+        return new PeerHolderReports(
                 part(report -> report.holders().map(this::understood)), byHeard.get(true), byHeard.get(false));
     }
 
@@ -131,14 +131,14 @@ final class SimulatedSources {
         return parts;
     }
 
-    private RouteHolderElectionReport understood(RouteHolderElectionReport told) {
+    private HolderReport understood(HolderReport told) {
         if (!fleet.has(PlantedFault.TAKES_RANKS_FOR_ENDED)) {
             return told;
         }
-        List<HostClaimPrecedence> ended = told.ranks().stream()
-                .map(rank -> new HostClaimPrecedence(rank.claim(), Integer.MAX_VALUE, Instant.EPOCH, true))
+        List<ClaimRank> ended = told.ranks().stream()
+                .map(rank -> new ClaimRank(rank.claim(), Integer.MAX_VALUE, Instant.EPOCH, true))
                 .toList();
-        return new RouteHolderElectionReport(
+        return new HolderReport(
                 told.holders(), ended, told.addresses(), told.states(), told.notes(), told.unsure());
     }
 
@@ -181,13 +181,13 @@ final class SimulatedSources {
 
     /** Asks Traefik which version of the passed routers it has loaded, as {@code PassthroughStateCollector} does. */
     boolean askTraefik() {
-        if (unleased == OrphanedSniRouterStatus.UNKNOWN) {
+        if (unleased == OrphanedRouterStatus.UNKNOWN) {
             unleased = machine.inTraefik().passesTo().isPresent()
-                    ? OrphanedSniRouterStatus.PRESENT
-                    : OrphanedSniRouterStatus.NONE;
+                    ? OrphanedRouterStatus.PRESENT
+                    : OrphanedRouterStatus.NONE;
             return true;
         }
-        if (unleased == OrphanedSniRouterStatus.NONE
+        if (unleased == OrphanedRouterStatus.NONE
                 && machine.state.leases.leases().ending().isEmpty()) {
             return false;
         }
@@ -196,7 +196,7 @@ final class SimulatedSources {
                 fleet.has(PlantedFault.ENDS_LEASES_BEFORE_TRAEFIK_HAS_LOADED) ? machine.written : machine.inTraefik();
         loaded = asked.passed().stream().mapToLong(PassthroughRouters::mark).findFirst();
         if (machine.written.passesTo().isEmpty() && loaded.isEmpty()) {
-            unleased = OrphanedSniRouterStatus.NONE;
+            unleased = OrphanedRouterStatus.NONE;
         }
         return !before.equals(List.<Object>of(loaded, unleased));
     }

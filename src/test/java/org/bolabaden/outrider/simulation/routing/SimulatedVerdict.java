@@ -23,13 +23,13 @@ import org.bolabaden.outrider.plan.EventMutingRules;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.PlanToApply;
 import org.bolabaden.outrider.plan.ServicePlan;
-import org.bolabaden.outrider.report.siteprobes.SimulatedWays;
-import org.bolabaden.outrider.report.verdict.DiagnosticFindings;
-import org.bolabaden.outrider.report.verdict.LocalProxyObservations;
-import org.bolabaden.outrider.report.verdict.NodeState;
-import org.bolabaden.outrider.report.verdict.RouteHealthObservation;
-import org.bolabaden.outrider.report.verdict.Verdict;
-import org.bolabaden.outrider.report.verdict.VerdictInput;
+import org.bolabaden.outrider.report.frontdoor.SimulatedWays;
+import org.bolabaden.outrider.report.overview.DiagnosedCauses;
+import org.bolabaden.outrider.report.overview.LocalProxyObservations;
+import org.bolabaden.outrider.report.overview.NodeState;
+import org.bolabaden.outrider.report.overview.PathObservation;
+import org.bolabaden.outrider.report.overview.Overview;
+import org.bolabaden.outrider.report.overview.OverviewInput;
 import org.bolabaden.outrider.support.cause.Condition;
 
 /** Makes a node's verdict without any finder of causes, and compares it with what the node's visitors get. */
@@ -48,7 +48,7 @@ final class SimulatedVerdict {
     void requireTrue(RoutingDecision routing, Plan ofServices, Map<BackendId, BackendVerdict> checks, Drains drains) {
         Plan plan = new Plan(0, ofServices.services(), ofServices.forwarding(), routing.planned());
         NodeState state = state(routing.running(), plan, checks, drains);
-        Map<String, Condition> conditions = Verdict.of(state, Set.of()).services();
+        Map<String, Condition> conditions = Overview.of(state, Set.of()).services();
         Stream.concat(
                         plan.services().values().stream().map(ServicePlan::service),
                         PlannedRouting.of(plan).passed().stream().map(PassthroughService::service))
@@ -83,12 +83,12 @@ final class SimulatedVerdict {
     private NodeState state(Configuration running, Plan plan, Map<BackendId, BackendVerdict> checks, Drains drains) {
         Instant now = fleet.now();
         PlanToApply update = new PlanToApply(plan, running, false, false, now, 0);
-        List<RouteHealthObservation> evidence = fleet.has(PlantedFault.BELIEVES_THE_WRITTEN_FILES)
+        List<PathObservation> evidence = fleet.has(PlantedFault.BELIEVES_THE_WRITTEN_FILES)
                 ? ways.watch(update, machine.labels(), machine.written.beside(machine.labels()), (_, _) -> true)
                 : ways.watch(update, machine.labels(), machine.traefik(), this::answers);
-        List<VerdictInput.OfNode> nodes = Stream.concat(Stream.of(machine), fleet.peersOf(machine).stream())
-                .map(node -> new VerdictInput.OfNode(
-                        node.name.value(), VerdictInput.Contact.ANSWERS, now, "", Map.of(), false))
+        List<OverviewInput.OfNode> nodes = Stream.concat(Stream.of(machine), fleet.peersOf(machine).stream())
+                .map(node -> new OverviewInput.OfNode(
+                        node.name.value(), OverviewInput.Contact.ANSWERS, now, "", Map.of(), false))
                 .toList();
         return new NodeState(
                 now,
@@ -102,7 +102,7 @@ final class SimulatedVerdict {
                 Map.of(),
                 List.of(),
                 LocalProxyObservations.of(evidence),
-                DiagnosticFindings.NONE);
+                DiagnosedCauses.NONE);
     }
 
     private static BackendHealth health(BackendVerdict verdict) {

@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.render.model.HopModel;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingBackendNames;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingHeaders;
+import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
+import org.bolabaden.outrider.config.registry.routes.HopHeaders;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.traefik.model.HostToRegexpRewriter;
 import org.bolabaden.outrider.fleet.traefik.model.LabelConfigParser;
@@ -151,7 +151,7 @@ final class Visits {
     }
 
     private Stream<Arrival> forward(Machine from, URI server, Request request) {
-        if (request.header(NodeForwardingBackendNames.HEADER).isPresent()) {
+        if (request.header(HopBackendNames.HEADER).isPresent()) {
             return byProxyHop(from, request);
         }
         if (server.getHost().equals("127.0.0.1")) {
@@ -168,12 +168,12 @@ final class Visits {
     private Stream<Arrival> byProxyHop(Machine from, Request request) {
         HopModel hop = from.inHaproxy().rendered().hop();
         String[] named =
-                request.header(NodeForwardingBackendNames.HEADER).orElseThrow().split("/", -1);
+                request.header(HopBackendNames.HEADER).orElseThrow().split("/", -1);
         List<Machine> pool = reachable(from, hop.pools(), named[2].endsWith(":") ? named[2] + Image.HOST : named[2]);
         Request sent = request.sentFrom(request.source())
-                .with(NodeForwardingBackendNames.HEADER, "")
-                .with(NodeForwardingHeaders.FOR, Image.HOST)
-                .with(NodeForwardingHeaders.MARK, hop.mark());
+                .with(HopBackendNames.HEADER, "")
+                .with(HopHeaders.FOR, Image.HOST)
+                .with(HopHeaders.MARK, hop.mark());
         return (pool.isEmpty() ? reachable(from, hop.direct(), named[1]) : pool)
                 .stream().flatMap(to -> connect(from, to, sent));
     }

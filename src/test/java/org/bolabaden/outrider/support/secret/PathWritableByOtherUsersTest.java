@@ -44,13 +44,13 @@ class PathWritableByOtherUsersTest {
     }
 
     private static String writers(String modes, String group, int id) {
-        List<Optional<FileOwnerAndMode>> way = Arrays.stream(modes.split(" ", -1))
+        List<Optional<FileOwnership>> way = Arrays.stream(modes.split(" ", -1))
                 .map(mode -> mode.equals("-")
-                        ? Optional.<FileOwnerAndMode>empty()
+                        ? Optional.<FileOwnership>empty()
                         : Optional.of(
-                                new FileOwnerAndMode(Path.of("/a/b"), "alice", group, id, Integer.parseInt(mode, 8))))
+                                new FileOwnership(Path.of("/a/b"), "alice", group, id, Integer.parseInt(mode, 8))))
                 .toList();
-        List<FileOwnerAndMode> above =
+        List<FileOwnership> above =
                 way.subList(1, way.size()).stream().flatMap(Optional::stream).toList();
         return PathWritableByOtherUsers.of(way.getFirst(), above, Set.of(TRUSTED))
                 .map(PathWritableByOtherUsers::who)
@@ -67,12 +67,12 @@ class PathWritableByOtherUsersTest {
             Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
 
             assertThat(PathWritableByOtherUsers.isForEverybody(
-                            FileOwnerAndMode.of(socket), FileOwnerAndMode.above(socket)))
+                            FileOwnership.of(socket), FileOwnership.above(socket)))
                     .isEqualTo(way.endsWith("x"));
         }
         Files.setPosixFilePermissions(inner, PosixFilePermissions.fromString("rwxr-xr-x"));
         Files.setPosixFilePermissions(socket, PosixFilePermissions.fromString("rw-rw----"));
-        assertThat(PathWritableByOtherUsers.isForEverybody(FileOwnerAndMode.of(socket), FileOwnerAndMode.above(socket)))
+        assertThat(PathWritableByOtherUsers.isForEverybody(FileOwnership.of(socket), FileOwnership.above(socket)))
                 .isFalse();
     }
 

@@ -14,16 +14,16 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.certificates.CertificateOrderService;
 import org.bolabaden.outrider.apply.certificates.FleetCertificateRepository;
 import org.bolabaden.outrider.apply.certificates.order.acme.AcmeServerClock;
-import org.bolabaden.outrider.apply.certificates.order.wanted.HostNamesNeedingCertificates;
-import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
-import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificates;
+import org.bolabaden.outrider.apply.certificates.order.required.HostNamesNeedingCertificates;
+import org.bolabaden.outrider.apply.certificates.order.required.RequiredCertificate;
+import org.bolabaden.outrider.apply.certificates.order.required.RequiredCertificates;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.settings.CertificateSettings;
-import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
+import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 import org.bolabaden.outrider.fleet.certificates.NodeCertificateInventory;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
-import org.bolabaden.outrider.fleet.routing.names.RequestedHostsAndPorts;
+import org.bolabaden.outrider.fleet.routing.names.RequestedNames;
 import org.bolabaden.outrider.fleet.traefik.AcmeChallengeReachability;
 import org.bolabaden.outrider.fleet.traefik.RouterWriter;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
@@ -174,7 +174,7 @@ public final class CertificateOrderingStage implements Stage, CertificateOrderSe
 
     private List<RequiredCertificate> wanted(CertificateSettings settings) {
         Configuration now = running.orElseThrow();
-        RequestedHostsAndPorts names = routing.get().names();
+        RequestedNames names = routing.get().names();
         TraefikConfig config = traefik.get().orElse(TraefikConfig.EMPTY);
         return wanted.of(
                 List.of(now, names, config, settings),
@@ -216,13 +216,13 @@ public final class CertificateOrderingStage implements Stage, CertificateOrderSe
                 .orElse(List.of());
     }
 
-    private Stream<CertificateDomains> failing() {
+    private Stream<CertificateNames> failing() {
         return orders().stream().filter(order -> order.failure().isPresent()).map(Order::names);
     }
 
     @Override
-    public List<CertificateDomains> renew(Optional<String> name) {
-        List<CertificateDomains> sets = desk.map(
+    public List<CertificateNames> renew(Optional<String> name) {
+        List<CertificateNames> sets = desk.map(
                         open -> open.book().force(set -> name.map(set::covers).orElse(true)))
                 .orElse(List.of());
         changed();

@@ -6,7 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.certificates.order.acme.TimeMinMax;
-import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
+import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 import org.bolabaden.outrider.fleet.certificates.CertificateOrigin;
 import org.bolabaden.outrider.support.time.Backoff;
 
@@ -26,13 +26,13 @@ final class CertificateRequestScheduler {
     // expires.
     private static final int STEPS = 20;
 
-    private final CertificateDomains names;
+    private final CertificateNames names;
     private final NodeCertificateOrderStatus own;
     private final OrderPlannerInput input;
     private final Instant now;
 
     CertificateRequestScheduler(
-            CertificateDomains names, NodeCertificateOrderStatus own, OrderPlannerInput input, Instant now) {
+            CertificateNames names, NodeCertificateOrderStatus own, OrderPlannerInput input, Instant now) {
         this.names = names;
         this.own = own;
         this.input = input;

@@ -11,13 +11,13 @@ import org.bolabaden.outrider.apply.certificates.order.acme.OrderException;
 import org.bolabaden.outrider.apply.dns.update.TxtPropagationWait;
 import org.bolabaden.outrider.apply.dns.update.TxtRecordClient;
 import org.bolabaden.outrider.apply.dns.update.ZoneException;
-import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
+import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 
 /** Answers DNS-01 with TXT records, each added and removed by its value: another node's record of the same name stays. */
 final class Dns01Solver implements ChallengeSolver {
     private static final String PREFIX = "_acme-challenge.";
 
-    private final CertificateDomains names;
+    private final CertificateNames names;
     private final ChallengeTxtRecords texts;
     private final Waiting waiting;
     private final FailedChallenge failed;
@@ -38,7 +38,7 @@ final class Dns01Solver implements ChallengeSolver {
      * @param test the self-test of HTTP-01, if DNS-01 stands in for that
      */
     Dns01Solver(
-            CertificateDomains names, ChallengeTxtRecords texts, Waiting waiting, Optional<Http01SelfTestResult> test) {
+            CertificateNames names, ChallengeTxtRecords texts, Waiting waiting, Optional<Http01SelfTestResult> test) {
         this.names = names;
         this.texts = texts;
         this.waiting = waiting;

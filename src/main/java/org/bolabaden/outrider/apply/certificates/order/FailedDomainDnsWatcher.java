@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.certificates.order.acme.Http01SelfTestResult;
 import org.bolabaden.outrider.apply.certificates.order.acme.Http01TokenFetcher;
-import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
+import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /** Looks up the names whose orders were refused, so that a new or corrected record in DNS leads to an order soon. Only one thread may use it. */
@@ -27,7 +27,7 @@ final class FailedDomainDnsWatcher {
 
     /** Starts the lookups in the background if they are due, and returns whether any name is watched. */
     boolean follow(OrderPlanner book) {
-        Map<CertificateDomains, Http01SelfTestResult.Digest> tests = book.failedTests();
+        Map<CertificateNames, Http01SelfTestResult.Digest> tests = book.failedTests();
         if (!tests.isEmpty()
                 && next.hasPassed()
                 && looking.filter(Thread::isAlive).isEmpty()) {
@@ -38,9 +38,9 @@ final class FailedDomainDnsWatcher {
         return !tests.isEmpty();
     }
 
-    private void look(Map<CertificateDomains, Http01SelfTestResult.Digest> tests, OrderPlanner book) {
+    private void look(Map<CertificateNames, Http01SelfTestResult.Digest> tests, OrderPlanner book) {
         try {
-            for (Map.Entry<CertificateDomains, Http01SelfTestResult.Digest> test : tests.entrySet()) {
+            for (Map.Entry<CertificateNames, Http01SelfTestResult.Digest> test : tests.entrySet()) {
                 List<InetAddress> now = fetcher.addresses(test.getKey().names().getFirst());
                 if (!now.isEmpty()
                         && Http01SelfTestResult.hash(now) != test.getValue().addresses()) {

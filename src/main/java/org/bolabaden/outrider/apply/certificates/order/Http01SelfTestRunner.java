@@ -10,14 +10,14 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.certificates.order.acme.Http01SelfTest;
 import org.bolabaden.outrider.apply.certificates.order.acme.Http01SelfTestResult;
 import org.bolabaden.outrider.apply.certificates.order.acme.Http01TokenFetcher;
-import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
-import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
+import org.bolabaden.outrider.apply.certificates.order.required.RequiredCertificate;
+import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 
 /** Runs the self-tests of the announced certificates side by side, so that no name waits for the test of another. One thread starts and reads them, and any thread may drop them. */
 final class Http01SelfTestRunner {
     private final Http01TokenFetcher fetcher;
     private final Runnable ended;
-    private final Map<CertificateDomains, Http01SelfTest> tests = new ConcurrentHashMap<>();
+    private final Map<CertificateNames, Http01SelfTest> tests = new ConcurrentHashMap<>();
 
     /**
      * Starts no test yet.
@@ -31,14 +31,14 @@ final class Http01SelfTestRunner {
 
     /** Starts the missing tests of these certificates, and drops all others. */
     void follow(List<RequiredCertificate> claimed, NodeCertificateOrderStatus own) {
-        Set<CertificateDomains> wanted = claimed.stream()
+        Set<CertificateNames> wanted = claimed.stream()
                 .filter(set -> !set.byDns())
                 .map(RequiredCertificate::names)
                 .collect(Collectors.toSet());
         Set.copyOf(tests.keySet()).stream()
                 .filter(names -> !wanted.contains(names))
                 .forEach(this::drop);
-        for (CertificateDomains names : wanted) {
+        for (CertificateNames names : wanted) {
             if (!tests.containsKey(names)) {
                 boolean retry = own.historyOf(names).refusal().isPresent();
                 Http01SelfTest test = new Http01SelfTest(fetcher, names.names().getFirst(), own.thumbprint(), retry);
@@ -54,19 +54,19 @@ final class Http01SelfTestRunner {
     }
 
     /** Returns the result of the test, or empty while it runs. */
-    Optional<Http01SelfTestResult> result(CertificateDomains names) {
+    Optional<Http01SelfTestResult> result(CertificateNames names) {
         return Optional.ofNullable(tests.get(names)).flatMap(Http01SelfTest::result);
     }
 
     /** Returns what the tests have found wrong so far. */
-    Map<CertificateDomains, String> findings() {
-        Map<CertificateDomains, String> findings = new HashMap<>();
+    Map<CertificateNames, String> findings() {
+        Map<CertificateNames, String> findings = new HashMap<>();
         tests.forEach((names, test) -> test.finding().ifPresent(found -> findings.put(names, found)));
         return findings;
     }
 
     /** Ends the test and forgets its result. */
-    void drop(CertificateDomains names) {
+    void drop(CertificateNames names) {
         Optional.ofNullable(tests.remove(names)).ifPresent(Http01SelfTest::cancel);
     }
 

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
+import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 import org.bolabaden.outrider.support.files.Sha256;
 
 /**
@@ -26,10 +26,10 @@ public record NodeCertificateOrderStatus(
         NodeName node,
         String authority,
         String thumbprint,
-        Set<CertificateDomains> able,
+        Set<CertificateNames> able,
         Optional<OrderInProgressAnnouncement> claim,
-        Map<CertificateDomains, FailedOrder> stuck,
-        Map<CertificateDomains, IssuanceHistory> history) {
+        Map<CertificateNames, FailedOrder> stuck,
+        Map<CertificateNames, IssuanceHistory> history) {
     public NodeCertificateOrderStatus {
         able = Set.copyOf(able);
         stuck = Map.copyOf(stuck);
@@ -43,7 +43,7 @@ public record NodeCertificateOrderStatus(
 
     /** Returns this node's report with only the parts that must survive a restart. */
     NodeCertificateOrderStatus remembering(
-            Optional<OrderInProgressAnnouncement> atWork, Map<CertificateDomains, IssuanceHistory> known) {
+            Optional<OrderInProgressAnnouncement> atWork, Map<CertificateNames, IssuanceHistory> known) {
         return new NodeCertificateOrderStatus(node, authority, thumbprint, Set.of(), atWork, Map.of(), known);
     }
 
@@ -51,12 +51,12 @@ public record NodeCertificateOrderStatus(
         return new NodeCertificateOrderStatus(node, authority, otherThumbprint, able, claim, stuck, history);
     }
 
-    IssuanceHistory historyOf(CertificateDomains names) {
+    IssuanceHistory historyOf(CertificateNames names) {
         return history.getOrDefault(names, IssuanceHistory.EMPTY);
     }
 
     /** Returns the sentence for an operator while this node orders the certificate. */
-    Optional<String> activity(CertificateDomains names, Instant now) {
+    Optional<String> activity(CertificateNames names, Instant now) {
         return claimOf(names, now)
                 .map(held -> node + " is requesting it"
                         + Optional.ofNullable(held.findings().get(names))
@@ -64,7 +64,7 @@ public record NodeCertificateOrderStatus(
                                 .orElse(""));
     }
 
-    Optional<OrderInProgressAnnouncement> claimOf(CertificateDomains names, Instant now) {
+    Optional<OrderInProgressAnnouncement> claimOf(CertificateNames names, Instant now) {
         return claim.filter(held -> held.has(names) && now.isBefore(held.end()));
     }
 
@@ -72,7 +72,7 @@ public record NodeCertificateOrderStatus(
      * Returns the hash by which nodes are sorted to decide which orders a certificate first. It differs for each
      * certificate, which spreads the orders over the nodes.
      */
-    String place(CertificateDomains names) {
+    String place(CertificateNames names) {
         return HexFormat.of().formatHex(Sha256.digest().digest((names + " " + node).getBytes(StandardCharsets.UTF_8)));
     }
 }

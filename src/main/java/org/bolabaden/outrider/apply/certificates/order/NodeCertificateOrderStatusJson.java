@@ -15,9 +15,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.certificates.order.acme.FailedChallenge;
 import org.bolabaden.outrider.apply.certificates.order.acme.Http01SelfTestResult;
-import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
+import org.bolabaden.outrider.apply.certificates.order.required.RequiredCertificate;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
+import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 import org.bolabaden.outrider.support.json.JsonRecord;
 import org.bolabaden.outrider.support.json.JsonRecordCodec;
 import org.bolabaden.outrider.support.json.JsonTrees;
@@ -63,7 +63,7 @@ record NodeCertificateOrderStatusJson(
         }
 
         OrderInProgressAnnouncement toClaim() {
-            Map<CertificateDomains, String> findings = new HashMap<>();
+            Map<CertificateNames, String> findings = new HashMap<>();
             sets.stream()
                     .limit(MAX_CLAIMED)
                     .forEach(one -> one.finding()
@@ -208,8 +208,8 @@ record NodeCertificateOrderStatusJson(
                 bySet(history, History::toHistory));
     }
 
-    private static <J, T> Map<CertificateDomains, T> bySet(Map<String, J> from, Function<J, T> meaning) {
-        Map<CertificateDomains, T> all = new HashMap<>();
+    private static <J, T> Map<CertificateNames, T> bySet(Map<String, J> from, Function<J, T> meaning) {
+        Map<CertificateNames, T> all = new HashMap<>();
         from.forEach((names, value) -> all.put(set(names), meaning.apply(value)));
         return all;
     }
@@ -218,11 +218,11 @@ record NodeCertificateOrderStatusJson(
         return Instant.ofEpochSecond(Math.clamp(seconds, 0, LAST_SECOND));
     }
 
-    private static String text(CertificateDomains set) {
+    private static String text(CertificateNames set) {
         return String.join(",", set.names());
     }
 
-    private static CertificateDomains set(String text) {
-        return CertificateDomains.of(text.split(",", -1));
+    private static CertificateNames set(String text) {
+        return CertificateNames.of(text.split(",", -1));
     }
 }

@@ -14,7 +14,7 @@ import org.bolabaden.outrider.apply.certificates.order.acme.OrderException;
 import org.bolabaden.outrider.apply.certificates.order.acme.RenewalInfoCertificateId;
 import org.bolabaden.outrider.apply.dns.update.TxtPropagationWait;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
+import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 import org.bolabaden.outrider.fleet.certificates.CertificateOrigin;
 
 /**
@@ -24,7 +24,7 @@ import org.bolabaden.outrider.fleet.certificates.CertificateOrigin;
  * {@code dns:} has its zone. After each refusal the other kind is tried.
  */
 record OrderAttempt(
-        CertificateDomains names, OrderCoordinator desk, FleetCertificateRepository fleet, OrderEvents events) {
+        CertificateNames names, OrderCoordinator desk, FleetCertificateRepository fleet, OrderEvents events) {
 
     /**
      * Places the order, and returns its validation, which has not started. Returns empty if the attempt has already failed.

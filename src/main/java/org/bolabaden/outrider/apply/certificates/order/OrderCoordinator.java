@@ -10,7 +10,7 @@ import org.bolabaden.outrider.apply.certificates.CertificateWithKey;
 import org.bolabaden.outrider.apply.certificates.FleetCertificateRepository;
 import org.bolabaden.outrider.apply.certificates.order.acme.AcmeServerClock;
 import org.bolabaden.outrider.apply.certificates.order.acme.RenewalInfoPoller;
-import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
+import org.bolabaden.outrider.apply.certificates.order.required.RequiredCertificate;
 import org.bolabaden.outrider.config.registry.settings.CertificateSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;

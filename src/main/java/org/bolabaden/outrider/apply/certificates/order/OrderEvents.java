@@ -9,7 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.certificates.order.acme.OrderException;
-import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
+import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
@@ -18,7 +18,7 @@ import org.bolabaden.outrider.support.observe.EventSink;
 final class OrderEvents {
     private final EventSink events;
     private final Map<String, Long> counts = new ConcurrentHashMap<>();
-    private final Map<CertificateDomains, String> told = new ConcurrentHashMap<>();
+    private final Map<CertificateNames, String> told = new ConcurrentHashMap<>();
     private boolean registrationFails;
 
     OrderEvents(EventSink events) {
@@ -49,7 +49,7 @@ final class OrderEvents {
     }
 
     /** Reports a failed order. A local failure is retried often, so it is reported again only if its reason changes. */
-    void failed(CertificateDomains names, OrderException failure) {
+    void failed(CertificateNames names, OrderException failure) {
         boolean local = failure.kind() == OrderException.Kind.LOCAL;
         counts.merge(local ? "failed" : "refused", 1L, Long::sum);
         if (!failure.reason().equals(told.put(names, failure.reason())) || !local) {
@@ -62,7 +62,7 @@ final class OrderEvents {
      * Emits {@code certificate_order_recovered} once none of the orders that were reported as failed is among the given
      * ones, which still fail.
      */
-    void failing(Set<CertificateDomains> sets) {
+    void failing(Set<CertificateNames> sets) {
         if (told.keySet().retainAll(sets) && told.isEmpty()) {
             events.emit(Event.info("certificate_order_recovered")
                     .reason("this node's certificate requests are no longer failing"));

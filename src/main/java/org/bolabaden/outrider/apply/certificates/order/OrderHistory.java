@@ -9,7 +9,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.apply.certificates.order.acme.OrderException;
 import org.bolabaden.outrider.apply.certificates.order.acme.TimeMinMax;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
+import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 
 /** A node's memory of orders: the fleet's history, and its own failures. It does no I/O and is not thread-safe. */
 final class OrderHistory {
@@ -18,23 +18,23 @@ final class OrderHistory {
     private static final int MAX_SETS = 1_000;
 
     private final NodeName node;
-    private final Map<CertificateDomains, IssuanceHistory> history;
-    private final Map<CertificateDomains, FailedOrder> stuck = new HashMap<>();
+    private final Map<CertificateNames, IssuanceHistory> history;
+    private final Map<CertificateNames, FailedOrder> stuck = new HashMap<>();
 
-    OrderHistory(NodeName node, Map<CertificateDomains, IssuanceHistory> history) {
+    OrderHistory(NodeName node, Map<CertificateNames, IssuanceHistory> history) {
         this.node = node;
         this.history = new HashMap<>(history);
     }
 
-    Map<CertificateDomains, IssuanceHistory> history() {
+    Map<CertificateNames, IssuanceHistory> history() {
         return history;
     }
 
-    Map<CertificateDomains, FailedOrder> stuck() {
+    Map<CertificateNames, FailedOrder> stuck() {
         return stuck;
     }
 
-    void hear(Map<CertificateDomains, IssuanceHistory> told, Instant now) {
+    void hear(Map<CertificateNames, IssuanceHistory> told, Instant now) {
         told.forEach((names, more) -> {
             IssuanceHistory recent = more.equals(history.get(names)) ? IssuanceHistory.EMPTY : recent(more, now);
             if (!recent.equals(IssuanceHistory.EMPTY) && (history.size() < MAX_SETS || history.containsKey(names))) {
@@ -62,7 +62,7 @@ final class OrderHistory {
      * @param first whether the fleet had no certificate for these names
      * @param exempt whether the authority counts it against no limit
      */
-    void issued(CertificateDomains names, boolean first, boolean exempt, Instant now) {
+    void issued(CertificateNames names, boolean first, boolean exempt, Instant now) {
         // A success cancels a refusal only if it is later, so it is dated at least one second after it.
         Instant at = refusal(names)
                 .map(failure -> TimeMinMax.greatest(now, failure.at().plusSeconds(1)))
@@ -77,7 +77,7 @@ final class OrderHistory {
                         Optional.empty()));
     }
 
-    void failed(CertificateDomains names, boolean first, OrderException failure, Instant now) {
+    void failed(CertificateNames names, boolean first, OrderException failure, Instant now) {
         if (failure.kind() == OrderException.Kind.LOCAL) {
             stuck.put(names, FailedOrder.after(Optional.ofNullable(stuck.get(names)), node, failure, now));
             return;
@@ -92,17 +92,17 @@ final class OrderHistory {
     }
 
     /** Returns true if DNS-01 does not work for these names. A provider's single failure may be an accident. */
-    boolean failsByDns(CertificateDomains names) {
+    boolean failsByDns(CertificateNames names) {
         FailedOrder here = stuck.get(names);
         return refusal(names).filter(FailedOrder::isByDns).isPresent()
                 || (here != null && here.isByDns() && here.count() > 1);
     }
 
-    Optional<FailedOrder> refusal(CertificateDomains names) {
+    Optional<FailedOrder> refusal(CertificateNames names) {
         return history.getOrDefault(names, IssuanceHistory.EMPTY).refusal();
     }
 
-    private void add(CertificateDomains names, IssuanceHistory more) {
+    private void add(CertificateNames names, IssuanceHistory more) {
         history.merge(names, more, IssuanceHistory::merge);
     }
 }

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
-import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
+import org.bolabaden.outrider.apply.certificates.order.required.RequiredCertificate;
+import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 
 /**
  * A node's announcement to its peers that it is ordering some certificates now. It is not a lock: it expires by itself,
@@ -22,7 +22,7 @@ record OrderInProgressAnnouncement(
         Instant since,
         boolean begun,
         List<RequiredCertificate> sets,
-        Map<CertificateDomains, String> findings,
+        Map<CertificateNames, String> findings,
         boolean needsPort) {
     /** How long the other nodes wait for a node that orders. */
     static final Duration PATIENCE = Duration.ofMinutes(10);
@@ -40,12 +40,12 @@ record OrderInProgressAnnouncement(
         return new OrderInProgressAnnouncement(since, true, sets, findings, needsPort);
     }
 
-    OrderInProgressAnnouncement with(Map<CertificateDomains, String> found, boolean port) {
+    OrderInProgressAnnouncement with(Map<CertificateNames, String> found, boolean port) {
         return new OrderInProgressAnnouncement(since, begun, sets, found, port);
     }
 
     /** Returns this announcement of orders with only the matching certificates, or empty if none is left. */
-    Optional<OrderInProgressAnnouncement> keeping(Predicate<CertificateDomains> kept) {
+    Optional<OrderInProgressAnnouncement> keeping(Predicate<CertificateNames> kept) {
         List<RequiredCertificate> left =
                 sets.stream().filter(set -> kept.test(set.names())).toList();
         return left.isEmpty()
@@ -53,7 +53,7 @@ record OrderInProgressAnnouncement(
                 : Optional.of(new OrderInProgressAnnouncement(since, begun, left, findings, needsPort));
     }
 
-    boolean has(CertificateDomains names) {
+    boolean has(CertificateNames names) {
         return sets.stream().anyMatch(set -> set.names().equals(names));
     }
 }

@@ -18,8 +18,8 @@ import org.bolabaden.outrider.apply.certificates.order.acme.AcmeClient;
 import org.bolabaden.outrider.apply.certificates.order.acme.Http01SelfTestResult;
 import org.bolabaden.outrider.apply.certificates.order.acme.OrderException;
 import org.bolabaden.outrider.apply.certificates.order.acme.TimeMinMax;
-import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
-import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
+import org.bolabaden.outrider.apply.certificates.order.required.RequiredCertificate;
+import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
 
 /**
@@ -48,15 +48,15 @@ final class OrderPlanner {
     private static final int BURST_OF_RETRIES = 100;
 
     private final OrderHistory memory;
-    private final Map<CertificateDomains, Instant> noticed = new HashMap<>();
-    private final Set<CertificateDomains> forced = new HashSet<>();
-    private final Set<CertificateDomains> underWay = new HashSet<>();
+    private final Map<CertificateNames, Instant> noticed = new HashMap<>();
+    private final Set<CertificateNames> forced = new HashSet<>();
+    private final Set<CertificateNames> underWay = new HashSet<>();
     private final SelfTestRetrySchedule retests = new SelfTestRetrySchedule();
     private NodeCertificateOrderStatus identity;
     private OrderPlannerInput input = new OrderPlannerInput(List.of(), Map.of(), List.of(), List.of(), Map.of());
     private List<RequiredCertificate> needed = List.of();
     private Optional<OrderInProgressAnnouncement> claim = Optional.empty();
-    private Optional<CertificateDomains> asking = Optional.empty();
+    private Optional<CertificateNames> asking = Optional.empty();
     private int askedSinceClaim;
     private Instant ordersPaidAt = Instant.EPOCH;
 
@@ -75,14 +75,14 @@ final class OrderPlanner {
 
     /** Updates which certificates are needed and due, from those held, the wanted names and the peers' reports. */
     synchronized void see(OrderPlannerInput latest, Instant now) {
-        Map<CertificateDomains, CertificateMetadata> before = input.held();
+        Map<CertificateNames, CertificateMetadata> before = input.held();
         input = latest;
         latest.peers().stream()
                 .filter(peer -> peer.authority().equals(identity.authority()))
                 .forEach(peer -> memory.hear(peer.history(), now));
         needed = latest.needed(memory::failsByDns, now);
-        Set<CertificateDomains> names = able(needed.stream());
-        Set<CertificateDomains> due = able(needed.stream().filter(set -> !now.isBefore(dueAt(set.names()))));
+        Set<CertificateNames> names = able(needed.stream());
+        Set<CertificateNames> due = able(needed.stream().filter(set -> !now.isBefore(dueAt(set.names()))));
         forced.retainAll(names);
         noticed.keySet().retainAll(due);
         retests.keepOnly(due);
@@ -90,7 +90,7 @@ final class OrderPlanner {
         due.forEach(set -> noticed.merge(set, now, TimeMinMax::least));
     }
 
-    private boolean isMended(CertificateDomains names, Map<CertificateDomains, CertificateMetadata> before) {
+    private boolean isMended(CertificateNames names, Map<CertificateNames, CertificateMetadata> before) {
         return input.heldFor(names)
                 .filter(held -> !held.equals(before.get(names)))
                 .isPresent();
@@ -121,7 +121,7 @@ final class OrderPlanner {
                 asking.flatMap(names -> claim.flatMap(held -> held.keeping(names::equals))), memory.history());
     }
 
-    private static Set<CertificateDomains> able(Stream<RequiredCertificate> sets) {
+    private static Set<CertificateNames> able(Stream<RequiredCertificate> sets) {
         return sets.filter(RequiredCertificate::canBeProven)
                 .map(RequiredCertificate::names)
                 .collect(Collectors.toSet());
@@ -145,7 +145,7 @@ final class OrderPlanner {
         return turns;
     }
 
-    private EarliestOrderTime turn(CertificateDomains names, NodeCertificateOrderStatus own, Instant now) {
+    private EarliestOrderTime turn(CertificateNames names, NodeCertificateOrderStatus own, Instant now) {
         CertificateRequestScheduler queue = new CertificateRequestScheduler(names, own, input, now);
         Instant since = noticed.get(names);
         if (since == null && !forced.contains(names)) {
@@ -156,15 +156,15 @@ final class OrderPlanner {
                 pace(names), "this node has reached the CA's three-hour rate limit, and retries later"));
     }
 
-    private Instant pace(CertificateDomains names) {
+    private Instant pace(CertificateNames names) {
         return ordersPaidAt.minus(PER_ORDER.multipliedBy(isRetry(names) ? BURST_OF_RETRIES : BURST));
     }
 
-    private boolean isRetry(CertificateDomains names) {
+    private boolean isRetry(CertificateNames names) {
         return memory.refusal(names).isPresent() && !forced.contains(names);
     }
 
-    private Instant dueAt(CertificateDomains names) {
+    private Instant dueAt(CertificateNames names) {
         return input.heldFor(names)
                 .map(held ->
                         RenewalTime.of(held, Optional.ofNullable(input.windows().get(held.fingerprint()))))
@@ -188,7 +188,7 @@ final class OrderPlanner {
     }
 
     /** Returns the refusal of a due certificate whose self-test failed at this node. Another node may see DNS and the nodes otherwise. */
-    private Optional<FailedOrder> retested(CertificateDomains names) {
+    private Optional<FailedOrder> retested(CertificateNames names) {
         return noticed.containsKey(names)
                 ? memory.refusal(names)
                         .filter(refusal -> refusal.node().equals(identity.node())
@@ -197,15 +197,15 @@ final class OrderPlanner {
     }
 
     /** Returns what the failed self-tests of this node's refused orders saw. */
-    synchronized Map<CertificateDomains, Http01SelfTestResult.Digest> failedTests() {
-        Map<CertificateDomains, Http01SelfTestResult.Digest> tests = new HashMap<>();
+    synchronized Map<CertificateNames, Http01SelfTestResult.Digest> failedTests() {
+        Map<CertificateNames, Http01SelfTestResult.Digest> tests = new HashMap<>();
         noticed.keySet()
                 .forEach(names -> retested(names).flatMap(FailedOrder::test).ifPresent(seen -> tests.put(names, seen)));
         return tests;
     }
 
     /** Has the self-test of a refused name repeated soon, because its addresses in DNS have changed. */
-    synchronized void moved(CertificateDomains names) {
+    synchronized void moved(CertificateNames names) {
         retested(names).ifPresent(refusal -> retests.hasten(names, refusal));
     }
 
@@ -221,8 +221,8 @@ final class OrderPlanner {
     }
 
     /** Makes this node order the matching certificates once, even if they are not due, and returns their names. */
-    synchronized List<CertificateDomains> force(Predicate<CertificateDomains> meant) {
-        List<CertificateDomains> sets =
+    synchronized List<CertificateNames> force(Predicate<CertificateNames> meant) {
+        List<CertificateNames> sets =
                 able(needed.stream()).stream().filter(meant).sorted().toList();
         forced.addAll(sets);
         return sets;
@@ -240,7 +240,7 @@ final class OrderPlanner {
     }
 
     /** Returns the certificates whose orders are placed and have not ended. */
-    synchronized Set<CertificateDomains> underWay() {
+    synchronized Set<CertificateNames> underWay() {
         return Set.copyOf(underWay);
     }
 
@@ -277,13 +277,13 @@ final class OrderPlanner {
     }
 
     /** Adds to the announcement what the self-tests have found, and whether a validation needs port 80. Returns true if that is news. */
-    synchronized boolean found(Map<CertificateDomains, String> findings, boolean needsPort) {
+    synchronized boolean found(Map<CertificateNames, String> findings, boolean needsPort) {
         Optional<OrderInProgressAnnouncement> before = claim;
         claim = claim.map(held -> held.with(findings, needsPort));
         return !claim.equals(before);
     }
 
-    private boolean isStillOurs(CertificateDomains names, NodeCertificateOrderStatus own, Instant now) {
+    private boolean isStillOurs(CertificateNames names, NodeCertificateOrderStatus own, Instant now) {
         boolean byForce = forced.contains(names);
         Instant since = own.claim().map(OrderInProgressAnnouncement::since).orElse(now);
         return (byForce || noticed.containsKey(names))
@@ -296,7 +296,7 @@ final class OrderPlanner {
                 && isAllowed(names, own, retested(names).isPresent(), now);
     }
 
-    private boolean isAllowed(CertificateDomains names, NodeCertificateOrderStatus own, boolean changed, Instant now) {
+    private boolean isAllowed(CertificateNames names, NodeCertificateOrderStatus own, boolean changed, Instant now) {
         Occasion unforced = changed ? Occasion.CHANGED : Occasion.DUE;
         return !OrderRateLimits.earliest(
                         names, own, input.heldFor(names), forced.contains(names) ? Occasion.FORCED : unforced)
@@ -308,7 +308,7 @@ final class OrderPlanner {
      * Takes the result of a self-test, and returns whether the authority is to be asked. It always is, unless the test was only repeated
      * and saw nothing new.
      */
-    synchronized boolean tested(CertificateDomains names, Http01SelfTestResult.Digest seen, Instant now) {
+    synchronized boolean tested(CertificateNames names, Http01SelfTestResult.Digest seen, Instant now) {
         Optional<FailedOrder> same =
                 retested(names).filter(refusal -> refusal.test().equals(Optional.of(seen)));
         if (same.isEmpty() || isAllowed(names, report(), false, now)) {
@@ -320,13 +320,13 @@ final class OrderPlanner {
     }
 
     /** Records that an order is about to be sent to the authority. */
-    synchronized void placing(CertificateDomains names, Instant now) {
+    synchronized void placing(CertificateNames names, Instant now) {
         underWay.add(names);
         ordersPaidAt = TimeMinMax.greatest(ordersPaidAt, now).plus(PER_ORDER);
     }
 
     /** Records that the authority is about to be asked to issue the certificate. */
-    synchronized void asking(CertificateDomains names) {
+    synchronized void asking(CertificateNames names) {
         asking = Optional.of(names);
         askedSinceClaim++;
     }
@@ -339,7 +339,7 @@ final class OrderPlanner {
      *     limits inside the renewal window
      */
     synchronized void issued(
-            CertificateDomains names, Optional<CertificateMetadata> before, boolean replaces, Instant now) {
+            CertificateNames names, Optional<CertificateMetadata> before, boolean replaces, Instant now) {
         boolean exempt = replaces
                 && before.map(old -> input.windows().get(old.fingerprint()))
                         .filter(window -> now.isAfter(window.start()) && now.isBefore(window.end()))
@@ -348,17 +348,17 @@ final class OrderPlanner {
         done(names);
     }
 
-    synchronized void failed(CertificateDomains names, OrderException failure, Instant now) {
+    synchronized void failed(CertificateNames names, OrderException failure, Instant now) {
         memory.failed(names, input.heldFor(names).isEmpty(), failure, now);
         done(names);
     }
 
-    private void done(CertificateDomains names) {
+    private void done(CertificateNames names) {
         forced.remove(names);
         withdraw(names);
     }
 
-    private void withdraw(CertificateDomains names) {
+    private void withdraw(CertificateNames names) {
         underWay.remove(names);
         asking = Optional.empty();
         claim = claim.flatMap(held -> held.keeping(set -> !set.equals(names)));

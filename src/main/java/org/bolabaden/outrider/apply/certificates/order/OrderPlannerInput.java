@@ -8,8 +8,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.certificates.CertificateRanking;
 import org.bolabaden.outrider.apply.certificates.order.acme.RenewalWindow;
-import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
-import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
+import org.bolabaden.outrider.apply.certificates.order.required.RequiredCertificate;
+import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
 
 /**
@@ -23,12 +23,12 @@ import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
  */
 public record OrderPlannerInput(
         List<RequiredCertificate> wanted,
-        Map<CertificateDomains, CertificateMetadata> held,
+        Map<CertificateNames, CertificateMetadata> held,
         List<CertificateMetadata> heldByPeers,
         List<NodeCertificateOrderStatus> peers,
         Map<String, RenewalWindow> windows) {
 
-    Optional<CertificateMetadata> heldFor(CertificateDomains names) {
+    Optional<CertificateMetadata> heldFor(CertificateNames names) {
         return Optional.ofNullable(held.get(names));
     }
 
@@ -38,12 +38,12 @@ public record OrderPlannerInput(
      *
      * @param failing tells whether DNS-01 has failed for a wildcard, so that its names need certificates of their own
      */
-    public List<RequiredCertificate> needed(Predicate<CertificateDomains> failing, Instant now) {
-        List<CertificateDomains> wildcards = wanted.stream()
+    public List<RequiredCertificate> needed(Predicate<CertificateNames> failing, Instant now) {
+        List<CertificateNames> wildcards = wanted.stream()
                 .filter(set -> set.byDns() && set.canBeProven() && !failing.test(set.names()))
                 .map(RequiredCertificate::names)
                 .toList();
-        List<CertificateDomains> others = Stream.concat(held.values().stream(), heldByPeers.stream())
+        List<CertificateNames> others = Stream.concat(held.values().stream(), heldByPeers.stream())
                 .filter(one -> CertificateRanking.isValid(one, now) && now.isBefore(RenewalTime.lastCall(one)))
                 .map(CertificateMetadata::names)
                 .distinct()
@@ -64,7 +64,7 @@ public record OrderPlannerInput(
      * Returns whether this node can skip the certificate for a single host name, because a peer with {@code dns:}
      * orders a wildcard that covers it.
      */
-    private boolean isLeftToAPeer(CertificateDomains single) {
+    private boolean isLeftToAPeer(CertificateNames single) {
         String name = single.names().getFirst();
         return peers.stream()
                 .anyMatch(peer -> peer.able().stream()
@@ -82,7 +82,7 @@ public record OrderPlannerInput(
     }
 
     /** Returns true if a peer has a certificate that this node is about to fetch. */
-    boolean peerHasBetter(CertificateDomains names, Instant now) {
+    boolean peerHasBetter(CertificateNames names, Instant now) {
         return heldByPeers.stream()
                 .filter(one -> one.names().equals(names) && !one.isExpired(now))
                 .anyMatch(one -> heldFor(names)

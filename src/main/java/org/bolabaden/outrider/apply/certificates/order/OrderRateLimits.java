@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.bolabaden.outrider.apply.certificates.order.acme.TimeMinMax;
-import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
-import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
+import org.bolabaden.outrider.apply.certificates.order.required.RequiredCertificate;
+import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
 
 /**
@@ -54,7 +54,7 @@ final class OrderRateLimits {
      * @param held the certificate that would be renewed
      */
     static EarliestOrderTime earliest(
-            CertificateDomains names,
+            CertificateNames names,
             NodeCertificateOrderStatus own,
             Optional<CertificateMetadata> held,
             Occasion occasion) {
@@ -155,7 +155,7 @@ final class OrderRateLimits {
 
     private static Optional<EarliestOrderTime> newNames(
             NodeCertificateOrderStatus own,
-            Predicate<CertificateDomains> counted,
+            Predicate<CertificateNames> counted,
             int most,
             String whose,
             String remedy) {
@@ -171,7 +171,7 @@ final class OrderRateLimits {
 
     // Returns the last two labels. Without the public suffix list, all of co.uk counts as one domain, which errs on the
     // safe side.
-    private static String domain(CertificateDomains set) {
+    private static String domain(CertificateNames set) {
         String name = set.names().getFirst();
         return name.substring(name.lastIndexOf('.', name.lastIndexOf('.') - 1) + 1);
     }

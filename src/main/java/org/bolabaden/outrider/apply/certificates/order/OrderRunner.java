@@ -14,9 +14,9 @@ import org.bolabaden.outrider.apply.certificates.order.acme.Http01SelfTestResult
 import org.bolabaden.outrider.apply.certificates.order.acme.Http01Solver;
 import org.bolabaden.outrider.apply.certificates.order.acme.OrderException;
 import org.bolabaden.outrider.apply.certificates.order.acme.TimeMinMax;
-import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
+import org.bolabaden.outrider.apply.certificates.order.required.RequiredCertificate;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
+import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 import org.bolabaden.outrider.fleet.certificates.CertificateOrigin;
 import org.bolabaden.outrider.fleet.traefik.AcmeChallengeReachability;
 import org.bolabaden.outrider.support.time.Deadline;
@@ -119,11 +119,11 @@ final class OrderRunner {
     }
 
     /** Returns the names that are still wanted, and that no attempt works on. */
-    private static Set<CertificateDomains> collectable(OrderCoordinator desk) {
+    private static Set<CertificateNames> collectable(OrderCoordinator desk) {
         if (desk.unfinished().isEmpty()) {
             return Set.of();
         }
-        Set<CertificateDomains> names = new HashSet<>(desk.book().report().able());
+        Set<CertificateNames> names = new HashSet<>(desk.book().report().able());
         names.removeAll(desk.book().underWay());
         return names;
     }
@@ -217,7 +217,7 @@ final class OrderRunner {
 
     /** Finishes one order whose validation has ended. Returns false if there is none. */
     private boolean finishOne(OrderCoordinator desk) throws InterruptedException {
-        Optional<Map.Entry<CertificateDomains, PendingCaValidation>> ended = validations.takeEnded();
+        Optional<Map.Entry<CertificateNames, PendingCaValidation>> ended = validations.takeEnded();
         if (ended.isPresent()) {
             attempt(ended.get().getKey(), desk).finish(ended.get().getValue());
             afterStep(ended.get().getKey(), desk);
@@ -235,7 +235,7 @@ final class OrderRunner {
             NodeSettings settings,
             AcmeChallengeReachability path)
             throws InterruptedException {
-        Set<CertificateDomains> underWay = desk.book().underWay();
+        Set<CertificateNames> underWay = desk.book().underWay();
         Optional<RequiredCertificate> next = claimed.stream()
                 .filter(set -> !underWay.contains(set.names()))
                 .filter(set -> set.byDns() || tests.result(set.names()).isPresent())
@@ -244,7 +244,7 @@ final class OrderRunner {
         if (next.isEmpty() || (hasFailedItsTest(next.get()) && tests.expectsPass())) {
             return false;
         }
-        CertificateDomains names = next.get().names();
+        CertificateNames names = next.get().names();
         Optional<Http01SelfTestResult> test = tests.result(names);
         if (test.isEmpty()
                 || desk.book().tested(names, test.get().digest(), desk.watch().now())) {
@@ -268,7 +268,7 @@ final class OrderRunner {
         return new Http01Solver(test, path.obstacle(), takeover);
     }
 
-    private void afterStep(CertificateDomains names, OrderCoordinator desk) {
+    private void afterStep(CertificateNames names, OrderCoordinator desk) {
         if (desk.book().report().claim().isEmpty()) {
             dropAll();
         } else if (!desk.book().underWay().contains(names)) {
@@ -282,12 +282,12 @@ final class OrderRunner {
         return tests.result(set.names()).flatMap(Http01SelfTestResult::failure).isPresent();
     }
 
-    private OrderAttempt attempt(CertificateDomains names, OrderCoordinator desk) {
+    private OrderAttempt attempt(CertificateNames names, OrderCoordinator desk) {
         return new OrderAttempt(names, desk, fleet, events);
     }
 
     private List<CertificateWithKey> ordered(OrderCoordinator desk) {
-        Set<CertificateDomains> able = desk.book().report().able();
+        Set<CertificateNames> able = desk.book().report().able();
         return fleet.held().stream()
                 .filter(one -> one.facts().origin().method() == CertificateOrigin.Method.ORDERED)
                 .filter(one -> able.contains(one.facts().names()))

@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.certificates.CertificateOrderService.Failure;
 import org.bolabaden.outrider.apply.certificates.CertificateOrderService.Order;
-import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
-import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
+import org.bolabaden.outrider.apply.certificates.order.required.RequiredCertificate;
+import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 
 /** Lists the state of the orders for the operator: those that this node needs, and those that only a peer does. */
 record OrderStatusList(NodeCertificateOrderStatus own, OrderPlannerInput input, Instant now) {
@@ -31,7 +31,7 @@ record OrderStatusList(NodeCertificateOrderStatus own, OrderPlannerInput input, 
     }
 
     /** Returns the sets that this node needs and whose last order failed. */
-    static Set<CertificateDomains> failing(OrderPlanner book, Instant now) {
+    static Set<CertificateNames> failing(OrderPlanner book, Instant now) {
         OrderStatusList list = new OrderStatusList(book.report(), book.input(), now);
         return list.own().able().stream()
                 .filter(names -> list.lastFailure(names).isPresent())
@@ -39,7 +39,7 @@ record OrderStatusList(NodeCertificateOrderStatus own, OrderPlannerInput input, 
     }
 
     private Order ofThisNode(RequiredCertificate set, Optional<EarliestOrderTime> turn) {
-        CertificateDomains names = set.names();
+        CertificateNames names = set.names();
         if (turn.isEmpty()) {
             return new Order(
                     names,
@@ -72,11 +72,11 @@ record OrderStatusList(NodeCertificateOrderStatus own, OrderPlannerInput input, 
 
     /** A peer's wildcard is left out, because only that peer knows whether a name needs it. */
     private Stream<Order> ofPeers() {
-        Set<CertificateDomains> listed =
+        Set<CertificateNames> listed =
                 input.wanted().stream().map(RequiredCertificate::names).collect(Collectors.toCollection(HashSet::new));
         List<Order> orders = new ArrayList<>();
         for (NodeCertificateOrderStatus peer : input.peers()) {
-            for (CertificateDomains names : new TreeSet<>(peer.able())) {
+            for (CertificateNames names : new TreeSet<>(peer.able())) {
                 Optional<Failure> failure = lastFailure(names);
                 if (!RequiredCertificate.hasWildcard(names)
                         && (failure.isPresent() || input.heldFor(names).isEmpty())
@@ -88,7 +88,7 @@ record OrderStatusList(NodeCertificateOrderStatus own, OrderPlannerInput input, 
         return orders.stream();
     }
 
-    private String stateAt(NodeCertificateOrderStatus peer, CertificateDomains names) {
+    private String stateAt(NodeCertificateOrderStatus peer, CertificateNames names) {
 
         EarliestOrderTime limit =
                 OrderRateLimits.earliest(names, own, input.heldFor(names), OrderRateLimits.Occasion.DUE);
@@ -96,7 +96,7 @@ record OrderStatusList(NodeCertificateOrderStatus own, OrderPlannerInput input, 
                 .orElse(peer.node() + " will request it" + (limit.at().isAfter(now) ? ", but " + limit.state() : ""));
     }
 
-    private Optional<Failure> lastFailure(CertificateDomains names) {
+    private Optional<Failure> lastFailure(CertificateNames names) {
         return Stream.concat(
                         own.historyOf(names).refusal().stream(),
                         Stream.concat(Stream.of(own), input.peers().stream())

@@ -4,12 +4,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
+import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 
 /** Runs the validations of the placed orders side by side. One thread uses it, and any thread may {@linkplain #cancelAll cancel} them. */
 final class PendingCaValidations {
     private final Runnable ended;
-    private final Map<CertificateDomains, PendingCaValidation> running = new ConcurrentHashMap<>();
+    private final Map<CertificateNames, PendingCaValidation> running = new ConcurrentHashMap<>();
 
     /**
      * Starts no validation yet.
@@ -20,7 +20,7 @@ final class PendingCaValidations {
         this.ended = ended;
     }
 
-    void start(CertificateDomains names, PendingCaValidation validation) {
+    void start(CertificateNames names, PendingCaValidation validation) {
         running.put(names, validation);
         validation.start(ended);
     }
@@ -36,8 +36,8 @@ final class PendingCaValidations {
     }
 
     /** Removes a validation that has ended, and returns it. The caller must close its answers. */
-    Optional<Map.Entry<CertificateDomains, PendingCaValidation>> takeEnded() {
-        Optional<Map.Entry<CertificateDomains, PendingCaValidation>> one = running.entrySet().stream()
+    Optional<Map.Entry<CertificateNames, PendingCaValidation>> takeEnded() {
+        Optional<Map.Entry<CertificateNames, PendingCaValidation>> one = running.entrySet().stream()
                 .filter(entry -> entry.getValue().hasEnded())
                 .findFirst();
         one.ifPresent(entry -> running.remove(entry.getKey()));
@@ -45,7 +45,7 @@ final class PendingCaValidations {
     }
 
     /** Gives up the orders of all other certificates, and takes their answers away. */
-    void keepOnly(Set<CertificateDomains> kept) {
+    void keepOnly(Set<CertificateNames> kept) {
         Map.copyOf(running).forEach((names, validation) -> {
             if (!kept.contains(names)) {
                 running.remove(names);
@@ -57,7 +57,7 @@ final class PendingCaValidations {
 
     /** Ends all waits without calling the DNS provider. The TXT records are noted on disk, and the next start removes them. */
     void cancelAll() {
-        Map<CertificateDomains, PendingCaValidation> all = Map.copyOf(running);
+        Map<CertificateNames, PendingCaValidation> all = Map.copyOf(running);
         running.clear();
         all.values().forEach(PendingCaValidation::cancel);
     }

@@ -6,7 +6,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
+import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 
 /** Lists the names whose HTTP-01 challenges this node answers now. */
 final class PendingHttp01Challenges {
@@ -39,7 +39,7 @@ final class PendingHttp01Challenges {
                 .anyMatch(OrderInProgressAnnouncement::needsPort);
     }
 
-    private static Comparator<NodeCertificateOrderStatus> first(CertificateDomains names) {
+    private static Comparator<NodeCertificateOrderStatus> first(CertificateNames names) {
         return Comparator.comparing((NodeCertificateOrderStatus node) ->
                         node.claim().filter(OrderInProgressAnnouncement::begun).isEmpty())
                 .thenComparing(node -> node.place(names));

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
-import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
+import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 import org.bolabaden.outrider.support.time.Backoff;
 
 /**
@@ -15,30 +15,30 @@ import org.bolabaden.outrider.support.time.Backoff;
 final class SelfTestRetrySchedule {
     private static final Backoff PAUSES = new Backoff(Duration.ofSeconds(15), Duration.ofMinutes(10));
 
-    private final Map<CertificateDomains, Next> next = new HashMap<>();
+    private final Map<CertificateNames, Next> next = new HashMap<>();
 
     private record Next(Instant refused, int tests, Instant at) {}
 
-    Instant due(CertificateDomains names, FailedOrder refusal) {
+    Instant due(CertificateNames names, FailedOrder refusal) {
         return of(names, refusal).at();
     }
 
     /** Records a test that saw nothing new. */
-    void unchanged(CertificateDomains names, FailedOrder refusal, Instant now) {
+    void unchanged(CertificateNames names, FailedOrder refusal, Instant now) {
         int tests = of(names, refusal).tests() + 1;
         next.put(names, new Next(refusal.at(), tests, now.plus(PAUSES.after(tests + 1))));
     }
 
     /** Makes the next test due at once. */
-    void hasten(CertificateDomains names, FailedOrder refusal) {
+    void hasten(CertificateNames names, FailedOrder refusal) {
         next.put(names, new Next(refusal.at(), of(names, refusal).tests(), refusal.at()));
     }
 
-    void keepOnly(Set<CertificateDomains> names) {
+    void keepOnly(Set<CertificateNames> names) {
         next.keySet().retainAll(names);
     }
 
-    private Next of(CertificateDomains names, FailedOrder refusal) {
+    private Next of(CertificateNames names, FailedOrder refusal) {
         Next known = next.get(names);
         return known != null && known.refused().equals(refusal.at())
                 ? known

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.bolabaden.outrider.apply.certificates.order.acme.OrderHandle;
 import org.bolabaden.outrider.apply.certificates.order.acme.TimeMinMax;
-import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
+import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
 import org.bolabaden.outrider.support.time.Backoff;
 import org.bolabaden.outrider.support.time.Deadline;
@@ -24,8 +24,8 @@ final class UnfinishedOrders {
     private static final Backoff POLLS = new Backoff(Duration.ofSeconds(2), Duration.ofMinutes(5));
 
     private final OrderStateFiles files;
-    private final Map<CertificateDomains, UnfinishedOrder> orders = new TreeMap<>();
-    private final Map<CertificateDomains, NextPoll> polls = new HashMap<>();
+    private final Map<CertificateNames, UnfinishedOrder> orders = new TreeMap<>();
+    private final Map<CertificateNames, NextPoll> polls = new HashMap<>();
 
     private record NextPoll(int earlier, Deadline due) {}
 
@@ -34,13 +34,13 @@ final class UnfinishedOrders {
         files.unfinished().forEach(order -> orders.put(order.handle().names(), order));
     }
 
-    Optional<OrderHandle> of(CertificateDomains names) {
+    Optional<OrderHandle> of(CertificateNames names) {
         return Optional.ofNullable(orders.get(names)).map(UnfinishedOrder::handle);
     }
 
     /** An order that was taken up again keeps its age. Its key tells, because a CA may give a new order the URL of a pending one. */
     void keep(UnfinishedOrder order) {
-        CertificateDomains names = order.handle().names();
+        CertificateNames names = order.handle().names();
         if (of(names)
                 .filter(known ->
                         known.key().getPublic().equals(order.handle().key().getPublic()))
@@ -51,12 +51,12 @@ final class UnfinishedOrders {
         }
     }
 
-    void drop(CertificateDomains names) {
+    void drop(CertificateNames names) {
         dropIf(order -> order.handle().names().equals(names));
     }
 
     /** Drops the orders that are too old, those of another account, and those whose names have got a certificate meanwhile. */
-    void dropOutdated(AcmeAccount account, Map<CertificateDomains, CertificateMetadata> held, Instant now) {
+    void dropOutdated(AcmeAccount account, Map<CertificateNames, CertificateMetadata> held, Instant now) {
         dropIf(order -> now.isAfter(order.since().plus(KEPT))
                 || !order.account().equals(account.id())
                 || Optional.ofNullable(held.get(order.handle().names()))
@@ -76,7 +76,7 @@ final class UnfinishedOrders {
     }
 
     /** Returns an order of these names that is due for a poll. */
-    Optional<UnfinishedOrder> due(Set<CertificateDomains> among) {
+    Optional<UnfinishedOrder> due(Set<CertificateNames> among) {
         return orders.values().stream()
                 .filter(order -> among.contains(order.handle().names()))
                 .filter(order -> nextPoll(order.handle().names()).due().hasPassed())
@@ -84,20 +84,20 @@ final class UnfinishedOrders {
     }
 
     /** Postpones the next poll, at least for as long as the CA has asked. */
-    void polled(CertificateDomains names, Duration retryAfter) {
+    void polled(CertificateNames names, Duration retryAfter) {
         int count = nextPoll(names).earlier() + 1;
         polls.put(names, new NextPoll(count, Deadline.after(TimeMinMax.greatest(POLLS.after(count), retryAfter))));
     }
 
     /** Returns the time until one of these names is due for a poll, or the limit if that is sooner. */
-    Duration pause(Set<CertificateDomains> among, Duration limit) {
+    Duration pause(Set<CertificateNames> among, Duration limit) {
         return orders.keySet().stream()
                 .filter(among::contains)
                 .map(names -> nextPoll(names).due().remaining())
                 .reduce(limit, TimeMinMax::least);
     }
 
-    private NextPoll nextPoll(CertificateDomains names) {
+    private NextPoll nextPoll(CertificateNames names) {
         return polls.getOrDefault(names, new NextPoll(0, Deadline.now()));
     }
 }

@@ -8,7 +8,7 @@ import java.util.Collection;
 import java.util.List;
 import org.bolabaden.outrider.apply.certificates.order.acme.AcmeKeyPairs;
 import org.bolabaden.outrider.apply.certificates.order.acme.OrderHandle;
-import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
+import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 import org.bolabaden.outrider.support.json.JsonRecord;
 
 /** The {@link UnfinishedOrder}s as they are saved, with their private keys. */
@@ -32,7 +32,7 @@ record UnfinishedOrdersJson(List<Saved> orders) implements JsonRecord {
         UnfinishedOrder toOrder() {
             try {
                 OrderHandle handle =
-                        new OrderHandle(new CertificateDomains(names), URI.create(url), AcmeKeyPairs.read(key));
+                        new OrderHandle(new CertificateNames(names), URI.create(url), AcmeKeyPairs.read(key));
                 return new UnfinishedOrder(handle, account, challenge, renews, Instant.ofEpochSecond(since));
             } catch (GeneralSecurityException damaged) {
                 throw new IllegalArgumentException("a key is damaged", damaged);

@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.apply.haproxy.desired;
 
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingBackendNames;
+import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
 
 /**
  * The backends that {@code builtin:haproxy-http} renders beside a service's own. No service can have their names, since
@@ -36,7 +36,7 @@ public final class AuxiliaryBackendNames {
     /** Returns true if the backend is an auxiliary one, and so is not the backend of a service. */
     public static boolean isOne(String backend) {
         return backend.equals("outrider:nobody")
-                || NodeForwardingBackendNames.isOne(backend)
+                || HopBackendNames.isOne(backend)
                 || Stream.of(EDGE, EDGES, LOCAL, ":rate", ":tls").anyMatch(backend::endsWith);
     }
 }

@@ -19,7 +19,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.BackendAction;
 import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingBackendNames;
+import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.values.Weight;
@@ -156,7 +156,7 @@ public record DesiredState(List<Pool> pools) {
                 binding.surplus(actual),
                 actual.backends(),
                 members);
-        return new DesiredState(Stream.concat(translation.pools(plan), PeerForwardingBackends.pools(plan, actual))
+        return new DesiredState(Stream.concat(translation.pools(plan), HopBackends.pools(plan, actual))
                 .filter(pool -> !pool.handWritten() || !pool.servers().isEmpty())
                 .map(pool -> LastServerGuard.kept(pool, actual, members))
                 .toList());
@@ -198,7 +198,7 @@ public record DesiredState(List<Pool> pools) {
                             || service.service().turn().isPresent())
                     .flatMap(service -> Stream.ofNullable(
                                     binding.backends().get(service.service().name()))
-                            .filter(backend -> !NodeForwardingBackendNames.isOne(backend))
+                            .filter(backend -> !HopBackendNames.isOne(backend))
                             .flatMap(backend -> Stream.concat(
                                     Stream.of(pool(service, backend)),
                                     localPool(service, AuxiliaryBackendNames.local(backend)).stream())));

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.cfg.BackendSettings;
 import org.bolabaden.outrider.apply.haproxy.socket.WorkerInfo;
-import org.bolabaden.outrider.apply.render.check.RenderedConfigCheck;
+import org.bolabaden.outrider.apply.render.check.OutputCheck;
 import org.bolabaden.outrider.support.files.DirectoryListing;
 import org.bolabaden.outrider.support.files.FileContent;
 
@@ -152,7 +152,7 @@ public final class HaproxyConfigLocator {
             for (Path file : files(named)) {
                 String one = new String(FileContent.of(file).bytes(), StandardCharsets.ISO_8859_1);
                 text.append(one).append('\n');
-                if (!RenderedConfigCheck.isOurs(one) && !outputs.contains(file)) {
+                if (!OutputCheck.isOurs(one) && !outputs.contains(file)) {
                     ours = false;
                     // The change time is used, because a file that was moved here keeps its older modification time.
                     changed |= ((FileTime) Files.getAttribute(file, "unix:ctime"))

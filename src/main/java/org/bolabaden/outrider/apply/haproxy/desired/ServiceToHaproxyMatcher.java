@@ -19,9 +19,9 @@ import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.ExistingHaproxyServerRef;
+import org.bolabaden.outrider.config.registry.FollowedServer;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingBackendNames;
+import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.support.names.HostName;
@@ -93,10 +93,10 @@ public final class ServiceToHaproxyMatcher {
 
     private ServiceToHaproxyMapping bind() {
         services.stream().filter(Service::isFollowed).forEach(this::bindFollowed);
-        bindBackends(PeerForwardingBackends::names);
+        bindBackends(HopBackends::names);
         bindBackends(service -> Stream.of(service.name().value()));
         bindBackends(service -> Stream.ofNullable(previous.backends().get(service.name()))
-                .filter(name -> !NodeForwardingBackendNames.isOne(name)));
+                .filter(name -> !HopBackendNames.isOne(name)));
         if (backends.size() < services.size()) {
             Map<String, List<String>> undressed = new HashMap<>();
             present.keySet().forEach(name -> meanings(name).forEach(meaning -> add(undressed, meaning, name)));
@@ -105,8 +105,8 @@ public final class ServiceToHaproxyMatcher {
         }
         for (Service service : services) {
             String backend = service.isFollowed() ? null : backends.get(service.name());
-            if (backend != null && NodeForwardingBackendNames.isOne(backend)) {
-                bindServers(service.backends(), owner -> Stream.of(PeerForwardingBackends.server(backend, owner)));
+            if (backend != null && HopBackendNames.isOne(backend)) {
+                bindServers(service.backends(), owner -> Stream.of(HopBackends.server(backend, owner)));
             } else if (backend != null) {
                 bindServers(
                         AuxiliaryBackendNames.edge(backend),
@@ -117,13 +117,13 @@ public final class ServiceToHaproxyMatcher {
             }
         }
         return new ServiceToHaproxyMapping(
-                backends, servers, PeerForwardingBackends.sharing(services, present.keySet()));
+                backends, servers, HopBackends.sharing(services, present.keySet()));
     }
 
     /** A followed server that HAProxy has moved since is another one, for which the verdict does not hold. */
     private void bindFollowed(Service service) {
         for (Backend backend : service.backends()) {
-            ExistingHaproxyServerRef server = backend.followed().orElseThrow();
+            FollowedServer server = backend.followed().orElseThrow();
             actual.server(new ServerRef(server.backend(), server.name()))
                     .filter(now -> now.unresolved() || now.address().equals(literal(backend)))
                     .filter(now ->

@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Supplier;
-import org.bolabaden.outrider.apply.render.check.CandidateConfigFile;
-import org.bolabaden.outrider.apply.render.check.RenderedConfigCheck;
+import org.bolabaden.outrider.apply.render.check.CandidateOutput;
+import org.bolabaden.outrider.apply.render.check.OutputCheck;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 
 /**
@@ -23,7 +23,7 @@ import org.bolabaden.outrider.config.registry.settings.ProxyKind;
  * <p>Each address that the files on disk do not bind yet is tried by {@link TrialPortBinder}, unless HAProxy runs in
  * another network namespace.
  */
-public final class BindAddressAvailabilityCheck implements RenderedConfigCheck {
+public final class BindAddressAvailabilityCheck implements OutputCheck {
     private final NetworkNamespaceCheck network;
 
     /**
@@ -36,8 +36,8 @@ public final class BindAddressAvailabilityCheck implements RenderedConfigCheck {
     }
 
     @Override
-    public List<String> problems(List<CandidateConfigFile> candidates) {
-        List<CandidateConfigFile> ours = candidates.stream()
+    public List<String> problems(List<CandidateOutput> candidates) {
+        List<CandidateOutput> ours = candidates.stream()
                 .filter(candidate -> candidate.proxy() == ProxyKind.HAPROXY)
                 .toList();
         List<String> problems = new ArrayList<>();
@@ -45,7 +45,7 @@ public final class BindAddressAvailabilityCheck implements RenderedConfigCheck {
         Map<BindAddress, Path> seen = new HashMap<>();
         TrialPortBinder trials = new TrialPortBinder();
         boolean sameNetwork = network.isOurs();
-        for (CandidateConfigFile candidate : ours) {
+        for (CandidateOutput candidate : ours) {
             Path output = candidate.template().output();
             for (BindAddress bind : BindAddress.parse(candidate.text())) {
                 Path first = seen.putIfAbsent(bind, output);
@@ -63,9 +63,9 @@ public final class BindAddressAvailabilityCheck implements RenderedConfigCheck {
     }
 
     /** Returns the addresses that HAProxy's files on disk bind already; a bind may move from one file to another. */
-    private static Set<BindAddress> onDisk(List<CandidateConfigFile> candidates) {
+    private static Set<BindAddress> onDisk(List<CandidateOutput> candidates) {
         Set<BindAddress> known = new HashSet<>();
-        for (CandidateConfigFile candidate : candidates) {
+        for (CandidateOutput candidate : candidates) {
             try {
                 known.addAll(
                         BindAddress.parse(Files.readString(candidate.template().output())));

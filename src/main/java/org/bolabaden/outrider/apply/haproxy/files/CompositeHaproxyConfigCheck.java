@@ -2,9 +2,9 @@ package org.bolabaden.outrider.apply.haproxy.files;
 
 import java.time.Instant;
 import java.util.List;
-import org.bolabaden.outrider.apply.render.check.CandidateConfigFile;
-import org.bolabaden.outrider.apply.render.check.PreviousRenderedFile;
-import org.bolabaden.outrider.apply.render.check.RenderedConfigCheck;
+import org.bolabaden.outrider.apply.render.check.CandidateOutput;
+import org.bolabaden.outrider.apply.render.check.PreviousOutput;
+import org.bolabaden.outrider.apply.render.check.OutputCheck;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.DiagnosticsProvider;
@@ -17,15 +17,15 @@ import org.bolabaden.outrider.support.cause.DiagnosticsProvider;
  *     trial bind.
  * @param surroundings supplies what our templates take from the machine and from the previous file
  */
-public record CompositeHaproxyConfigCheck(List<RenderedConfigCheck> judges, Ipv6AndPreservedConfigProvider surroundings)
-        implements RenderedConfigCheck, DiagnosticsProvider {
+public record CompositeHaproxyConfigCheck(List<OutputCheck> judges, TemplateEnvironment surroundings)
+        implements OutputCheck, DiagnosticsProvider {
     @Override
     public List<Cause> causes(Instant now) {
         return surroundings.causes(now);
     }
 
     @Override
-    public List<String> problems(List<CandidateConfigFile> candidates) {
+    public List<String> problems(List<CandidateOutput> candidates) {
         return judges.stream()
                 .map(judge -> judge.problems(candidates))
                 .filter(problems -> !problems.isEmpty())
@@ -39,7 +39,7 @@ public record CompositeHaproxyConfigCheck(List<RenderedConfigCheck> judges, Ipv6
     }
 
     @Override
-    public TemplateModel complete(TemplateModel model, PreviousRenderedFile earlier) {
+    public TemplateModel complete(TemplateModel model, PreviousOutput earlier) {
         return surroundings.complete(model, earlier);
     }
 

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.apply.haproxy.files;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.bolabaden.outrider.apply.render.check.PreviousRenderedFile;
+import org.bolabaden.outrider.apply.render.check.PreviousOutput;
 
 /**
  * Chooses the user of HAProxy's workers when no file names one. It is {@code haproxy}, as in the package and the
@@ -14,7 +14,7 @@ final class DefaultWorkerUser {
     private DefaultWorkerUser() {}
 
     /** Returns a {@code global} section that sets the user and group, or an empty string. */
-    static String of(PreviousRenderedFile earlier) {
+    static String of(PreviousOutput earlier) {
         boolean known = has("/etc/passwd") && has("/etc/group");
         return known && isRoots(earlier.output()) ? "global\n  user haproxy\n  group haproxy\n" : "";
     }

@@ -5,7 +5,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.apply.render.check.RenderedConfigCheck;
+import org.bolabaden.outrider.apply.render.check.OutputCheck;
 
 /**
  * Splits a haproxy.cfg into sections, and finds those that a user would miss if the file were replaced. As in HAProxy,
@@ -82,7 +82,7 @@ public final class HandWrittenConfigSections {
     public static List<String> lost(String before, String after) {
         Set<String> lost = of(before);
         lost.removeAll(of(after));
-        if (RenderedConfigCheck.isOurs(before)) {
+        if (OutputCheck.isOurs(before)) {
             lost.removeIf(section -> OURS.matcher(section).matches());
         }
         return List.copyOf(lost);

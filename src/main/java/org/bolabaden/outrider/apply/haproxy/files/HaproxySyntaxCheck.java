@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.render.check.CandidateConfigFile;
-import org.bolabaden.outrider.apply.render.check.RenderedConfigCheck;
+import org.bolabaden.outrider.apply.render.check.CandidateOutput;
+import org.bolabaden.outrider.apply.render.check.OutputCheck;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.support.observe.ProgramOutputRedactor;
 import org.bolabaden.outrider.support.process.ProcessRunner;
@@ -20,7 +20,7 @@ import org.bolabaden.outrider.support.process.ProcessRunner;
  * Validates the rendered HAProxy files with one run of {@code haproxy -c}. A user's own template that has a
  * {@code validate} command is left to that command.
  */
-public final class HaproxySyntaxCheck implements RenderedConfigCheck {
+public final class HaproxySyntaxCheck implements OutputCheck {
     /** The time limit of {@code haproxy -c}. 5,000 servers take only 136 ms, but a name lookup may hang. */
     public static final Duration DEFAULT_LIMIT = Duration.ofSeconds(30);
 
@@ -73,9 +73,9 @@ public final class HaproxySyntaxCheck implements RenderedConfigCheck {
     }
 
     @Override
-    public List<String> problems(List<CandidateConfigFile> candidates) {
+    public List<String> problems(List<CandidateOutput> candidates) {
         Optional<Path> program = program();
-        List<CandidateConfigFile> ours = candidates.stream()
+        List<CandidateOutput> ours = candidates.stream()
                 .filter(HaproxySyntaxCheck::isOurs)
                 .filter(candidate ->
                         program.isPresent() || candidate.template().validate().isEmpty())
@@ -91,16 +91,16 @@ public final class HaproxySyntaxCheck implements RenderedConfigCheck {
         return problems(program.get(), ours);
     }
 
-    private static boolean isOurs(CandidateConfigFile candidate) {
+    private static boolean isOurs(CandidateOutput candidate) {
         boolean judgedByCommand = !candidate.template().isBuiltin()
                 && !candidate.template().validate().isEmpty();
         return candidate.proxy() == ProxyKind.HAPROXY && !judgedByCommand;
     }
 
-    private List<String> problems(Path program, List<CandidateConfigFile> candidates) {
+    private List<String> problems(Path program, List<CandidateOutput> candidates) {
         List<String> command = new ArrayList<>(List.of(program.toString(), "-c"));
         Map<Path, Path> shown = new LinkedHashMap<>();
-        for (CandidateConfigFile candidate : candidates) {
+        for (CandidateOutput candidate : candidates) {
             command.addAll(List.of("-f", candidate.file().toString()));
             shown.put(candidate.file(), candidate.template().output());
         }
@@ -112,7 +112,7 @@ public final class HaproxySyntaxCheck implements RenderedConfigCheck {
             case ProcessRunner.Result.Ended ended -> {
                 // HAProxy quotes the words that it rejects, so secrets in its output must be masked.
                 ProgramOutputRedactor said = ProgramOutputRedactor.about(
-                        candidates.stream().map(CandidateConfigFile::text).collect(Collectors.joining("\n")));
+                        candidates.stream().map(CandidateOutput::text).collect(Collectors.joining("\n")));
                 yield faults(ended, output, shown).stream().map(said::shown).toList();
             }
             case ProcessRunner.Result.TimedOut timedOut ->

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.apply.render.check.PreviousRenderedFile;
+import org.bolabaden.outrider.apply.render.check.PreviousOutput;
 import org.bolabaden.outrider.apply.render.model.HaproxyModel;
 import org.bolabaden.outrider.apply.render.model.ServiceModel;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
@@ -38,7 +38,7 @@ final class OccupiedPorts {
         this.events = events;
     }
 
-    TemplateModel leftOut(TemplateModel model, PreviousRenderedFile earlier) {
+    TemplateModel leftOut(TemplateModel model, PreviousOutput earlier) {
         if (!earlier.input().equals(TEMPLATE)) {
             return model;
         }
@@ -89,7 +89,7 @@ final class OccupiedPorts {
                 .anyMatch(fault -> fault.startsWith(TrialPortBinder.HELD));
     }
 
-    private static Set<String> notes(PreviousRenderedFile earlier) {
+    private static Set<String> notes(PreviousOutput earlier) {
         return earlier
                 .file()
                 .or(() -> earlier.kept().get().stream().findFirst())

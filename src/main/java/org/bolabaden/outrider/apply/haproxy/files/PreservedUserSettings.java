@@ -9,8 +9,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.render.check.PreviousRenderedFile;
-import org.bolabaden.outrider.apply.render.check.RenderedConfigCheck;
+import org.bolabaden.outrider.apply.render.check.PreviousOutput;
+import org.bolabaden.outrider.apply.render.check.OutputCheck;
 import org.bolabaden.outrider.apply.render.model.HaproxyModel;
 import org.bolabaden.outrider.apply.render.model.PreservedConfigModel;
 
@@ -41,7 +41,7 @@ final class PreservedUserSettings {
      *
      * @param standard the sections to use if there never was a file
      */
-    static PreservedConfigModel of(PreviousRenderedFile earlier, HaproxyModel haproxy, String standard) {
+    static PreservedConfigModel of(PreviousOutput earlier, HaproxyModel haproxy, String standard) {
         Optional<String> file = earlier.file();
         if (file.isPresent() && isSource(file.get())) {
             return kept(sections(file.get(), haproxy), haproxy);
@@ -58,7 +58,7 @@ final class PreservedUserSettings {
     }
 
     private static boolean isSource(String text) {
-        return !RenderedConfigCheck.isOurs(text) || hasPart(text);
+        return !OutputCheck.isOurs(text) || hasPart(text);
     }
 
     private static boolean hasPart(String text) {

@@ -87,7 +87,7 @@ final class TrialPortBinder {
 
     private Set<Integer> ipv6Listeners() {
         if (ipv6Listeners == null) {
-            ipv6Listeners = Ipv6AndPreservedConfigProvider.listeners(OUR_NETWORK);
+            ipv6Listeners = TemplateEnvironment.listeners(OUR_NETWORK);
         }
         return ipv6Listeners;
     }

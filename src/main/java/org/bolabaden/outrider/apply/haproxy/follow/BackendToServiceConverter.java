@@ -11,11 +11,11 @@ import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.BackendProtocol;
 import org.bolabaden.outrider.config.registry.BalanceAlgorithm;
-import org.bolabaden.outrider.config.registry.ExistingHaproxyServerRef;
+import org.bolabaden.outrider.config.registry.FollowedServer;
 import org.bolabaden.outrider.config.registry.HaproxyBackendOverride;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
-import org.bolabaden.outrider.config.registry.UpstreamTls;
+import org.bolabaden.outrider.config.registry.RegistrySection;
+import org.bolabaden.outrider.config.registry.BackendTls;
 import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
@@ -49,7 +49,7 @@ record BackendToServiceConverter(
                 .isPresent();
         return Optional.of(Service.ofHaproxy(
                 name,
-                isHttp() ? ServicesYamlSection.HTTP : ServicesYamlSection.TCP,
+                isHttp() ? RegistrySection.HTTP : RegistrySection.TCP,
                 leastconn ? BalanceAlgorithm.LEASTCONN : BalanceAlgorithm.ROUNDROBIN,
                 backends,
                 entry,
@@ -120,11 +120,11 @@ record BackendToServiceConverter(
                 false,
                 new Weight(server.initialWeight()),
                 Optional.empty(),
-                UpstreamTls.DEFAULT,
+                BackendTls.DEFAULT,
                 check.orElseGet(() -> connection(server)),
                 file.map(written -> written.wire(server, host))
                         .orElse(new BackendProtocol(server.tls(), !server.tls(), false, 0, host)),
-                Optional.of(new ExistingHaproxyServerRef(
+                Optional.of(new FollowedServer(
                         server.ref().backend(),
                         server.ref().server(),
                         actual.backup(server.ref()),
@@ -146,15 +146,15 @@ record BackendToServiceConverter(
                 || file.filter(written -> written.showsTlsPort(server)).isPresent();
     }
 
-    private ExistingHaproxyServerRef.Checking checking(ServerState server, boolean asks) {
+    private FollowedServer.Checking checking(ServerState server, boolean asks) {
         if (entry.check().isPresent() || entry.primary().isPresent()) {
-            return ExistingHaproxyServerRef.Checking.AS_WRITTEN;
+            return FollowedServer.Checking.AS_WRITTEN;
         }
         // A lone server without a check may run only now and then, as certbot does.
         boolean alwaysThere = server.checkConfigured() || servers.size() > 1;
         // A TLS server may refuse a handshake that lacks HAProxy's SNI or client certificate.
         return asks || (isHttp() && alwaysThere && !hasTlsPort(server))
-                ? ExistingHaproxyServerRef.Checking.REGULARLY
-                : ExistingHaproxyServerRef.Checking.IN_DOUBT;
+                ? FollowedServer.Checking.REGULARLY
+                : FollowedServer.Checking.IN_DOUBT;
     }
 }

@@ -30,7 +30,7 @@ public final class HaproxyBackendDiscovery implements DiagnosticsProvider {
     private Optional<ActualState> actual = Optional.empty();
     private Map<String, HaproxyCfgHealthCheck> checks = Map.of();
     private List<Object> madeOf = List.of();
-    private volatile ConfiguredAndDiscoveredServices services;
+    private volatile FollowedRegistry services;
     private volatile boolean fileChanged;
 
     /** Asks a followed HAProxy once, so that the first configuration has its services. */
@@ -39,7 +39,7 @@ public final class HaproxyBackendDiscovery implements DiagnosticsProvider {
         this.written = written;
         this.follows = settings.followed();
         this.config = settings.config();
-        this.services = ConfiguredAndDiscoveredServices.none(written.get().registry());
+        this.services = FollowedRegistry.none(written.get().registry());
         settings.socket()
                 .filter(_ -> follows)
                 .flatMap(HaproxyBackendDiscovery::ask)
@@ -65,7 +65,7 @@ public final class HaproxyBackendDiscovery implements DiagnosticsProvider {
         List<Object> inputs = List.of(user, now.servers(), now.serverStats().keySet(), checks);
         if (!inputs.equals(madeOf)) {
             madeOf = inputs;
-            services = ConfiguredAndDiscoveredServices.of(
+            services = FollowedRegistry.of(
                     user.registry(), user.settings().healthChecks().schedule(), now, checks);
             services.registry()
                     .services()

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.apply.haproxy.BackendListenAddressesAndTraffic;
+import org.bolabaden.outrider.apply.haproxy.HaproxyFrontends;
 import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection;
 import org.bolabaden.outrider.apply.haproxy.cfg.ServerCheckOptions;
 import org.bolabaden.outrider.apply.haproxy.cfg.SupportedHealthChecks;
@@ -37,7 +37,7 @@ final class HaproxyCfgHealthCheck {
     private final List<Integer> clientPorts;
 
     private HaproxyCfgHealthCheck(
-            ProxySection section, Optional<ProxySection> certain, List<BackendListenAddressesAndTraffic.Bind> binds) {
+            ProxySection section, Optional<ProxySection> certain, List<HaproxyFrontends.Bind> binds) {
         copy = certain.map(HealthCheckCopier::new);
         clientPorts =
                 binds.stream().map(bind -> bind.address().port()).distinct().toList();
@@ -66,7 +66,7 @@ final class HaproxyCfgHealthCheck {
      * @param changed true if the file has changed since HAProxy loaded it, so that no check is copied
      */
     static Map<String, HaproxyCfgHealthCheck> byBackend(String text, boolean changed) {
-        Map<String, List<BackendListenAddressesAndTraffic.Bind>> binds = BackendListenAddressesAndTraffic.parse(text);
+        Map<String, List<HaproxyFrontends.Bind>> binds = HaproxyFrontends.parse(text);
         // A file without defaults may be one of several that HAProxy has loaded.
         List<ProxySection> sections = ProxySection.of(RARE_ESCAPE.matcher(text).replaceAll("\\$"), false);
         Map<String, ProxySection> certain = changed ? Map.of() : SupportedHealthChecks.of(sections);

@@ -88,7 +88,7 @@ public final class HaproxyDiscoveryStage implements Stage, DiagnosticsProvider {
     /** New servers get their reports before their first checks. */
     @Override
     public void configure(Configuration running) {
-        followed = ConfiguredAndDiscoveredServices.servers(running.registry());
+        followed = FollowedRegistry.servers(running.registry());
         source.lastReading().ifPresent(this::report);
     }
 

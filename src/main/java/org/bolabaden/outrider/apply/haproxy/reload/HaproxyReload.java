@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.function.Consumer;
 import org.bolabaden.outrider.apply.haproxy.files.ConfigErrorParser;
-import org.bolabaden.outrider.apply.haproxy.socket.ClockAndSleeper;
+import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
 import org.bolabaden.outrider.apply.haproxy.socket.MasterSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.haproxy.sync.HaproxyReconcileLoop;
@@ -46,7 +46,7 @@ public final class HaproxyReload implements ReloadStrategy {
     private final ProcessRunner commands;
     private final Consumer<Outcome> listener;
     private final Duration limit;
-    private final ClockAndSleeper ticks;
+    private final Ticker ticks;
     private List<String> ineffective = List.of();
     private Optional<Template> writtenWhileAway = Optional.empty();
     private String lastText = "";
@@ -69,7 +69,7 @@ public final class HaproxyReload implements ReloadStrategy {
             ProcessRunner commands,
             Consumer<Outcome> listener,
             Duration limit) {
-        this(runtime, master, applier, commands, listener, limit, ClockAndSleeper.SYSTEM);
+        this(runtime, master, applier, commands, listener, limit, Ticker.SYSTEM);
     }
 
     /** Creates a reloader that takes its time from the given ticker, for simulations. */
@@ -80,7 +80,7 @@ public final class HaproxyReload implements ReloadStrategy {
             ProcessRunner commands,
             Consumer<Outcome> listener,
             Duration limit,
-            ClockAndSleeper ticks) {
+            Ticker ticks) {
         this.runtime = runtime;
         this.master = master;
         this.applier = applier;

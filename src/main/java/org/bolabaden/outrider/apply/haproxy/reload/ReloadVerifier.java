@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
-import org.bolabaden.outrider.apply.haproxy.socket.ClockAndSleeper;
+import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
 import org.bolabaden.outrider.apply.haproxy.socket.HaproxyProcessList;
 import org.bolabaden.outrider.apply.haproxy.socket.MasterSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
@@ -26,7 +26,7 @@ final class ReloadVerifier {
     private final Optional<RuntimeSocket> runtime;
     private final Optional<MasterSocket> master;
     private final BooleanSupplier stopped;
-    private final ClockAndSleeper ticks;
+    private final Ticker ticks;
     private final long began;
     private final Optional<WorkerInfo> workerBefore;
     private final Optional<HaproxyProcessList> processesBefore;
@@ -40,7 +40,7 @@ final class ReloadVerifier {
             Optional<RuntimeSocket> runtime,
             Optional<MasterSocket> master,
             BooleanSupplier stopped,
-            ClockAndSleeper ticks) {
+            Ticker ticks) {
         this.ticks = ticks;
         this.began = ticks.nanos();
         this.runtime = runtime;
@@ -83,7 +83,7 @@ final class ReloadVerifier {
     /**
      * Waits for a new worker.
      *
-     * @param end {@code ClockAndSleeper.nanos()} when to give up
+     * @param end {@code Ticker.nanos()} when to give up
      * @return its process id; empty: none came up in time
      * @throws ReloadFailedException when the master says that there will be none
      */
@@ -100,7 +100,7 @@ final class ReloadVerifier {
      *
      * @param pid the new worker
      * @param applier makes the worker match the plan, if present
-     * @param end the {@code ClockAndSleeper.nanos()} at which to give up
+     * @param end the {@code Ticker.nanos()} at which to give up
      * @return what could not be proven in time; empty if everything was
      */
     Optional<String> prove(long pid, Optional<HaproxyReconcileLoop> applier, long end) {

@@ -9,14 +9,14 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingBackendNames;
+import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
 
 /**
  * HAProxy's stick table of the holds, which the built-in template defines. A hold's entry has its lease, as the second at which HAProxy
  * lets its requests go on. So a release needs no reload, and a hold that is not renewed ends without Outrider.
  */
 public record HoldTable(RuntimeSocket socket) {
-    private static final String TABLE = "table " + NodeForwardingBackendNames.HOLD;
+    private static final String TABLE = "table " + HopBackendNames.HOLD;
     private static final Pattern BEFORE_PAUSE = Pattern.compile("(2[.][0-9]+|3[.][01])(?![0-9])");
     // The template takes 0 for an entry that a reload has lost.
     private static final long LONG_AGO = 1;
@@ -47,7 +47,7 @@ public record HoldTable(RuntimeSocket socket) {
 
     /** Returns true if the running HAProxy has the table. */
     public boolean exists() throws IOException {
-        return socket.say("show table").contains("table: " + NodeForwardingBackendNames.HOLD + ",");
+        return socket.say("show table").contains("table: " + HopBackendNames.HOLD + ",");
     }
 
     public void keep(String hold, Instant until) throws IOException {

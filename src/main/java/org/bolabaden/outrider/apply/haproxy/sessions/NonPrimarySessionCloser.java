@@ -12,7 +12,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import org.bolabaden.outrider.apply.haproxy.desired.SinglePrimaryBackends;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
-import org.bolabaden.outrider.apply.haproxy.socket.ClockAndSleeper;
+import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
 import org.bolabaden.outrider.apply.haproxy.socket.CurrentWorkerSessions;
 import org.bolabaden.outrider.apply.haproxy.socket.MasterSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
@@ -49,7 +49,7 @@ public final class NonPrimarySessionCloser implements PrimaryFailoverListener, S
     private final EventSink events;
     private final PrimarySwitchListener listener;
     private final Clock clock;
-    private final ClockAndSleeper ticks;
+    private final Ticker ticks;
     private final PeriodicWorker worker;
     private final Object lock = new Object();
     private final SessionShutdownSchedule schedule = new SessionShutdownSchedule();
@@ -74,7 +74,7 @@ public final class NonPrimarySessionCloser implements PrimaryFailoverListener, S
             EventSink events,
             PrimarySwitchListener listener,
             Clock clock,
-            ClockAndSleeper ticks) {
+            Ticker ticks) {
         this.ticks = ticks;
         this.current = new CurrentWorkerSessions(socket);
         this.old = new OldWorkerSessionCloser(master, events, ticks);

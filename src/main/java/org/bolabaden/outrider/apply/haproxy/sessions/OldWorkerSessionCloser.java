@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
-import org.bolabaden.outrider.apply.haproxy.socket.ClockAndSleeper;
+import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
 import org.bolabaden.outrider.apply.haproxy.socket.MasterSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.support.observe.Event;
@@ -20,13 +20,13 @@ final class OldWorkerSessionCloser {
 
     private final Optional<MasterSocket> master;
     private final Optional<OldWorkerClient> workers;
-    private final ClockAndSleeper ticks;
+    private final Ticker ticks;
     private final AtomicBoolean reloaded = new AtomicBoolean();
     private boolean silent;
     private long silentSince;
     private final TrackedFault unreachable;
 
-    OldWorkerSessionCloser(Optional<MasterSocket> master, EventSink events, ClockAndSleeper ticks) {
+    OldWorkerSessionCloser(Optional<MasterSocket> master, EventSink events, Ticker ticks) {
         this.ticks = ticks;
         this.master = master;
         this.workers = master.map(OldWorkerClient::new);

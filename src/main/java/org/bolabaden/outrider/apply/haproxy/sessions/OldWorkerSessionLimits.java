@@ -12,7 +12,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.apply.haproxy.socket.Session;
 import org.bolabaden.outrider.apply.haproxy.sync.RemovedServerDrainTracker;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingBackendNames;
+import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
 
 /**
  * Decides which sessions in HAProxy's old workers end. A reload is mostly for another application, so no session ends because of its age.
@@ -77,7 +77,7 @@ final class OldWorkerSessionLimits {
     /** The hop's pools come and go with a site's copies, while their sessions stay good. The user's own servers are left alone. */
     private static boolean isOut(ServerRef server, Map<ServerRef, ServerState> current) {
         ServerState state = current.get(server);
-        return !NodeForwardingBackendNames.isOne(server.backend())
+        return !HopBackendNames.isOne(server.backend())
                 && ServiceToHaproxyMapping.isOurs(server.server())
                 && (state == null || state.inMaintenance() || state.checkedDown());
     }

@@ -112,15 +112,15 @@ record Connections(SocketKind kind, String name, SocketAddress target, Duration 
         }
     }
 
-    private List<String> converse(String line, Duration within, Consumer<LateAnswer> late) throws IOException {
+    private List<String> converse(String line, Duration within, Consumer<LateResponse> late) throws IOException {
         // A host's name is looked up anew each time, because a container's address changes.
         SocketAddress to = target instanceof InetSocketAddress host
                 ? new InetSocketAddress(host.getHostString(), host.getPort())
                 : target;
-        OpenAnswers.begin();
+        OpenResponses.begin();
         try {
             return new Conversation(kind, name, within, line)
-                    .hold(to, (channel, unsent) -> late.accept(LateAnswer.finish(channel, unsent)));
+                    .hold(to, (channel, unsent) -> late.accept(LateResponse.finish(channel, unsent)));
         } catch (SocketException refused) {
             throw file().flatMap(file -> file.explain(refused))
                     .<IOException>map(fault -> new SocketMisconfiguration.Found(name, fault, refused))
@@ -128,7 +128,7 @@ record Connections(SocketKind kind, String name, SocketAddress target, Duration 
         } catch (UnresolvedAddressException unknown) {
             throw new IOException("the host of " + name + " does not resolve", unknown);
         } finally {
-            OpenAnswers.end();
+            OpenResponses.end();
         }
     }
 }

@@ -78,7 +78,7 @@ public final class PersistentConnection implements AutoCloseable {
     @Override
     public void close() {
         if (answering) {
-            LateAnswer.finish(channel, ByteBuffer.allocate(0));
+            LateResponse.finish(channel, ByteBuffer.allocate(0));
             return;
         }
         try {

@@ -9,7 +9,7 @@ import java.util.Optional;
 /**
  * The client of HAProxy's runtime API. Each exchange has its own connection, so nothing is left over from the previous
  * one and a reloaded worker is found automatically. A caller waits no longer than its deadline, and a
- * {@link LateAnswer} is read to its end in the background. Safe for use by several threads.
+ * {@link LateResponse} is read to its end in the background. Safe for use by several threads.
  */
 public final class RuntimeSocket {
     /**

@@ -25,8 +25,8 @@ final class SocketQueue {
     private static final int MAX_LOST = 2;
 
     private final Lock longTable = new ReentrantLock(true);
-    private final List<LateAnswer> late = new ArrayList<>();
-    private final List<LateAnswer> knocks = new ArrayList<>();
+    private final List<LateResponse> late = new ArrayList<>();
+    private final List<LateResponse> knocks = new ArrayList<>();
     private boolean knocking;
 
     enum Turn {
@@ -46,22 +46,22 @@ final class SocketQueue {
 
     /** Tells a caller what to do. One that is told to knock calls {@link #knocked} afterwards. */
     synchronized Turn turn(boolean isLong) {
-        if (knocks.removeIf(LateAnswer::hasEnded)) {
-            late.forEach(LateAnswer::overtake);
+        if (knocks.removeIf(LateResponse::hasEnded)) {
+            late.forEach(LateResponse::overtake);
         }
-        late.removeIf(LateAnswer::hasEnded);
-        if (late.stream().allMatch(LateAnswer::isOvertaken)) {
-            List<LateAnswer> lost =
+        late.removeIf(LateResponse::hasEnded);
+        if (late.stream().allMatch(LateResponse::isOvertaken)) {
+            List<LateResponse> lost =
                     late.stream().filter(answer -> answer.isSilentFor(PAUSE)).toList();
-            lost.subList(0, Math.max(0, lost.size() - MAX_LOST)).forEach(LateAnswer::giveUp);
-            knocks.forEach(LateAnswer::overtake);
+            lost.subList(0, Math.max(0, lost.size() - MAX_LOST)).forEach(LateResponse::giveUp);
+            knocks.forEach(LateResponse::overtake);
             return isLong && lost.size() < late.size() ? Turn.WAIT : Turn.GO;
         }
         if (knocking || !knocks.stream().allMatch(knock -> knock.isSilentFor(BETWEEN_KNOCKS))) {
             return Turn.WAIT;
         }
         // The answer to a knock is one piece, so a hang-up on it does no harm.
-        knocks.forEach(LateAnswer::giveUp);
+        knocks.forEach(LateResponse::giveUp);
         knocks.clear();
         knocking = true;
         return Turn.KNOCK;
@@ -70,15 +70,15 @@ final class SocketQueue {
     synchronized void knocked(boolean answered) {
         knocking = false;
         if (answered) {
-            late.forEach(LateAnswer::overtake);
+            late.forEach(LateResponse::overtake);
         }
     }
 
-    synchronized void add(LateAnswer answer) {
+    synchronized void add(LateResponse answer) {
         late.add(answer);
     }
 
-    synchronized void addKnock(LateAnswer answer) {
+    synchronized void addKnock(LateResponse answer) {
         knocks.add(answer);
     }
 }

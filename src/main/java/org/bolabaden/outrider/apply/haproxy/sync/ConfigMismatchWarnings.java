@@ -35,7 +35,7 @@ import org.bolabaden.outrider.support.cause.Condition;
 public final class ConfigMismatchWarnings {
     private static final int MAX_LINES = 10;
 
-    private final DesiredAndActualState compared;
+    private final ReconcileSnapshot compared;
     private final Set<String> steered;
     private final Map<String, List<ServerState>> members;
     // The servers of the backends that no service has, by address and port.
@@ -43,7 +43,7 @@ public final class ConfigMismatchWarnings {
 
     private record Difference(String found, String remedy) {}
 
-    private ConfigMismatchWarnings(DesiredAndActualState compared) {
+    private ConfigMismatchWarnings(ReconcileSnapshot compared) {
         this.compared = compared;
         this.members = compared.actual().byBackend();
         this.steered = new HashSet<>(compared.mapping().backends().values());
@@ -57,7 +57,7 @@ public final class ConfigMismatchWarnings {
     }
 
     /** Returns one note for each service that differs. */
-    public static Stream<Cause> of(DesiredAndActualState compared, Instant now) {
+    public static Stream<Cause> of(ReconcileSnapshot compared, Instant now) {
         if (compared.handWritten().findAny().isEmpty()) {
             return Stream.empty();
         }
@@ -65,7 +65,7 @@ public final class ConfigMismatchWarnings {
         return compared.handWritten()
                 .flatMap(pool -> Stream.concat(
                         differences.note(pool, now).stream(),
-                        ManuallySetWeightsNotice.note(pool, compared, now).stream()));
+                        ManualWeightsWarning.note(pool, compared, now).stream()));
     }
 
     private Optional<Cause> note(Pool pool, Instant now) {

@@ -25,7 +25,7 @@ import org.bolabaden.outrider.plan.ServicePlan;
 public record DryRunChanges(Map<String, WithheldChange> byServer) {
     public static final DryRunChanges NONE = new DryRunChanges(Map.of());
 
-    static DryRunChanges of(List<RuntimeApiCommand> due, DesiredAndActualState compared) {
+    static DryRunChanges of(List<RuntimeApiCommand> due, ReconcileSnapshot compared) {
         if (due.isEmpty()) {
             return NONE;
         }
@@ -58,7 +58,7 @@ public record DryRunChanges(Map<String, WithheldChange> byServer) {
         return new DryRunChanges(changes);
     }
 
-    private static Map<ServerRef, ServerPlan> mapped(ServicePlan service, DesiredAndActualState compared) {
+    private static Map<ServerRef, ServerPlan> mapped(ServicePlan service, ReconcileSnapshot compared) {
         Map<ServerRef, ServerPlan> servers = new HashMap<>();
         for (ServerPlan server : service.servers()) {
             ServerRef ref = compared.mapping().servers().get(server.backend().id());

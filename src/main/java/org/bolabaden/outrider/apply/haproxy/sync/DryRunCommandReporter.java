@@ -32,7 +32,7 @@ public final class DryRunCommandReporter {
     }
 
     /** Takes the commands that are due. They stay due, so each kind is reported once for a server, until it is no longer needed. */
-    void take(List<RuntimeApiCommand> due, DesiredAndActualState compared) {
+    void take(List<RuntimeApiCommand> due, ReconcileSnapshot compared) {
         List<RuntimeApiCommand> changing = due.stream()
                 .filter(command -> changesSomething(command, compared.actual()))
                 .toList();

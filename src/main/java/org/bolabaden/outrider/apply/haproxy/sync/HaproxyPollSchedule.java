@@ -1,6 +1,6 @@
 package org.bolabaden.outrider.apply.haproxy.sync;
 
-import org.bolabaden.outrider.apply.haproxy.socket.ClockAndSleeper;
+import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
 
 /** Says when HAProxy is next asked for its worker, and when it is read in full. Confined to the applier's thread. */
 final class HaproxyPollSchedule {
@@ -19,13 +19,13 @@ final class HaproxyPollSchedule {
     private static final long REPLAY = 50 * MILLI;
     private static final int REPLAYS = 2;
 
-    private final ClockAndSleeper ticks;
+    private final Ticker ticks;
     private int replaysLeft;
     private long pause = FULL_PASS;
     private long pidCheckAt;
     private long fullPassAt;
 
-    HaproxyPollSchedule(ClockAndSleeper ticks) {
+    HaproxyPollSchedule(Ticker ticks) {
         this.ticks = ticks;
     }
 
@@ -38,7 +38,7 @@ final class HaproxyPollSchedule {
         return fullPassAt - ticks.nanos();
     }
 
-    /** Returns the time after which the applier no longer waits for a {@link CombinedStateAndStatsPoll}. */
+    /** Returns the time after which the applier no longer waits for a {@link CombinedPoll}. */
     long nanosToOwnReading() {
         return nanosToFullPass() + LONGEST_DEFERRAL;
     }

@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.bolabaden.outrider.apply.haproxy.desired.AllowedActions;
 import org.bolabaden.outrider.apply.haproxy.desired.HaproxyConfigLocator;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
-import org.bolabaden.outrider.apply.haproxy.socket.ClockAndSleeper;
+import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
 import org.bolabaden.outrider.apply.haproxy.socket.FollowingLimit;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.SocketAdminAccessStatus;
@@ -39,7 +39,7 @@ public final class HaproxyReconcileLoop implements Stage {
     private static final Duration LAST_EXCHANGE = Duration.ofSeconds(3);
 
     private final EventSink events;
-    private final ClockAndSleeper ticks;
+    private final Ticker ticks;
     private final ReconcileMetricsListener listener;
     private final FirstMeeting meeting;
     private final PrimaryFailoverListener primaryListener;
@@ -49,7 +49,7 @@ public final class HaproxyReconcileLoop implements Stage {
     private final PeriodicWorker worker;
     private final LatestHaproxyState reading = new LatestHaproxyState();
     private final HaproxyWorkerPidTracker workerWatch = new HaproxyWorkerPidTracker(this::wake);
-    private final CombinedStateAndStatsPoll sharedReading = new CombinedStateAndStatsPoll(this::wake);
+    private final CombinedPoll sharedReading = new CombinedPoll(this::wake);
     private final AtomicReference<@Nullable PendingDesiredState> waiting = new AtomicReference<>();
     private final AtomicBoolean looking = new AtomicBoolean();
     // The worker that a reload waits for; a reading is not repeated for one that follows the plan already.
@@ -99,7 +99,7 @@ public final class HaproxyReconcileLoop implements Stage {
             ReconcileMetricsListener listener,
             FirstMeeting meeting,
             PrimaryFailoverListener primaryListener,
-            ClockAndSleeper ticks) {
+            Ticker ticks) {
         this.ticks = ticks;
         this.schedule = new HaproxyPollSchedule(ticks);
         this.startWait = new StartupTrafficGate(socket);
@@ -125,13 +125,13 @@ public final class HaproxyReconcileLoop implements Stage {
     }
 
     /** Returns the last plan with HAProxy's state after it; empty before the first plan, or if HAProxy is gone. */
-    public Optional<DesiredAndActualState> comparison() {
+    public Optional<ReconcileSnapshot> comparison() {
         return reading.exists() ? stateSync.comparison() : Optional.empty();
     }
 
     /** Returns what each service's hand-written backend allows. The last answer stays while HAProxy is silent. */
     public Map<ServiceName, AllowedActions> actions() {
-        return stateSync.comparison().map(DesiredAndActualState::actions).orElse(Map.of());
+        return stateSync.comparison().map(ReconcileSnapshot::actions).orElse(Map.of());
     }
 
     /** Submits the plan to apply; it supersedes any plan that is still waiting. Never blocks. */
@@ -167,7 +167,7 @@ public final class HaproxyReconcileLoop implements Stage {
         return workerWatch;
     }
 
-    public CombinedStateAndStatsPoll sharedReading() {
+    public CombinedPoll sharedReading() {
         return sharedReading;
     }
 
@@ -220,7 +220,7 @@ public final class HaproxyReconcileLoop implements Stage {
 
     /** Runs one turn of the applier: the work that is due, or was requested since the last turn. */
     void turn() {
-        Optional<CombinedStateAndStatsPoll.Answers> shared = sharedReading.collect();
+        Optional<CombinedPoll.Answers> shared = sharedReading.collect();
         try {
             workerWatch.throwTimeout();
             step(ticks.nanos(), shared);
@@ -273,7 +273,7 @@ public final class HaproxyReconcileLoop implements Stage {
     private boolean sharesReadings() {
         return isWatched()
                 && !schedule.isReplaying()
-                && reading.bound().size() <= CombinedStateAndStatsPoll.FEW_SERVERS;
+                && reading.bound().size() <= CombinedPoll.FEW_SERVERS;
     }
 
     /** Returns true if a plan or a reading is waiting. While HAProxy is silent, neither is a reason to retry sooner. */
@@ -281,7 +281,7 @@ public final class HaproxyReconcileLoop implements Stage {
         return up && (waiting.get() != null || looking.get());
     }
 
-    private void step(long now, Optional<CombinedStateAndStatsPoll.Answers> shared) throws IOException {
+    private void step(long now, Optional<CombinedPoll.Answers> shared) throws IOException {
         PendingDesiredState next = upToDate(waiting.getAndSet(null));
         if (next != null) {
             current = current == null || tried ? next : PendingDesiredState.newest(current, next);

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.haproxy.desired.ActivePassiveBackends;
+import org.bolabaden.outrider.apply.haproxy.desired.OneAtATimeBackends;
 import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
 import org.bolabaden.outrider.apply.haproxy.desired.DesiredStateCalculator;
 import org.bolabaden.outrider.apply.haproxy.desired.HaproxyCheckTimings;
@@ -19,7 +19,7 @@ import org.bolabaden.outrider.apply.haproxy.desired.RuntimeFacts;
 import org.bolabaden.outrider.apply.haproxy.desired.ServiceToHaproxyMapping;
 import org.bolabaden.outrider.apply.haproxy.desired.SinglePrimaryBackends;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
-import org.bolabaden.outrider.apply.haproxy.socket.ClockAndSleeper;
+import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand.AddServer;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand.HealthUp;
@@ -42,7 +42,7 @@ final class HaproxyReconciler {
     private static final long SETTLE_NANOS = 10_000_000;
 
     private final RuntimeSocket socket;
-    private final ClockAndSleeper ticks;
+    private final Ticker ticks;
     private final ReconcileMetricsListener listener;
     private final RejectedCommands rejected;
     private final HealthCheckDisagreements conflicts;
@@ -70,7 +70,7 @@ final class HaproxyReconciler {
     private List<String> steered = List.of();
     private long delivered;
     private boolean refused;
-    private volatile @Nullable DesiredAndActualState comparison;
+    private volatile @Nullable ReconcileSnapshot comparison;
 
     HaproxyReconciler(
             RuntimeSocket socket,
@@ -79,7 +79,7 @@ final class HaproxyReconciler {
             EventSink events,
             ReconcileMetricsListener listener,
             PrimaryFailoverListener primaryListener,
-            ClockAndSleeper ticks) {
+            Ticker ticks) {
         this.changed = new OutriderOverrideTracker(configuration.isRendered());
         this.returning = new LeftoverServerOverrideDetector(changed);
         this.socket = socket;
@@ -107,7 +107,7 @@ final class HaproxyReconciler {
     }
 
     /** Returns the result of the last sync. Any thread may call it. */
-    Optional<DesiredAndActualState> comparison() {
+    Optional<ReconcileSnapshot> comparison() {
         return Optional.ofNullable(comparison);
     }
 
@@ -210,7 +210,7 @@ final class HaproxyReconciler {
         DesiredState desired = desired(plan, found);
         SinglePrimaryBackends exclusive = SinglePrimaryBackends.of(desired, changed.userFiles());
         // The session cutter is told before HAProxy, so that it does not cut the server that is about to be offered.
-        primaryListener.wanted(exclusive.and(ActivePassiveBackends.of(plan)));
+        primaryListener.wanted(exclusive.and(OneAtATimeBackends.of(plan)));
         sender.beginCount();
         Outcome outcome = converge(plan, desired, found);
         ActualState now = actual != null ? actual : found;
@@ -222,7 +222,7 @@ final class HaproxyReconciler {
     Outcome observe(Plan plan, DryRunCommandReporter withheld) throws IOException {
         ActualState found = actual != null ? actual : refresh();
         DesiredState desired = desired(plan, found);
-        DesiredAndActualState compared = new DesiredAndActualState(
+        ReconcileSnapshot compared = new ReconcileSnapshot(
                 plan, binding(), desired, found, Set.of(), Map.of(), written, desired.actions());
         withheld.take(todo(plan, desired, found), compared);
         comparison = compared;
@@ -294,14 +294,14 @@ final class HaproxyReconciler {
     }
 
     /** Leaves HAProxy the commands for Outrider's end, and collects what the status compares. */
-    private DesiredAndActualState settled(Plan plan, DesiredState desired, ActualState state) throws IOException {
+    private ReconcileSnapshot settled(Plan plan, DesiredState desired, ActualState state) throws IOException {
         List<RuntimeApiCommand> resets = changed.weightResets(state);
         Set<RuntimeApiCommand> lasting = new HashSet<>(atOurEnd.leave(
                 Stream.concat(holds.handBack().stream(), resets.stream()).toList(), state));
         // Weights that outlast a kill keep no server out, and the next start undoes them.
         resets.forEach(lasting::remove);
         boolean handWritten = desired.pools().stream().anyMatch(DesiredState.Pool::handWritten);
-        return new DesiredAndActualState(
+        return new ReconcileSnapshot(
                 plan,
                 binding(),
                 desired,

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.TrafficTotals;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingBackendNames;
+import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 
 /**
@@ -56,7 +56,7 @@ public record HaproxyStats(ActualState state, ServiceToHaproxyMapping binding, l
         for (String backend : binding.backends().values()) {
             ProxyStats row = state.backendStats().get(backend);
             // The backends of the hop count Outrider's own pings.
-            if (row != null && !NodeForwardingBackendNames.isOne(backend)) {
+            if (row != null && !HopBackendNames.isOne(backend)) {
                 counted += row.traffic().requests() + row.traffic().bytesOut();
             }
         }

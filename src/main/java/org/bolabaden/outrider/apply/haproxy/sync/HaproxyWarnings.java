@@ -11,7 +11,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServicePlan;
@@ -46,7 +46,7 @@ final class HaproxyWarnings {
             if (mapping.backends().containsKey(name) || service.service().isFollowed()) {
                 missingSince.remove(name);
                 reportedMissing.ends(name);
-            } else if (service.service().section() == ServicesYamlSection.TCP
+            } else if (service.service().section() == RegistrySection.TCP
                     && missingSince.computeIfAbsent(name, first -> plan.sequence()) <= delivered
                     && reportedMissing.begins(name)) {
                 events.emit(Event.warn("haproxy_backend_missing")

@@ -23,6 +23,6 @@ public interface PrimaryFailoverListener {
     /** Called when a new worker answers without an outage in between, so that the previous one is now an old worker. */
     default void reloaded() {}
 
-    /** Called with each {@link CombinedStateAndStatsPoll}, after it was compared with the plan. */
+    /** Called with each {@link CombinedPoll}, after it was compared with the plan. */
     default void read(ActualState found) {}
 }

@@ -17,8 +17,8 @@ import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingBackendNames;
+import org.bolabaden.outrider.config.registry.RegistrySection;
+import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.plan.BackendsReceivingTraffic;
 import org.bolabaden.outrider.plan.ServerPlan;
@@ -62,13 +62,13 @@ record ServersInRotation(
     @Override
     public Served served(ServicePlan service) {
         String backend = binding.backends().get(service.service().name());
-        if (backend != null && NodeForwardingBackendNames.isOne(backend)) {
+        if (backend != null && HopBackendNames.isOne(backend)) {
             // Report a service with a PROXY hop as served according to plan. HAProxy's state cannot tell more, since
             // Traefik chooses between the local container and the hop.
             return Served.AS_PLANNED;
         }
         boolean neverMet = actual.isEmpty() && binding.equals(ServiceToHaproxyMapping.NONE);
-        if (backend == null && !(alone && (neverMet || service.service().section() == ServicesYamlSection.TCP))) {
+        if (backend == null && !(alone && (neverMet || service.service().section() == RegistrySection.TCP))) {
             return Served.AS_PLANNED;
         }
         if (backend == null && mayBeServedByAnother(service)) {

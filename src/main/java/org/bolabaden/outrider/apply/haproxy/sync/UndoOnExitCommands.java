@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
-import org.bolabaden.outrider.apply.haproxy.socket.ClockAndSleeper;
+import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
 import org.bolabaden.outrider.apply.haproxy.socket.PersistentConnection;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
@@ -44,12 +44,12 @@ final class UndoOnExitCommands implements AutoCloseable {
     private record Armed(PersistentConnection connection, String session, List<RuntimeApiCommand> commands, long at) {}
 
     private final RuntimeSocket socket;
-    private final ClockAndSleeper ticks;
+    private final Ticker ticks;
     private @Nullable Armed armed;
     private long retryAt;
     private long heardAt;
 
-    UndoOnExitCommands(RuntimeSocket socket, ClockAndSleeper ticks) {
+    UndoOnExitCommands(RuntimeSocket socket, Ticker ticks) {
         this.socket = socket;
         this.ticks = ticks;
         this.retryAt = ticks.nanos();

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingBackendNames;
+import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.support.observe.ObservableValue;
 import org.bolabaden.outrider.support.observe.ResponseCounts;
@@ -44,7 +44,7 @@ final class BackendResponseCounter {
                 ResponseCounts total = counters.addTo(
                         old,
                         anew ? ServerCounters.NONE : before,
-                        NodeForwardingBackendNames.isOne(server),
+                        HopBackendNames.isOne(server),
                         threadGroups);
                 if (excused.containsKey(server)
                         && (total.failed() > old.failed()
@@ -77,7 +77,7 @@ final class BackendResponseCounter {
         Map<String, HttpCounters> grown = new HashMap<>();
         now.forEach((server, counters) -> {
             HttpCounters after = counters.responses();
-            if (!after.equals(HttpCounters.NONE) && !NodeForwardingBackendNames.isOne(server)) {
+            if (!after.equals(HttpCounters.NONE) && !HopBackendNames.isOne(server)) {
                 HttpCounters before = earlier.getOrDefault(server, counters).responses();
                 grown.put(server, after.isBelow(before) ? after : after.since(before));
             }

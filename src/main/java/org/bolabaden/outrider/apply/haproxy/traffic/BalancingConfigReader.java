@@ -7,7 +7,7 @@ import org.bolabaden.outrider.apply.haproxy.desired.ActionPolicy;
 import org.bolabaden.outrider.apply.haproxy.desired.AllowedActions;
 import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
-import org.bolabaden.outrider.apply.haproxy.sync.DesiredAndActualState;
+import org.bolabaden.outrider.apply.haproxy.sync.ReconcileSnapshot;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.BackendAction;
 import org.bolabaden.outrider.config.registry.Service;
@@ -20,7 +20,7 @@ public final class BalancingConfigReader {
     private BalancingConfigReader() {}
 
     public static PoolBalancingConfig of(
-            Service service, Optional<DesiredAndActualState> compared, Optional<AllowedActions> actions) {
+            Service service, Optional<ReconcileSnapshot> compared, Optional<AllowedActions> actions) {
         Optional<ProxyStats> row = compared.map(read ->
                 read.actual().backendStats().get(read.mapping().backends().getOrDefault(service.name(), "")));
         // In a file that Outrider renders, the user's template may have a hash or a cookie.
@@ -39,7 +39,7 @@ public final class BalancingConfigReader {
     }
 
     /** Different weights in the registry replace the file's. */
-    private static Map<BackendId, Integer> writtenWeights(Service service, DesiredAndActualState read) {
+    private static Map<BackendId, Integer> writtenWeights(Service service, ReconcileSnapshot read) {
         Map<BackendId, Integer> weights = new HashMap<>();
         if (service.backends().stream().map(Backend::weight).distinct().count() > 1) {
             return weights;

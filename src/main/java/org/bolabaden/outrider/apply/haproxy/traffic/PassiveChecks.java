@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.WorkerInfo;
-import org.bolabaden.outrider.apply.haproxy.sync.CombinedStateAndStatsPoll;
+import org.bolabaden.outrider.apply.haproxy.sync.CombinedPoll;
 import org.bolabaden.outrider.apply.haproxy.sync.DryRunChanges;
 import org.bolabaden.outrider.apply.haproxy.sync.DryRunCommandReporter;
 import org.bolabaden.outrider.apply.haproxy.sync.HaproxyReconcileLoop;
@@ -29,7 +29,7 @@ import org.bolabaden.outrider.support.observe.TimerCoalescer;
  * at least half a second.
  *
  * <p>Each reading also tells which worker answers, which spares the {@link HaproxyReconcileLoop} its own question. The reading that is nearest
- * to the applier's periodic pass is a {@link CombinedStateAndStatsPoll}.
+ * to the applier's periodic pass is a {@link CombinedPoll}.
  */
 public final class PassiveChecks implements Stage {
     private static final long SHORTEST_PAUSE = Duration.ofMillis(100).toNanos();
@@ -110,7 +110,7 @@ public final class PassiveChecks implements Stage {
             return Optional.empty();
         }
         Map<String, ServerCounters> earlier = before;
-        Optional<CombinedStateAndStatsPoll.Order> order =
+        Optional<CombinedPoll.Order> order =
                 applier.sharedReading().dueBy(now + pause / 2);
         before = order.isPresent() ? reader.readFor(order.get()) : reader.read(bound.keySet());
         before.forEach((server, counters) -> {

@@ -6,7 +6,7 @@ import java.util.Map;
 import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
 import org.bolabaden.outrider.apply.haproxy.socket.ResponseTableCursor;
 import org.bolabaden.outrider.apply.haproxy.socket.UnreadableReplyException;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingBackendNames;
+import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
 import org.bolabaden.outrider.support.observe.ResponseCounts;
 
 /**
@@ -63,7 +63,7 @@ public record ServerCounters(
                 row.number("bout"),
                 row.number("econ") + row.number("wretr"),
                 row.number("eresp")
-                        + (NodeForwardingBackendNames.isOne(row.text("pxname")) ? row.number("hrsp_5xx") : 0),
+                        + (HopBackendNames.isOne(row.text("pxname")) ? row.number("hrsp_5xx") : 0),
                 weight(row),
                 http ? HttpCounters.of(row) : HttpCounters.NONE,
                 http

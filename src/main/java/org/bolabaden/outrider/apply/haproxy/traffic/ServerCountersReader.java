@@ -13,7 +13,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.ResponseTableCursor;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.UnreadableReplyException;
 import org.bolabaden.outrider.apply.haproxy.socket.WorkerInfo;
-import org.bolabaden.outrider.apply.haproxy.sync.CombinedStateAndStatsPoll;
+import org.bolabaden.outrider.apply.haproxy.sync.CombinedPoll;
 
 /**
  * Reads the counters of HAProxy's servers. With many servers, it first reads those of the backends, and then only the servers of the
@@ -46,7 +46,7 @@ final class ServerCountersReader {
         Map<String, Backend> before = wanted.equals(servers) ? backends : Map.of();
         // If an exchange fails, the next reading is a whole one.
         backends = Map.of();
-        Map<String, Backend> now = wanted.size() > CombinedStateAndStatsPoll.FEW_SERVERS ? readBackends() : Map.of();
+        Map<String, Backend> now = wanted.size() > CombinedPoll.FEW_SERVERS ? readBackends() : Map.of();
         String[] ofMoved = now.entrySet().stream()
                 .filter(backend -> !backend.getValue().equals(before.get(backend.getKey())))
                 .limit(MAX_BACKENDS + 1L)
@@ -67,12 +67,12 @@ final class ServerCountersReader {
     }
 
     /** Returns the counters of a full reading, which also fills the applier's order. */
-    Map<String, ServerCounters> readFor(CombinedStateAndStatsPoll.Order order) throws IOException {
+    Map<String, ServerCounters> readFor(CombinedPoll.Order order) throws IOException {
         backends = Map.of();
         long askedAt = System.nanoTime();
         List<List<String>> answers = ActualState.ask(socket);
         last = ServerCounters.parse(statistics(answers));
-        order.deliver(new CombinedStateAndStatsPoll.Answers(answers, askedAt));
+        order.deliver(new CombinedPoll.Answers(answers, askedAt));
         return last;
     }
 

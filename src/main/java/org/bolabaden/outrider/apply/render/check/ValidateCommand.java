@@ -17,7 +17,7 @@ import org.bolabaden.outrider.support.process.ProcessRunner;
  */
 public record ValidateCommand(ProcessRunner commands, Duration limit) {
     /** Starts the command on a thread of its own. The candidate's file must stay until the result is there. */
-    public CompletableFuture<ValidateResult> begin(CandidateConfigFile candidate) {
+    public CompletableFuture<ValidateResult> begin(CandidateOutput candidate) {
         if (candidate.template().validate().isEmpty()) {
             return CompletableFuture.completedFuture(new ValidateResult.Passed());
         }
@@ -26,7 +26,7 @@ public record ValidateCommand(ProcessRunner commands, Duration limit) {
                 task -> Thread.ofVirtual().name("validate").start(task));
     }
 
-    private ValidateResult validate(CandidateConfigFile candidate) {
+    private ValidateResult validate(CandidateOutput candidate) {
         Template template = candidate.template();
         Map<String, String> environment = Map.of(
                 "OUTRIDER_CANDIDATE", candidate.file().toString(),
@@ -70,11 +70,11 @@ public record ValidateCommand(ProcessRunner commands, Duration limit) {
         return words;
     }
 
-    private static List<String> problemLines(String how, String output, CandidateConfigFile candidate) {
+    private static List<String> problemLines(String how, String output, CandidateOutput candidate) {
         // The command may print the line that it refuses, so secrets are hidden from the readers of the status.
         ProgramOutputRedactor redactor = ProgramOutputRedactor.about(candidate.text());
         List<String> lines = new ArrayList<>(List.of(how));
-        CandidateConfigFile.settledPlaces(output.lines().toList(), List.of(candidate)).stream()
+        CandidateOutput.settledPlaces(output.lines().toList(), List.of(candidate)).stream()
                 .filter(line -> !line.isBlank())
                 .map(redactor::shown)
                 .forEach(lines::add);

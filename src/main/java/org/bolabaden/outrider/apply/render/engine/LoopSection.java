@@ -20,7 +20,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.render.model.PeerForwardingRouter;
+import org.bolabaden.outrider.apply.render.model.HopRouter;
 import org.bolabaden.outrider.apply.render.model.ServiceModel;
 import org.jspecify.annotations.Nullable;
 
@@ -70,7 +70,7 @@ record LoopSection(
             Element element = new Element(alias, elements.next(), index, elements.hasNext());
             if (kept.isPresent() && element.value() instanceof ServiceModel service) {
                 text.append(kept.get().of(origin.getLine(), service, () -> textOf(context, element)));
-            } else if (kept.isPresent() && element.value() instanceof PeerForwardingRouter route) {
+            } else if (kept.isPresent() && element.value() instanceof HopRouter route) {
                 text.append(kept.get().of(origin.getLine(), route, () -> textOf(context, element)));
             } else {
                 text.add(round(context, element));

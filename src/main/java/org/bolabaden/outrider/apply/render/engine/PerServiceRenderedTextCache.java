@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import org.bolabaden.outrider.apply.render.model.PeerForwardingRouter;
+import org.bolabaden.outrider.apply.render.model.HopRouter;
 import org.bolabaden.outrider.apply.render.model.ServiceModel;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.support.observe.KeyedMemoizer;
@@ -44,7 +44,7 @@ public final class PerServiceRenderedTextCache {
     }
 
     /** Returns the same for the routers of a discovered route. */
-    String of(int line, PeerForwardingRouter route, Supplier<String> render) {
+    String of(int line, HopRouter route, Supplier<String> render) {
         return texts.of(new Place(line, route.name()), route, render);
     }
 

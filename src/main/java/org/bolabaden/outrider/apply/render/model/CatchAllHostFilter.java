@@ -5,14 +5,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
+import org.bolabaden.outrider.config.registry.routes.HopConfig;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPointTls;
 import org.bolabaden.outrider.fleet.traefik.model.HostToRegexpRewriter;
 import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.support.names.HostName;
-import org.bolabaden.outrider.support.names.HostNameOrWildcard;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
  * The hosts for which Outrider's catch-all answers. A newer Traefik answers 421 for a router whose TLS options are not those of the
@@ -55,7 +55,7 @@ record CatchAllHostFilter(boolean any, String except) {
                                 .map(DiscoveredRoute::host),
                         plan.forwarding().closed().stream()
                                 .filter(one -> one.tlsOptions().isPresent())
-                                .map(NodeForwardingConfig.Closed::host))
-                .map(HostNameOrWildcard::text);
+                                .map(HopConfig.Closed::host))
+                .map(ClaimedHost::text);
     }
 }

@@ -1,8 +1,8 @@
 package org.bolabaden.outrider.apply.render.model;
 
 import java.util.stream.IntStream;
-import org.bolabaden.outrider.config.registry.routes.ForwardingRouterSettings;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
+import org.bolabaden.outrider.config.registry.routes.HopRouterSettings;
+import org.bolabaden.outrider.config.registry.routes.HopConfig;
 import org.bolabaden.outrider.plan.Plan;
 
 /** Finds the priority of Outrider's routers for hosts that no other router takes. It is 1, unless another router is as low. Pure. */
@@ -18,8 +18,8 @@ final class CatchAllPriority {
         IntStream passing = plan.services().values().stream()
                 .flatMap(service -> service.service().route().stream())
                 .flatMap(route -> route.variants().stream())
-                .mapToInt(ForwardingRouterSettings::priority);
-        IntStream refusing = plan.forwarding().closed().stream().mapToInt(NodeForwardingConfig.Closed::priority);
+                .mapToInt(HopRouterSettings::priority);
+        IntStream refusing = plan.forwarding().closed().stream().mapToInt(HopConfig.Closed::priority);
         int lowest = IntStream.concat(passing, refusing).reduce(routers.lowestOfUser(), Math::min);
         return lowest > USUAL ? USUAL : BELOW_LABELS;
     }

@@ -8,7 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.Site;
 import org.bolabaden.outrider.support.files.ProxyConfigQuoting;
 
@@ -33,7 +33,7 @@ final class HaproxySiteRules {
     static SiteModel.ForHaproxy of(Service service, BasicAuthFile users, String cookie) {
         HaproxySiteRules builder = new HaproxySiteRules(service);
         Site site = service.site();
-        boolean http = service.section() == ServicesYamlSection.HTTP;
+        boolean http = service.section() == RegistrySection.HTTP;
         site.timeout().ifPresent(time -> builder.timeout(time, http));
         builder.allow(http ? "http-request deny" : "tcp-request content reject");
         if (site.entrance().options().isPresent()) {

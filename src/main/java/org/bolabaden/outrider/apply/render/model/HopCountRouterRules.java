@@ -7,16 +7,16 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.ClientIpRequirements;
-import org.bolabaden.outrider.config.registry.routes.ForwardingRouterSettings;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingHeaders;
-import org.bolabaden.outrider.config.registry.routes.NodeToNodeRequestSecret;
-import org.bolabaden.outrider.config.registry.routes.TrustedNodeToNodeRequestSecrets;
+import org.bolabaden.outrider.config.registry.routes.HopRouterSettings;
+import org.bolabaden.outrider.config.registry.routes.HopHeaders;
+import org.bolabaden.outrider.config.registry.routes.HopSecret;
+import org.bolabaden.outrider.config.registry.routes.HopSecrets;
 import org.bolabaden.outrider.config.registry.values.AddressRange;
 import org.bolabaden.outrider.support.files.ProxyConfigQuoting;
-import org.bolabaden.outrider.support.names.HostNameOrWildcard;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
- * The rules of the routers for one discovered route, by the {@link NodeForwardingHeaders} that a request has made. Each request that the
+ * The rules of the routers for one discovered route, by the {@link HopHeaders} that a request has made. Each request that the
  * route takes matches exactly one of {@link #first}, {@link #second} and {@link #last}, whatever a visitor writes into
  * the headers.
  *
@@ -39,12 +39,12 @@ public record HopCountRouterRules(
         List<String> except,
         List<String> hosts,
         ClientIpRequirements terms,
-        Optional<ForwardingRouterSettings.Guard> guard,
+        Optional<HopRouterSettings.Guard> guard,
         List<String> peers,
-        TrustedNodeToNodeRequestSecrets marks,
-        Optional<NodeToNodeRequestSecret> inTurn) {
-    static final String ONCE = header(NodeForwardingHeaders.HEADER, NodeForwardingHeaders.FIRST);
-    static final String TWICE = header(NodeForwardingHeaders.HEADER, NodeForwardingHeaders.LAST);
+        HopSecrets marks,
+        Optional<HopSecret> inTurn) {
+    static final String ONCE = header(HopHeaders.HEADER, HopHeaders.FIRST);
+    static final String TWICE = header(HopHeaders.HEADER, HopHeaders.LAST);
     private static final String HOPPED = "(" + ONCE + " || " + TWICE + ")";
 
     public HopCountRouterRules {
@@ -82,10 +82,10 @@ public record HopCountRouterRules(
      * its copy has stopped, and knows so before this node does. Sent back, they would have no hop left, and get 418.
      */
     private Optional<String> handedOver() {
-        return inTurn.map(mark -> "(" + header(NodeForwardingHeaders.MARK, mark.header())
+        return inTurn.map(mark -> "(" + header(HopHeaders.MARK, mark.header())
                 + (peers.isEmpty()
                         ? ""
-                        : " || (" + header(NodeForwardingHeaders.NODE, mark.tag()) + " && " + from(peers) + ")")
+                        : " || (" + header(HopHeaders.NODE, mark.tag()) + " && " + from(peers) + ")")
                 + ")");
     }
 
@@ -106,7 +106,7 @@ public record HopCountRouterRules(
         }
         return last() + " && !"
                 + any(Stream.concat(
-                        marks.all().stream().map(mark -> header(NodeForwardingHeaders.MARK, mark.header())),
+                        marks.all().stream().map(mark -> header(HopHeaders.MARK, mark.header())),
                         fromPeers()));
     }
 
@@ -120,11 +120,11 @@ public record HopCountRouterRules(
     }
 
     /**
-     * The host for which a request's hops are counted, sent in the header {@link NodeForwardingHeaders#FOR}. It is empty for a pattern, and if several
+     * The host for which a request's hops are counted, sent in the header {@link HopHeaders#FOR}. It is empty for a pattern, and if several
      * hosts share the routers, which then remove the header.
      */
     public String host() {
-        return hosts.size() == 1 && !new HostNameOrWildcard(hosts.getFirst()).isPattern() ? hosts.getFirst() : "";
+        return hosts.size() == 1 && !new ClaimedHost(hosts.getFirst()).isPattern() ? hosts.getFirst() : "";
     }
 
     /**
@@ -133,24 +133,24 @@ public record HopCountRouterRules(
      */
     private String counted() {
         String named = !host().isEmpty()
-                ? header(NodeForwardingHeaders.FOR, host())
+                ? header(HopHeaders.FOR, host())
                 : hosts.stream()
-                        .map(HostNameOrWildcard::new)
+                        .map(ClaimedHost::new)
                         .map(one -> (one.isPattern() ? ".+[.]" : "") + ProxyConfigQuoting.regex(one.domain()))
                         .collect(Collectors.joining(
-                                "|", "HeaderRegexp(`" + NodeForwardingHeaders.FOR + "`, `^(", ")$`)"));
-        return "(" + named + " || !HeaderRegexp(`" + NodeForwardingHeaders.FOR + "`, `.`))"
+                                "|", "HeaderRegexp(`" + HopHeaders.FOR + "`, `^(", ")$`)"));
+        return "(" + named + " || !HeaderRegexp(`" + HopHeaders.FOR + "`, `.`))"
                 + (marks.areWhole() ? " && " + fromNode() : "");
     }
 
     /** Returns the Traefik condition that a request has some node's mark, or the tag or the address of a known node. */
     private String fromNode() {
-        String tags = marks.all().stream().map(NodeToNodeRequestSecret::tag).collect(Collectors.joining("|"));
+        String tags = marks.all().stream().map(HopSecret::tag).collect(Collectors.joining("|"));
         return any(Stream.concat(
                 Stream.of(
-                        "HeaderRegexp(`" + NodeForwardingHeaders.MARK + "`, `^" + NodeForwardingHeaders.MARK_PREFIX
+                        "HeaderRegexp(`" + HopHeaders.MARK + "`, `^" + HopHeaders.MARK_PREFIX
                                 + "`)",
-                        "HeaderRegexp(`" + NodeForwardingHeaders.NODE + "`, `^(" + tags + ")$`)"),
+                        "HeaderRegexp(`" + HopHeaders.NODE + "`, `^(" + tags + ")$`)"),
                 fromPeers()));
     }
 
@@ -176,10 +176,10 @@ public record HopCountRouterRules(
                 .toList();
         return Stream.of(
                         byHeaders(wanted),
-                        header(NodeForwardingHeaders.LIST, NodeForwardingHeaders.OF_NODE),
-                        "(" + header(NodeForwardingHeaders.LIST, NodeForwardingHeaders.OF_VISITOR) + " && !"
+                        header(HopHeaders.LIST, HopHeaders.OF_NODE),
+                        "(" + header(HopHeaders.LIST, HopHeaders.OF_VISITOR) + " && !"
                                 + from(notPublic) + ")",
-                        "(" + header(NodeForwardingHeaders.LIST, NodeForwardingHeaders.OF_PRIVATE)
+                        "(" + header(HopHeaders.LIST, HopHeaders.OF_PRIVATE)
                                 + (peers.isEmpty() ? "" : " && !" + from(peers)) + ")")
                 .distinct()
                 .collect(Collectors.joining(" || ", "(", ")"));
@@ -187,8 +187,8 @@ public record HopCountRouterRules(
 
     private String byHeaders(ClientIpRequirements wanted) {
         String ticket = wanted.ticket().isEmpty()
-                ? "!HeaderRegexp(`" + NodeForwardingHeaders.LIST + "`, `.`)"
-                : header(NodeForwardingHeaders.LIST, wanted.ticket());
+                ? "!HeaderRegexp(`" + HopHeaders.LIST + "`, `.`)"
+                : header(HopHeaders.LIST, wanted.ticket());
         return wanted.forwarded() && !peers.isEmpty() ? "(" + ticket + " && " + from(peers) + ")" : ticket;
     }
 

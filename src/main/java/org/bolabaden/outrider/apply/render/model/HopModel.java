@@ -2,7 +2,7 @@ package org.bolabaden.outrider.apply.render.model;
 
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.util.List;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingBackendNames;
+import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
 import org.bolabaden.outrider.config.registry.values.AddressRange;
 import org.bolabaden.outrider.support.files.FileContent;
 
@@ -135,7 +135,7 @@ public record HopModel(
 
         /** Whether it gets the requests for a node that is dead, and so makes only one attempt. */
         public boolean dead() {
-            return NodeForwardingBackendNames.isWhileDead(name);
+            return HopBackendNames.isWhileDead(name);
         }
 
         private Backend structure() {

@@ -7,14 +7,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.ForwardingRouterSettings;
+import org.bolabaden.outrider.config.registry.routes.HopRouterSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPointTls;
 import org.bolabaden.outrider.fleet.traefik.model.HostToRegexpRewriter;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
-import org.bolabaden.outrider.support.names.HostNameOrWildcard;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,9 +76,9 @@ public final class HostMatcherSyntaxSelector {
      * @param resolver that of watcher.yaml
      */
     OfRoute ofRoute(
-            HostNameOrWildcard host,
-            ForwardingRouterSettings variant,
-            PeerForwardingEntryPoint entryPoint,
+            ClaimedHost host,
+            HopRouterSettings variant,
+            HopEntryPoint entryPoint,
             boolean onlyHere,
             Optional<String> resolver) {
         return host.isPattern() && variant.scheme() == EntryPointScheme.HTTPS
@@ -88,9 +88,9 @@ public final class HostMatcherSyntaxSelector {
 
     /** A resolver is told the pattern's wildcard, or it would order the placeholder. */
     private OfRoute ofPattern(
-            HostNameOrWildcard pattern,
-            ForwardingRouterSettings variant,
-            PeerForwardingEntryPoint entryPoint,
+            ClaimedHost pattern,
+            HopRouterSettings variant,
+            HopEntryPoint entryPoint,
             Optional<String> resolver) {
         boolean own = entryPoint.tls() || variant.tlsOptions().isPresent();
         Optional<EntryPointTls> inherited = tlsAt(entryPoint.entryPoint()).filter(_ -> !own);
@@ -108,8 +108,8 @@ public final class HostMatcherSyntaxSelector {
 
     private OfRoute ofName(
             String host,
-            ForwardingRouterSettings variant,
-            PeerForwardingEntryPoint entryPoint,
+            HopRouterSettings variant,
+            HopEntryPoint entryPoint,
             boolean onlyHere,
             Optional<String> resolver) {
         boolean own = entryPoint.tls() || variant.tlsOptions().isPresent();
@@ -150,7 +150,7 @@ public final class HostMatcherSyntaxSelector {
     }
 
     /** Chooses for a router that refuses a host, and gives it its owner's TLS options unless a router of the user's has others. */
-    OfRoute ofRefusal(String host, String options, PeerForwardingEntryPoint entryPoint) {
+    OfRoute ofRefusal(String host, String options, HopEntryPoint entryPoint) {
         return Optional.ofNullable(entryPoints.get(entryPoint.entryPoint()))
                 .flatMap(at -> followingTheUser(host, options, at, Optional.empty()))
                 .orElseGet(() -> new OfRoute(

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingHeaders;
+import org.bolabaden.outrider.config.registry.routes.HopHeaders;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.drain.DrainRequest;
 import org.bolabaden.outrider.health.drain.SiteHold;
@@ -51,7 +51,7 @@ public record MaintenancePagesModel(
 
     /** The mark of a request that has been held. */
     public String released() {
-        return NodeForwardingHeaders.RELEASED;
+        return HopHeaders.RELEASED;
     }
 
     /** The page without a message, which a template must quote. */

@@ -6,18 +6,18 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.ForwardingRouterSettings;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingBackendNames;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingHeaders;
+import org.bolabaden.outrider.config.registry.routes.HopRouterSettings;
+import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
+import org.bolabaden.outrider.config.registry.routes.HopHeaders;
 import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRouteValidator;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRouteValidator;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
 import org.bolabaden.outrider.fleet.traefik.model.HostToRegexpRewriter;
@@ -27,7 +27,7 @@ import org.bolabaden.outrider.health.drain.SiteHold;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.support.names.HostName;
-import org.bolabaden.outrider.support.names.HostNameOrWildcard;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
  * Derives the pages and routers of the closed and the held sites from a plan. Pure.
@@ -59,7 +59,7 @@ record MaintenancePagesModelFactory(
         plan.closed().forEach((service, closure) -> {
             pages.add(MaintenancePagesModel.Page.of(service, closure.message()));
             List<Entrance> entrances =
-                    withOtherEntryPoints(entrances(service, closure).toList(), new HostNameOrWildcard(closure.host()));
+                    withOtherEntryPoints(entrances(service, closure).toList(), new ClaimedHost(closure.host()));
             for (int index = 0; index < entrances.size(); index++) {
                 Entrance at = entrances.get(index);
                 String name = MaintenancePageSettings.router(service) + (index == 0 ? "" : ":" + index);
@@ -80,7 +80,7 @@ record MaintenancePagesModelFactory(
     }
 
     private Optional<MaintenancePagesModel.HoldingRouter> holding(
-            SiteHold hold, ServiceName service, DiscoveredRoute route, ForwardingRouterSettings variant) {
+            SiteHold hold, ServiceName service, DiscoveredRoute route, HopRouterSettings variant) {
         String name = hold.traefikName() + ":" + variant.scheme().word() + ":" + service;
         return destination(hold, variant.scheme(), route.http2())
                 .flatMap(to -> entrance(route, variant, heldRule(route, variant))
@@ -91,7 +91,7 @@ record MaintenancePagesModelFactory(
     }
 
     /** Other containers' paths do not wait, and neither do the checks that tell when the new container serves. */
-    private String heldRule(DiscoveredRoute route, ForwardingRouterSettings variant) {
+    private String heldRule(DiscoveredRoute route, HopRouterSettings variant) {
         return narrowed(
                 route.rule(),
                 Stream.of(
@@ -100,7 +100,7 @@ record MaintenancePagesModelFactory(
                                         .filter(_ -> route.host().isPattern()),
                                 Stream.of(
                                         HopCountRouterRules.header(
-                                                NodeForwardingHeaders.MARK, NodeForwardingHeaders.RELEASED),
+                                                HopHeaders.MARK, HopHeaders.RELEASED),
                                         PROBE))
                         .flatMap(others -> others));
     }
@@ -112,7 +112,7 @@ record MaintenancePagesModelFactory(
                                 .map(own -> String.join(
                                         "/",
                                         way.key(),
-                                        NodeForwardingBackendNames.HOLD,
+                                        HopBackendNames.HOLD,
                                         hold.id(),
                                         String.valueOf(limit.endSecond()),
                                         String.valueOf(limit.pause().toMillis()),
@@ -122,7 +122,7 @@ record MaintenancePagesModelFactory(
     }
 
     /** A host's routers at an internal entry point, or for plain HTTP, may be part of no service. */
-    private List<Entrance> withOtherEntryPoints(List<Entrance> known, HostNameOrWildcard host) {
+    private List<Entrance> withOtherEntryPoints(List<Entrance> known, ClaimedHost host) {
         if (!HostName.isValid(host.text())) {
             return known;
         }
@@ -146,7 +146,7 @@ record MaintenancePagesModelFactory(
                 "");
     }
 
-    private String whole(HostNameOrWildcard host) {
+    private String whole(ClaimedHost host) {
         return narrowed(HostPatterns.matcher(host).text(), Stream.empty());
     }
 
@@ -166,8 +166,8 @@ record MaintenancePagesModelFactory(
     private Stream<Entrance> entrances(ServiceName name, MaintenancePageSettings closure) {
         ServicePlan planned = plan.services().get(name);
         if (planned == null) {
-            HostNameOrWildcard host = new HostNameOrWildcard(closure.host());
-            return HostName.isValid(host.domain()) && AdvertisedRouteValidator.isRule(closure.rule(), host)
+            ClaimedHost host = new ClaimedHost(closure.host());
+            return HostName.isValid(host.domain()) && NodeRouteValidator.isRule(closure.rule(), host)
                     ? Stream.of(EntryPointScheme.values()).flatMap(scheme -> ofRemoved(closure, scheme).stream())
                     : Stream.empty();
         }
@@ -179,7 +179,7 @@ record MaintenancePagesModelFactory(
                         .flatMap(model -> ofWritten(planned.service(), model.routers())));
     }
 
-    private Optional<Entrance> ofLabels(DiscoveredRoute route, ForwardingRouterSettings variant) {
+    private Optional<Entrance> ofLabels(DiscoveredRoute route, HopRouterSettings variant) {
         String rule = !route.host().isPattern()
                 ? whole(route.host())
                 : narrowed(
@@ -190,8 +190,8 @@ record MaintenancePagesModelFactory(
         return entrance(route, variant, rule);
     }
 
-    private Optional<Entrance> entrance(DiscoveredRoute route, ForwardingRouterSettings variant, String rule) {
-        return PeerForwardingEntryPoint.of(variant.scheme(), route.here(), settings.traefik())
+    private Optional<Entrance> entrance(DiscoveredRoute route, HopRouterSettings variant, String rule) {
+        return HopEntryPoint.of(variant.scheme(), route.here(), settings.traefik())
                 .map(at -> {
                     HostMatcherSyntaxSelector.OfRoute tls = beside.forms()
                             .ofRoute(
@@ -209,7 +209,7 @@ record MaintenancePagesModelFactory(
     }
 
     private Optional<Entrance> ofRemoved(MaintenancePageSettings closure, EntryPointScheme scheme) {
-        HostNameOrWildcard host = new HostNameOrWildcard(closure.host());
+        ClaimedHost host = new ClaimedHost(closure.host());
         String rule = !host.isPattern()
                 ? whole(host)
                 : narrowed(
@@ -222,14 +222,14 @@ record MaintenancePagesModelFactory(
                                         closure.rule().length()),
                                 wantedBelow(host)));
 
-        return PeerForwardingEntryPoint.of(scheme, plan.forwarding().here(), settings.traefik())
+        return HopEntryPoint.of(scheme, plan.forwarding().here(), settings.traefik())
                 .map(found -> at(found.entryPoint(), scheme == EntryPointScheme.HTTPS, rule));
     }
 
     /** Returns the rules of the names that anything asks for below a pattern. */
-    private Stream<String> wantedBelow(HostNameOrWildcard pattern) {
+    private Stream<String> wantedBelow(ClaimedHost pattern) {
         return PlannedRouting.of(plan).names().rows().stream()
-                .map(row -> new HostNameOrWildcard(row.host()))
+                .map(row -> new ClaimedHost(row.host()))
                 .filter(host -> host.isFull() && !host.equals(pattern) && pattern.covers(host.text()))
                 .map(host -> HostPatterns.matcher(host).text());
     }
@@ -262,7 +262,7 @@ record MaintenancePagesModelFactory(
     private Stream<String> openAbove(String host, String rule, EntryPointScheme scheme, int priority) {
         return open().flatMap(service -> service.route().stream())
                 .filter(other ->
-                        new HostNameOrWildcard(host).covers(other.host().text())
+                        new ClaimedHost(host).covers(other.host().text())
                                 && !other.rule().equals(rule))
                 .filter(other -> other.variants().stream()
                         .anyMatch(variant -> variant.scheme() == scheme && variant.priority() > priority))
@@ -282,7 +282,7 @@ record MaintenancePagesModelFactory(
     private Stream<Service> open() {
         return plan.services().values().stream()
                 .map(ServicePlan::service)
-                .filter(service -> service.section() == ServicesYamlSection.HTTP
+                .filter(service -> service.section() == RegistrySection.HTTP
                         && !plan.closed().containsKey(service.name()));
     }
 
@@ -296,7 +296,7 @@ record MaintenancePagesModelFactory(
     /** The nodes' checks still reach the containers, so that the site opens with the copies that work. */
     private Optional<String> checks() {
         return plan.forwarding().marks().all().stream()
-                .map(mark -> HopCountRouterRules.header(NodeForwardingHeaders.MARK, mark.header()))
+                .map(mark -> HopCountRouterRules.header(HopHeaders.MARK, mark.header()))
                 .reduce((one, other) -> one + " || " + other)
                 .map(marked -> HopCountRouterRules.TWICE + " && " + PROBE + " && (" + marked + ")");
     }

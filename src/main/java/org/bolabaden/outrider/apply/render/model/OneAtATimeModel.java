@@ -2,7 +2,7 @@ package org.bolabaden.outrider.apply.render.model;
 
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.util.List;
-import org.bolabaden.outrider.fleet.discovery.passthrough.ActiveStandbySniRelay;
+import org.bolabaden.outrider.fleet.discovery.passthrough.OneAtATimeRelay;
 
 /**
  * HAProxy's sections for the long connections of {@code one-at-a-time} names. Traefik's file chooses the node, so none of them changes
@@ -18,9 +18,9 @@ public record OneAtATimeModel(
     /** The model of a node without such names. */
     public static final OneAtATimeModel NONE = new OneAtATimeModel("", List.of(), List.of(), List.of());
 
-    /** The frontend and backend of a {@link ActiveStandbySniRelay}. */
+    /** The frontend and backend of a {@link OneAtATimeRelay}. */
     public record Passed(String name, List<Link> links) {
-        static Passed of(ActiveStandbySniRelay relay) {
+        static Passed of(OneAtATimeRelay relay) {
             return new Passed(
                     relay.backend(),
                     relay.links().stream()
@@ -33,11 +33,11 @@ public record OneAtATimeModel(
         }
     }
 
-    /** A {@link ActiveStandbySniRelay.Link} as text. */
+    /** A {@link OneAtATimeRelay.Link} as text. */
     public record Link(String node, boolean own, String bind, String address) {}
 
     /** The client's address in a passed connection that comes back to this node. */
     public String returned() {
-        return ActiveStandbySniRelay.RETURNED;
+        return OneAtATimeRelay.RETURNED;
     }
 }

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.apply.render.model;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
 import org.bolabaden.outrider.fleet.traefik.model.HostToRegexpRewriter;
@@ -14,7 +14,7 @@ record RoutersModelFactory(NodeSettings.Traefik settings, RouterCoexistenceRules
     private static final TraefikVersion CHILD_ROUTERS = new TraefikVersion(3, 6, 2);
 
     RoutersModel of(Service service, SiteModel site, String directHost) {
-        if (service.section() == ServicesYamlSection.TCP) {
+        if (service.section() == RegistrySection.TCP) {
             return RoutersModel.alone(List.of());
         }
         RouterCoexistenceRules.OfService planned = routers.of(service, settings);

@@ -4,7 +4,7 @@ import java.net.InetAddress;
 import java.util.List;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
 import org.bolabaden.outrider.plan.ServicePlan;
@@ -67,7 +67,7 @@ final class ServerModelFactory {
 
     /** Returns the models of a service's servers. */
     static List<ServerModel> servers(ServicePlan plan, boolean localFirst) {
-        return plan.servers().isEmpty() && plan.service().section() == ServicesYamlSection.HTTP
+        return plan.servers().isEmpty() && plan.service().section() == RegistrySection.HTTP
                 ? List.of(ServerModel.NONE)
                 : plan.servers().stream()
                         .map(server -> server(server, localFirst, plan.service().isAskedAfterBoot()))

@@ -7,9 +7,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
-import org.bolabaden.outrider.config.registry.routes.ForwardingRouterSettings;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingBackendNames;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
+import org.bolabaden.outrider.config.registry.routes.HopRouterSettings;
+import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
+import org.bolabaden.outrider.config.registry.routes.HopConfig;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
@@ -32,12 +32,12 @@ public record SpilloverRouter(int priority, String to, List<String> urls) {
     }
 
     static SpilloverRouter of(
-            NodeForwardingConfig forwarding,
+            HopConfig forwarding,
             ServicePlan plan,
             DiscoveredRoute route,
-            ForwardingRouterSettings variant) {
+            HopRouterSettings variant) {
         ServiceName service = plan.service().name();
-        Optional<NodeForwardingConfig.Target> back = forwarding.wayBack(service, variant.scheme());
+        Optional<HopConfig.Target> back = forwarding.wayBack(service, variant.scheme());
         if (back.isEmpty() || !plan.options().shared()) {
             return NONE;
         }
@@ -52,7 +52,7 @@ public record SpilloverRouter(int priority, String to, List<String> urls) {
             return NONE;
         }
         int priority = variant.above().orElseThrow();
-        if (variant.hopKind() == ForwardingRouterSettings.HopKind.HEADERS) {
+        if (variant.hopKind() == HopRouterSettings.HopKind.HEADERS) {
             Stream<URI> there = twins.stream()
                     .map(twin -> Objects.requireNonNull(
                             variant.edges().get(twin.backend().node())));
@@ -60,20 +60,20 @@ public record SpilloverRouter(int priority, String to, List<String> urls) {
                     priority,
                     "",
                     Stream.concat(Stream.of(back.get().edge()), there)
-                            .map(edge -> PeerForwardingRouterFactory.written(edge, route.http2()))
+                            .map(edge -> HopRouterFactory.written(edge, route.http2()))
                             .toList());
         }
         // Until HAProxy has loaded the route's backend, a twin's node serves.
         String meanwhile =
-                NodeForwardingBackendNames.ofNode(twins.getFirst().backend().node(), variant.scheme(), route.http2());
+                HopBackendNames.ofNode(twins.getFirst().backend().node(), variant.scheme(), route.http2());
         return forwarding
                 .listener()
                 .map(listener -> new SpilloverRouter(
                         priority,
-                        NodeForwardingBackendNames.request(
+                        HopBackendNames.request(
                                 listener.key(),
                                 meanwhile,
-                                NodeForwardingBackendNames.ofShare(service, variant.scheme())),
+                                HopBackendNames.ofShare(service, variant.scheme())),
                         List.of(listener.url().toString())))
                 .orElse(NONE);
     }

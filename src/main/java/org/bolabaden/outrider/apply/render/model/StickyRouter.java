@@ -3,9 +3,9 @@ package org.bolabaden.outrider.apply.render.model;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
-import org.bolabaden.outrider.config.registry.routes.ForwardingRouterSettings;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingBackendNames;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
+import org.bolabaden.outrider.config.registry.routes.HopRouterSettings;
+import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
+import org.bolabaden.outrider.config.registry.routes.HopConfig;
 
 /**
  * The router that keeps the visitors of a sticky route with their twin, on a node whose own twin serves.
@@ -24,33 +24,33 @@ public record StickyRouter(int priority, String ownCookie, String to) {
     static final StickyRouter NONE = new StickyRouter(0, "", "");
 
     static StickyRouter of(
-            NodeForwardingConfig.Listener listener,
+            HopConfig.Listener listener,
             Service service,
             DiscoveredRoute route,
-            ForwardingRouterSettings variant) {
+            HopRouterSettings variant) {
         if (!isNeeded(route, variant) || variant.above().isEmpty()) {
             return NONE;
         }
         // Until HAProxy has loaded the route's backend, a twin's node serves.
-        String meanwhile = NodeForwardingBackendNames.ofNode(
+        String meanwhile = HopBackendNames.ofNode(
                 variant.edges().keySet().iterator().next(), variant.scheme(), route.http2());
         return listener.own(variant.scheme())
                 .map(own -> new StickyRouter(
                         variant.above().getAsInt(),
-                        PeerHopModelFactory.cookieName(service, route, variant) + "="
-                                + PeerHopModelFactory.cookieValue(own, route.http2()),
-                        NodeForwardingBackendNames.request(
+                        HopModelFactory.cookieName(service, route, variant) + "="
+                                + HopModelFactory.cookieValue(own, route.http2()),
+                        HopBackendNames.request(
                                 listener.key(),
                                 meanwhile,
-                                NodeForwardingBackendNames.ofSessions(service.name(), variant.scheme()))))
+                                HopBackendNames.ofSessions(service.name(), variant.scheme()))))
                 .orElse(NONE);
     }
 
     /** Returns true if the route is sticky, and twins on other nodes may have sessions. */
-    static boolean isNeeded(DiscoveredRoute route, ForwardingRouterSettings variant) {
+    static boolean isNeeded(DiscoveredRoute route, HopRouterSettings variant) {
         return route.sticky()
                 && !route.copies().takesTurns()
-                && variant.hopKind() == ForwardingRouterSettings.HopKind.PROXY_POOL;
+                && variant.hopKind() == HopRouterSettings.HopKind.PROXY_POOL;
     }
 
     /** Describes the router without {@link #to}, which contains the secret key of the PROXY hop. */

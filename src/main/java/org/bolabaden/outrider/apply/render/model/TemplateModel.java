@@ -36,7 +36,7 @@ public record TemplateModel(
         TraefikModel traefik,
         List<ServiceModel> http,
         List<ServiceModel> tcp,
-        List<PeerForwardingRouter> edgeRouters,
+        List<HopRouter> edgeRouters,
         HopModel hop,
         MaintenancePagesModel maintenance)
         implements DocumentedTemplateType {

@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.Site;
 import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.checks.HttpStatusRanges;
@@ -44,7 +44,7 @@ public final class TemplateModelBuilder {
     private record LastServices(
             KeyedMemoizer<ServiceName, SiteModel> sites,
             KeyedMemoizer<ServiceName, ServiceModel> models,
-            KeyedMemoizer<ServiceName, List<PeerForwardingRouterFactory.Made>> edges) {
+            KeyedMemoizer<ServiceName, List<HopRouterFactory.Made>> edges) {
         LastServices() {
             this(new KeyedMemoizer<>(), new KeyedMemoizer<>(), new KeyedMemoizer<>());
         }
@@ -84,7 +84,7 @@ public final class TemplateModelBuilder {
      * HAProxy template gets the {@code global} section.
      */
     public static Function<Template, TemplateModel> of(
-            NodeSettings settings, String registryVersion, Plan plan, RouterCoexistenceRulesProvider traefik) {
+            NodeSettings settings, String registryVersion, Plan plan, RouterPlanner traefik) {
         return of(settings, registryVersion, plan, traefik, new Kept());
     }
 
@@ -101,7 +101,7 @@ public final class TemplateModelBuilder {
             NodeSettings settings,
             String registryVersion,
             Plan plan,
-            RouterCoexistenceRulesProvider traefik,
+            RouterPlanner traefik,
             Kept kept) {
         List<Service> services =
                 plan.services().values().stream().map(ServicePlan::service).toList();
@@ -179,11 +179,11 @@ public final class TemplateModelBuilder {
         plan.services().values().forEach(service -> models.claimedHosts.addAll(hosts(service.service())));
         List<ServiceModel> http = new ArrayList<>();
         List<ServiceModel> tcp = new ArrayList<>();
-        List<PeerForwardingRouter> edges =
-                PeerForwardingRouterFactory.of(plan, settings.traefik(), routers, last.edges());
+        List<HopRouter> edges =
+                HopRouterFactory.of(plan, settings.traefik(), routers, last.edges());
         for (ServicePlan service : plan.services().values()) {
             if (service.service().route().isEmpty()) {
-                (service.service().section() == ServicesYamlSection.HTTP ? http : tcp).add(models.service(service));
+                (service.service().section() == RegistrySection.HTTP ? http : tcp).add(models.service(service));
             }
         }
         return new TemplateModel(
@@ -195,12 +195,12 @@ public final class TemplateModelBuilder {
                 http,
                 tcp,
                 edges,
-                PeerHopModelFactory.of(plan, settings.traefik(), routers),
+                HopModelFactory.of(plan, settings.traefik(), routers),
                 new MaintenancePagesModelFactory(plan, settings, routers, models.rules, http).model());
     }
 
     private static List<String> hosts(Service service) {
-        return service.section() == ServicesYamlSection.TCP
+        return service.section() == RegistrySection.TCP
                 ? List.of()
                 : service.hosts().stream()
                         .filter(host -> !host.isWild())
@@ -212,7 +212,7 @@ public final class TemplateModelBuilder {
         Service service = plan.service();
         String directHost = service.hasLocal()
                         && !service.isExclusive()
-                        && service.section() == ServicesYamlSection.HTTP
+                        && service.section() == RegistrySection.HTTP
                         && mayBeAskedDirectly(service)
                 ? directHost(service)
                 : "";
@@ -284,7 +284,7 @@ public final class TemplateModelBuilder {
      * port.
      */
     private static String unbound(Service service) {
-        if (service.section() == ServicesYamlSection.HTTP || service.ownBinds().isEmpty()) {
+        if (service.section() == RegistrySection.HTTP || service.ownBinds().isEmpty()) {
             return "";
         }
         Endpoint own = service.ownBinds().getFirst().endpoint();

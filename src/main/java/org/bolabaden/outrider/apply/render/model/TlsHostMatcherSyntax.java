@@ -4,7 +4,7 @@ import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.util.List;
 import org.bolabaden.outrider.fleet.traefik.model.HostToRegexpRewriter;
 import org.bolabaden.outrider.support.files.ProxyConfigQuoting;
-import org.bolabaden.outrider.support.names.HostNameOrWildcard;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
  * How a router with TLS spells its hosts: by name, with a final dot, or as {@link HostToRegexpRewriter}. Templates pass each method the rule by name.
@@ -27,7 +27,7 @@ public record TlsHostMatcherSyntax(String placeholder, String resolver, boolean 
         return new TlsHostMatcherSyntax("", resolver, true, "");
     }
 
-    static TlsHostMatcherSyntax ofWildcard(HostNameOrWildcard pattern, String placeholder, String resolver) {
+    static TlsHostMatcherSyntax ofWildcard(ClaimedHost pattern, String placeholder, String resolver) {
         return new TlsHostMatcherSyntax(placeholder, resolver, false, pattern.text());
     }
 

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.HostPathRoute;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
 import org.bolabaden.outrider.support.files.ProxyConfigQuoting;
 
@@ -34,7 +34,7 @@ public final class TraefikRules {
     /** Indexes the hosts and paths that the HTTP services serve, leaving out discovered services. */
     public TraefikRules(Collection<Service> services) {
         for (Service service : services) {
-            if (service.section() == ServicesYamlSection.HTTP && service.route().isEmpty()) {
+            if (service.section() == RegistrySection.HTTP && service.route().isEmpty()) {
                 HostPathRoute.of(service).forEach(this::index);
             }
         }

@@ -2,9 +2,9 @@ package org.bolabaden.outrider.apply.render.model;
 
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.routes.ForwardingRouterSettings;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingBackendNames;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
+import org.bolabaden.outrider.config.registry.routes.HopRouterSettings;
+import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
+import org.bolabaden.outrider.config.registry.routes.HopConfig;
 
 /**
  * The router that hands the WebSockets for this node's own {@code one-at-a-time} copy to HAProxy, which can end them when the turn passes.
@@ -18,7 +18,7 @@ import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 public record WebSocketRouter(int priority, String url, String to) {
     static final WebSocketRouter NONE = new WebSocketRouter(0, "", "");
 
-    static WebSocketRouter of(NodeForwardingConfig forwarding, Service service, ForwardingRouterSettings variant) {
+    static WebSocketRouter of(HopConfig forwarding, Service service, HopRouterSettings variant) {
         return forwarding
                 .listener()
                 .filter(listener -> service.copies().standsIn() && listener.leadsBack(variant))
@@ -26,10 +26,10 @@ public record WebSocketRouter(int priority, String url, String to) {
                         .map(own -> new WebSocketRouter(
                                 variant.above().getAsInt(),
                                 listener.url().toString(),
-                                NodeForwardingBackendNames.request(
+                                HopBackendNames.request(
                                         listener.key(),
-                                        NodeForwardingBackendNames.ofNode(own.node(), own.scheme(), false),
-                                        NodeForwardingBackendNames.ofWebSockets(service.name(), own.scheme())))))
+                                        HopBackendNames.ofNode(own.node(), own.scheme(), false),
+                                        HopBackendNames.ofWebSockets(service.name(), own.scheme())))))
                 .orElse(NONE);
     }
 

@@ -13,7 +13,7 @@ public record DynamicConfigFile(Path path, Table root) {
     private static final String TEMPLATED = "{{";
 
     /** Parses a file's text. If it cannot be read or checked, adds the reason to the findings and returns empty. */
-    static Optional<DynamicConfigFile> read(Path path, String text, ConfigFileProblems findings) {
+    static Optional<DynamicConfigFile> read(Path path, String text, ConfigFileErrors findings) {
         int templated = text.indexOf(TEMPLATED);
         if (templated >= 0) {
             int line = 1

@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import org.bolabaden.outrider.apply.render.check.CandidateConfigFile;
-import org.bolabaden.outrider.apply.render.check.RenderedConfigCheck;
+import org.bolabaden.outrider.apply.render.check.CandidateOutput;
+import org.bolabaden.outrider.apply.render.check.OutputCheck;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.fleet.traefik.model.ConfigElementKind;
 
@@ -28,7 +28,7 @@ import org.bolabaden.outrider.fleet.traefik.model.ConfigElementKind;
  * <p>The user's own templates that have a {@code validate} command are left to that command; their definitions count
  * for the other files.
  */
-public final class DynamicConfigurationCheck implements RenderedConfigCheck {
+public final class DynamicConfigurationCheck implements OutputCheck {
     private static final Set<ConfigElementKind> UNIQUE = Set.of(
             ConfigElementKind.HTTP_ROUTER,
             ConfigElementKind.HTTP_SERVICE,
@@ -39,7 +39,7 @@ public final class DynamicConfigurationCheck implements RenderedConfigCheck {
 
     private static final List<String> UNNAMED_TLS = List.of("certificates", "stores");
 
-    private final Supplier<TraefikVersionAndSyntax> dialect;
+    private final Supplier<TraefikDialect> dialect;
     private final Supplier<Set<String>> named;
     private volatile Optional<Passed> passed = Optional.empty();
 
@@ -47,11 +47,11 @@ public final class DynamicConfigurationCheck implements RenderedConfigCheck {
     private record Passed(String text, Surroundings surroundings) {}
 
     private record Surroundings(
-            Path output, TraefikVersionAndSyntax dialect, Set<String> named, ProviderDirectory siblings) {}
+            Path output, TraefikDialect dialect, Set<String> named, ProviderDirectory siblings) {}
 
     /** Creates a check for a Traefik of unknown version. */
     public DynamicConfigurationCheck() {
-        this(() -> TraefikVersionAndSyntax.USUAL, Set::of);
+        this(() -> TraefikDialect.USUAL, Set::of);
     }
 
     /**
@@ -61,14 +61,14 @@ public final class DynamicConfigurationCheck implements RenderedConfigCheck {
      * @param named middlewares that the configuration names. If one is missing, Traefik leaves out only that router,
      *     which is reported elsewhere
      */
-    public DynamicConfigurationCheck(Supplier<TraefikVersionAndSyntax> dialect, Supplier<Set<String>> named) {
+    public DynamicConfigurationCheck(Supplier<TraefikDialect> dialect, Supplier<Set<String>> named) {
         this.dialect = dialect;
         this.named = named;
     }
 
     @Override
-    public List<String> problems(List<CandidateConfigFile> candidates) {
-        List<CandidateConfigFile> ours = candidates.stream()
+    public List<String> problems(List<CandidateOutput> candidates) {
+        List<CandidateOutput> ours = candidates.stream()
                 .filter(candidate -> candidate.proxy() == ProxyKind.TRAEFIK)
                 .toList();
         return ours.size() == 1 && ours.getFirst().template().isBuiltin()
@@ -80,7 +80,7 @@ public final class DynamicConfigurationCheck implements RenderedConfigCheck {
      * Checks only the part that changed since the last text that passed. If that part has a problem, the whole file is
      * checked and reported.
      */
-    private List<String> ofBuiltIn(CandidateConfigFile candidate) {
+    private List<String> ofBuiltIn(CandidateOutput candidate) {
         Path output = place(candidate);
         Surroundings now = new Surroundings(
                 output, dialect.get(), named.get(), ProviderDirectory.of(output, List.of(), Set.of(output)));
@@ -88,7 +88,7 @@ public final class DynamicConfigurationCheck implements RenderedConfigCheck {
         boolean stillRight = passed.filter(before -> before.surroundings().equals(now))
                 .flatMap(before -> ChangedServicesExtractor.of(before.text(), candidate.text()))
                 .filter(part -> ofAll(
-                                List.of(new CandidateConfigFile(candidate.template(), candidate.file(), part)),
+                                List.of(new CandidateOutput(candidate.template(), candidate.file(), part)),
                                 siblings)
                         .isEmpty())
                 .isPresent();
@@ -100,19 +100,19 @@ public final class DynamicConfigurationCheck implements RenderedConfigCheck {
     }
 
     /** Checks the candidates, and reads the files beside them unless the caller has done so. */
-    private List<String> ofAll(List<CandidateConfigFile> ours, Optional<ProviderDirectory> alreadyRead) {
-        Map<Path, ConfigFileProblems> findings = new LinkedHashMap<>();
+    private List<String> ofAll(List<CandidateOutput> ours, Optional<ProviderDirectory> alreadyRead) {
+        Map<Path, ConfigFileErrors> findings = new LinkedHashMap<>();
         List<DynamicConfigFile> readable = new ArrayList<>();
-        for (CandidateConfigFile candidate : ours) {
+        for (CandidateOutput candidate : ours) {
             Path output = place(candidate);
-            ConfigFileProblems own = new ConfigFileProblems(candidate.template().output());
+            ConfigFileErrors own = new ConfigFileErrors(candidate.template().output());
             findings.put(output, own);
             DynamicConfigFile.read(output, candidate.text(), own).ifPresent(readable::add);
         }
         boolean allRead = readable.size() == ours.size();
-        TraefikVersionAndSyntax currentDialect = dialect.get();
+        TraefikDialect currentDialect = dialect.get();
         for (DynamicConfigFile file : readable) {
-            ConfigFileProblems own = findings.getOrDefault(file.path(), new ConfigFileProblems(file.path()));
+            ConfigFileErrors own = findings.getOrDefault(file.path(), new ConfigFileErrors(file.path()));
             ValueTypeCheck.check(file.root(), currentDialect.version(), own);
             // The meaning of a file is checked only if its shape is right; otherwise it would be guesswork.
             if (own.lines().isEmpty()) {
@@ -132,19 +132,19 @@ public final class DynamicConfigurationCheck implements RenderedConfigCheck {
      * chosen the rule syntax of the running Traefik, so either syntax passes.
      */
     public static List<String> problemsOfOwn(Path file, String text) {
-        List<String> problems = problemsAlone(file, text, TraefikVersionAndSyntax.USUAL);
+        List<String> problems = problemsAlone(file, text, TraefikDialect.USUAL);
         return problems.isEmpty()
                         || problemsAlone(
                                         file,
                                         text,
-                                        new TraefikVersionAndSyntax(TraefikVersionAndSyntax.USUAL.version(), true))
+                                        new TraefikDialect(TraefikDialect.USUAL.version(), true))
                                 .isEmpty()
                 ? List.of()
                 : problems;
     }
 
-    private static List<String> problemsAlone(Path file, String text, TraefikVersionAndSyntax dialect) {
-        ConfigFileProblems findings = new ConfigFileProblems(file);
+    private static List<String> problemsAlone(Path file, String text, TraefikDialect dialect) {
+        ConfigFileErrors findings = new ConfigFileErrors(file);
         DynamicConfigFile.read(file, text, findings).ifPresent(read -> {
             ValueTypeCheck.check(read.root(), dialect.version(), findings);
             if (findings.lines().isEmpty()) {
@@ -157,7 +157,7 @@ public final class DynamicConfigurationCheck implements RenderedConfigCheck {
 
     @Override
     public List<String> lost(String before, String after) {
-        if (RenderedConfigCheck.isOurs(before)) {
+        if (OutputCheck.isOurs(before)) {
             return List.of();
         }
         Set<String> lost = names(before);
@@ -170,7 +170,7 @@ public final class DynamicConfigurationCheck implements RenderedConfigCheck {
         if (DynamicConfigFile.isTemplated(text)) {
             names.add("the output of its Go templates ('{{')");
         }
-        DynamicConfigFile.read(Path.of(""), text, new ConfigFileProblems(Path.of("")))
+        DynamicConfigFile.read(Path.of(""), text, new ConfigFileErrors(Path.of("")))
                 .ifPresent(file -> {
                     for (ConfigElementKind kind : ConfigElementKind.values()) {
                         file.defined(kind).keySet().forEach(name -> names.add(kind.noun() + " '" + name + "'"));
@@ -184,12 +184,12 @@ public final class DynamicConfigurationCheck implements RenderedConfigCheck {
         return names;
     }
 
-    private static boolean judgedByCommand(CandidateConfigFile candidate) {
+    private static boolean judgedByCommand(CandidateOutput candidate) {
         return !candidate.template().isBuiltin()
                 && !candidate.template().validate().isEmpty();
     }
 
-    private static Path place(CandidateConfigFile candidate) {
+    private static Path place(CandidateOutput candidate) {
         return candidate.template().output().toAbsolutePath().normalize();
     }
 
@@ -197,8 +197,8 @@ public final class DynamicConfigurationCheck implements RenderedConfigCheck {
             DynamicConfigFile file,
             ProviderDirectory siblings,
             boolean complete,
-            TraefikVersionAndSyntax dialect,
-            ConfigFileProblems findings) {
+            TraefikDialect dialect,
+            ConfigFileErrors findings) {
         List<DynamicConfigFile> all = new ArrayList<>(List.of(file));
         all.addAll(siblings.files());
         DynamicConfigNameIndex definitions = new DynamicConfigNameIndex(all, complete, named.get());
@@ -218,7 +218,7 @@ public final class DynamicConfigurationCheck implements RenderedConfigCheck {
         return parents;
     }
 
-    private static void duplicates(DynamicConfigFile file, DynamicConfigNameIndex others, ConfigFileProblems findings) {
+    private static void duplicates(DynamicConfigFile file, DynamicConfigNameIndex others, ConfigFileErrors findings) {
         for (ConfigElementKind kind : UNIQUE) {
             file.defined(kind)
                     .forEach((name, entry) -> others.find(kind, name)

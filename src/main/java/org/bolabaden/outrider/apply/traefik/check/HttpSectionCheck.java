@@ -24,12 +24,12 @@ final class HttpSectionCheck {
     private static final Set<String> SCHEMES = Set.of("http", "https", "h2c");
 
     private final DynamicConfigNameIndex definitions;
-    private final ConfigFileProblems findings;
+    private final ConfigFileErrors findings;
     private final UndefinedReferenceCheck references;
-    private final TraefikVersionAndSyntax dialect;
+    private final TraefikDialect dialect;
 
     private HttpSectionCheck(
-            DynamicConfigNameIndex definitions, TraefikVersionAndSyntax dialect, ConfigFileProblems findings) {
+            DynamicConfigNameIndex definitions, TraefikDialect dialect, ConfigFileErrors findings) {
         this.dialect = dialect;
         this.definitions = definitions;
         this.findings = findings;
@@ -40,8 +40,8 @@ final class HttpSectionCheck {
             DynamicConfigFile file,
             DynamicConfigNameIndex definitions,
             Set<String> parents,
-            TraefikVersionAndSyntax dialect,
-            ConfigFileProblems findings) {
+            TraefikDialect dialect,
+            ConfigFileErrors findings) {
         HttpSectionCheck check = new HttpSectionCheck(definitions, dialect, findings);
         each(file, ConfigElementKind.HTTP_ROUTER, (name, line, router) -> check.router(name, line, router, parents));
         each(file, ConfigElementKind.HTTP_SERVICE, check::service);

@@ -8,7 +8,7 @@ import org.bolabaden.outrider.fleet.traefik.model.ConfigElementKind;
 import org.bolabaden.outrider.fleet.traefik.model.GoRegexValidator;
 
 /** Checks the references and values of an HTTP middleware. */
-record MiddlewareCheck(UndefinedReferenceCheck references, ConfigFileProblems findings) {
+record MiddlewareCheck(UndefinedReferenceCheck references, ConfigFileErrors findings) {
     private static final Map<String, List<String>> REGEXES = Map.of(
             "redirectRegex", List.of("regex"),
             "replacePathRegex", List.of("regex"),

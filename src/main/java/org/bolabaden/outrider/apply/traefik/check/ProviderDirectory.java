@@ -72,7 +72,7 @@ record ProviderDirectory(List<DynamicConfigFile> files, boolean complete) {
                 .newDecoder()
                 .decode(ByteBuffer.wrap(FileContent.of(path).bytes()))
                 .toString();
-        Optional<DynamicConfigFile> read = DynamicConfigFile.read(path, text, new ConfigFileProblems(path));
+        Optional<DynamicConfigFile> read = DynamicConfigFile.read(path, text, new ConfigFileErrors(path));
         read.ifPresent(files::add);
         return read.isPresent();
     }

@@ -8,8 +8,8 @@ import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 
 /** Checks the rules, references and servers in a file's {@code tcp} and {@code udp} sections. */
-record TcpUdpSectionCheck(UndefinedReferenceCheck references, ConfigFileProblems findings) {
-    static void check(DynamicConfigFile file, DynamicConfigNameIndex definitions, ConfigFileProblems findings) {
+record TcpUdpSectionCheck(UndefinedReferenceCheck references, ConfigFileErrors findings) {
+    static void check(DynamicConfigFile file, DynamicConfigNameIndex definitions, ConfigFileErrors findings) {
         TcpUdpSectionCheck check = new TcpUdpSectionCheck(new UndefinedReferenceCheck(definitions, findings), findings);
         HttpSectionCheck.each(file, ConfigElementKind.TCP_ROUTER, check::tcpRouter);
         HttpSectionCheck.each(

@@ -18,7 +18,7 @@ import org.snakeyaml.engine.v2.nodes.Tag;
 import org.snakeyaml.engine.v2.schema.CoreSchema;
 
 /** Reads a file as Traefik's own YAML reader does, and says where Traefik would refuse it. */
-record TraefikYamlReader(ConfigFileProblems findings) implements BoundedYamlParser.Builder<YamlValue> {
+record TraefikYamlReader(ConfigFileErrors findings) implements BoundedYamlParser.Builder<YamlValue> {
     // A service takes some 100 YAML values, so this limit has room for the largest registry.
     private static final int MAX_VALUES = 1_000_000;
 
@@ -26,7 +26,7 @@ record TraefikYamlReader(ConfigFileProblems findings) implements BoundedYamlPars
      * Returns the file's top-level mapping, which has no entries for a blank file. If the file cannot be read, adds the
      * reason to the findings and returns empty.
      */
-    static Optional<Table> read(String text, ConfigFileProblems findings) {
+    static Optional<Table> read(String text, ConfigFileErrors findings) {
         try {
             YamlValue root = new BoundedYamlParser<>(
                             text, new CoreSchema(), MAX_VALUES, new TraefikYamlReader(findings))

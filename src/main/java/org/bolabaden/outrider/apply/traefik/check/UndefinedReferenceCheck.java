@@ -5,7 +5,7 @@ import org.bolabaden.outrider.apply.traefik.check.YamlValue.Table;
 import org.bolabaden.outrider.fleet.traefik.model.ConfigElementKind;
 
 /** Reports references to elements that are not defined. */
-record UndefinedReferenceCheck(DynamicConfigNameIndex definitions, ConfigFileProblems findings) {
+record UndefinedReferenceCheck(DynamicConfigNameIndex definitions, ConfigFileErrors findings) {
     /** Checks the reference in a key, if the key is set. */
     void one(String what, Table table, String key, ConfigElementKind kind) {
         table.scalar(key).filter(name -> !name.text().isEmpty()).ifPresent(name -> resolve(what, name, kind));

@@ -17,7 +17,7 @@ import org.bolabaden.outrider.support.observe.ConfigExcerptRedactor;
  * Compares a value with its expected shape. Each finding would make Traefik drop the whole provider, or misread the
  * value. The path of a value is turned into text only when there is a finding.
  */
-record ValueTypeCheck(TraefikVersion version, ConfigFileProblems findings) {
+record ValueTypeCheck(TraefikVersion version, ConfigFileErrors findings) {
     private static final Pattern WHOLE = Pattern.compile("[-+]?[0-9]{1,19}");
     /** The syntax of Go's durations; a bare number is seconds. */
     private static final Pattern DURATION =
@@ -29,7 +29,7 @@ record ValueTypeCheck(TraefikVersion version, ConfigFileProblems findings) {
     private static final String EXTENSION = "x-";
 
     /** Reports every value of a file that does not have the shape which this release of Traefik expects. */
-    static void check(Table file, TraefikVersion version, ConfigFileProblems findings) {
+    static void check(Table file, TraefikVersion version, ConfigFileErrors findings) {
         ValueTypeCheck check = new ValueTypeCheck(version, findings);
         file.entries().forEach((key, entry) -> {
             if (!key.startsWith(EXTENSION)) {

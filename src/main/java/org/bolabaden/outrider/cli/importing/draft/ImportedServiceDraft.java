@@ -24,7 +24,7 @@ public final class ImportedServiceDraft implements ImportResult, HealthCheckYaml
     /** The comments on the original's settings that the service lacks or changes. */
     public final Set<String> notes = new LinkedHashSet<>();
 
-    public final RuleHostsAndPaths reach;
+    public final RuleScope reach;
     /** The name of a tcp service; empty for an http service, which is named after its host. */
     public final String name;
 
@@ -37,7 +37,7 @@ public final class ImportedServiceDraft implements ImportResult, HealthCheckYaml
     private final String from;
     private boolean closed;
 
-    public ImportedServiceDraft(String from, String name, RuleHostsAndPaths reach) {
+    public ImportedServiceDraft(String from, String name, RuleScope reach) {
         this.from = from;
         this.name = name.replaceAll("[^A-Za-z0-9._-]", "-");
         this.reach = reach;
@@ -48,7 +48,7 @@ public final class ImportedServiceDraft implements ImportResult, HealthCheckYaml
      * merge in by {@link #adopt}.
      */
     public static ImportedServiceDraft part() {
-        return new ImportedServiceDraft("", "", new RuleHostsAndPaths(List.of("*"), List.of()));
+        return new ImportedServiceDraft("", "", new RuleScope(List.of("*"), List.of()));
     }
 
     public void adopt(ImportedServiceDraft part) {

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection;
 import org.bolabaden.outrider.cli.importing.draft.ImportResult;
 import org.bolabaden.outrider.cli.importing.draft.ImportedServiceDraft;
-import org.bolabaden.outrider.cli.importing.draft.RuleHostsAndPaths;
+import org.bolabaden.outrider.cli.importing.draft.RuleScope;
 
 /**
  * Converts the rules at one port of a haproxy.cfg, or at a pair of HTTP and HTTPS ports, into services. Pure.
@@ -109,7 +109,7 @@ final class FrontendConverter {
                         .draft(
                                 file,
                                 entrance.first(),
-                                new RuleHostsAndPaths(
+                                new RuleScope(
                                         hosts.stream()
                                                 .map(places -> places.getFirst().host())
                                                 .toList(),

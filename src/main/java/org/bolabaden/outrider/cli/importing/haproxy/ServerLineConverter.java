@@ -40,7 +40,7 @@ record ServerLineConverter(ImportedServiceDraft draft, boolean http) {
     private static final Pattern ADDRESS = Pattern.compile("(?:ipv[46]@)?\\[?([\\w.:-]+)]?:([1-9][0-9]{0,4})");
     private static final int HIGHEST_PORT = 65_535;
 
-    private record Server(Line line, BindOrServerOptions options) {}
+    private record Server(Line line, LineOptions options) {}
 
     /** A {@code default-server} holds for the servers below it. */
     static void take(ProxySection section, UnimportedConfigLines lines, boolean http, ImportedServiceDraft draft) {
@@ -49,13 +49,13 @@ record ServerLineConverter(ImportedServiceDraft draft, boolean http) {
         for (Line line : lines.take(section.isBackend() ? "default-server .+|server .+" : "default-server .+")) {
             boolean server = line.word(0).equals("server");
             List<String> own = line.words().stream().skip(server ? 3 : 1).toList();
-            BindOrServerOptions.of(own.stream(), FLAGS, WITH_VALUE)
+            LineOptions.of(own.stream(), FLAGS, WITH_VALUE)
                     .unknown()
                     .ifPresent(name -> draft.close(name + " in " + line));
             if (server) {
                 servers.add(new Server(
                         line,
-                        BindOrServerOptions.of(Stream.concat(defaults.stream(), own.stream()), FLAGS, WITH_VALUE)));
+                        LineOptions.of(Stream.concat(defaults.stream(), own.stream()), FLAGS, WITH_VALUE)));
             } else {
                 defaults.addAll(own);
             }
@@ -112,7 +112,7 @@ record ServerLineConverter(ImportedServiceDraft draft, boolean http) {
                 : Optional.empty();
     }
 
-    private void wire(BindOrServerOptions options) {
+    private void wire(LineOptions options) {
         boolean tls = options.has("ssl");
         boolean http2 =
                 options.get("proto").equals("h2") || (tls && options.get("alpn").equals("h2"));
@@ -139,7 +139,7 @@ record ServerLineConverter(ImportedServiceDraft draft, boolean http) {
         }
     }
 
-    private void trust(BindOrServerOptions options) {
+    private void trust(LineOptions options) {
         if (options.get("verify").equals("none")) {
             draft.mapping("tls").put("verify", false);
         } else if (options.get("ca-file").startsWith("/")) {

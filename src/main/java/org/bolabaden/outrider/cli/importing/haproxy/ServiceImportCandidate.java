@@ -5,7 +5,7 @@ import java.util.List;
 import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection;
 import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection.Line;
 import org.bolabaden.outrider.cli.importing.draft.ImportedServiceDraft;
-import org.bolabaden.outrider.cli.importing.draft.RuleHostsAndPaths;
+import org.bolabaden.outrider.cli.importing.draft.RuleScope;
 
 /**
  * A candidate service of the haproxy.cfg import: a host and a path, and what HAProxy does with their requests.
@@ -62,7 +62,7 @@ record ServiceImportCandidate(String host, String path, RequestSimulationResult 
     }
 
     /** Builds the service for services.yaml, for one host and path or for several that HAProxy treats alike. */
-    ImportedServiceDraft draft(String file, HaproxyFrontendPort listener, RuleHostsAndPaths reach) {
+    ImportedServiceDraft draft(String file, HaproxyFrontendPort listener, RuleScope reach) {
         ProxySection frontend = listener.frontend().section();
         String name = fate.isServed() ? fate.backend() : frontend.name();
         int line = fate.line().map(Line::number).orElse(frontend.number());

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.cli.importing.draft.ImportedServiceDraft;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
-import org.bolabaden.outrider.fleet.traefik.model.RouterMiddlewareServiceChain;
+import org.bolabaden.outrider.fleet.traefik.model.RouterChain;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikService;
 
@@ -35,7 +35,7 @@ final class LoadBalancerConverter {
     }
 
     /** Returns false if Traefik answers these requests itself, or does not show their servers. */
-    static boolean hasServers(List<RouterMiddlewareServiceChain> passages) {
+    static boolean hasServers(List<RouterChain> passages) {
         return passages.stream()
                 .flatMap(passage -> passage.services().stream())
                 .anyMatch(service -> !service.servers().isEmpty());

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.cli.importing.draft.RuleHostsAndPaths;
+import org.bolabaden.outrider.cli.importing.draft.RuleScope;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
 import org.bolabaden.outrider.fleet.traefik.model.Rule.Answer;
 
@@ -58,7 +58,7 @@ final class RoutePrecedenceCheck {
     }
 
     private static Stream<Claim> claims(ConvertedRouter route, String host) {
-        RuleHostsAndPaths reach = route.draft().reach;
+        RuleScope reach = route.draft().reach;
         return reach.hosts().stream()
                 .map(HostPattern::new)
                 .filter(pattern -> route.isImported() && pattern.takes(host))

@@ -5,13 +5,13 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.cli.importing.draft.ImportedServiceDraft;
-import org.bolabaden.outrider.cli.importing.draft.RuleHostsAndPaths;
+import org.bolabaden.outrider.cli.importing.draft.RuleScope;
 import org.bolabaden.outrider.fleet.traefik.model.ConfigElement;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
-import org.bolabaden.outrider.fleet.traefik.model.RouterMiddlewareServiceChain;
+import org.bolabaden.outrider.fleet.traefik.model.RouterChain;
 import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 
@@ -32,7 +32,7 @@ final class RouterReader {
     private final ImportedServiceDraft draft;
     private final UnconvertedKeyTracker keys;
 
-    private RouterReader(MergedTraefikSources setUp, Router router, String from, RuleHostsAndPaths reach) {
+    private RouterReader(MergedTraefikSources setUp, Router router, String from, RuleScope reach) {
         this.setUp = setUp;
         this.router = router;
         this.tcp = router.protocol() == Protocol.TCP;
@@ -79,7 +79,7 @@ final class RouterReader {
                 : Optional.empty();
     }
 
-    private List<RouterMiddlewareServiceChain> passages() {
+    private List<RouterChain> passages() {
         return setUp.chains.passages(
                 router, entrances.isEmpty() ? "" : entrances.getFirst().entryPoint());
     }
@@ -88,7 +88,7 @@ final class RouterReader {
     private Optional<String> convert() {
         keys.harmless(ELSEWHERE + " observability tls.domains");
         keys.dropped("respondingTimeouts").forEach(draft::lacks);
-        List<RouterMiddlewareServiceChain> passages = passages();
+        List<RouterChain> passages = passages();
         List<Middleware> middlewares = passages.getFirst().middlewares();
         new MiddlewareConverter(setUp, draft).say(middlewares);
         if (passages.stream().anyMatch(passage -> !passage.middlewares().equals(middlewares))) {
@@ -115,7 +115,7 @@ final class RouterReader {
         return leftOut;
     }
 
-    private static Stream<ConfigElement> elements(RouterMiddlewareServiceChain passage) {
+    private static Stream<ConfigElement> elements(RouterChain passage) {
         return Stream.concat(passage.middlewares().stream(), passage.services().stream());
     }
 

@@ -6,7 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.cli.importing.draft.RuleHostsAndPaths;
+import org.bolabaden.outrider.cli.importing.draft.RuleScope;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.RuleException;
@@ -18,8 +18,8 @@ import org.bolabaden.outrider.fleet.traefik.model.RuleException;
  * @param taken every request that the router may take, however little of its rule can be read
  * @param fault why services.yaml cannot express the rule
  */
-record RouterRule(RuleHostsAndPaths reach, Rule taken, Optional<String> fault) {
-    private static final RuleHostsAndPaths NOWHERE = new RuleHostsAndPaths(List.of("*"), List.of());
+record RouterRule(RuleScope reach, Rule taken, Optional<String> fault) {
+    private static final RuleScope NOWHERE = new RuleScope(List.of("*"), List.of());
     private static final Rule NOTHING = new Rule.Any(List.of());
     private static final Rule UNKNOWN = Rule.Matcher.of("unknown", List.of("?"));
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{[^}]{0,200}+}|\\$[A-Za-z_]\\w*+");
@@ -36,7 +36,7 @@ record RouterRule(RuleHostsAndPaths reach, Rule taken, Optional<String> fault) {
                     "its rule cannot be imported: it contains an unresolved variable; replace that with its value");
         }
         try {
-            RuleHostsAndPaths reach = RuleHostsAndPaths.of(text);
+            RuleScope reach = RuleScope.of(text);
             return router.rule().isPresent()
                     ? new RouterRule(reach, taken, Optional.empty())
                     : failed(

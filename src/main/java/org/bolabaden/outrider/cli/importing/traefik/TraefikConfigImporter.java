@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.cli.importing.draft.ImportResult;
 import org.bolabaden.outrider.cli.importing.draft.ImportResult.LeftOut;
 import org.bolabaden.outrider.cli.importing.draft.ImportedServiceDraft;
-import org.bolabaden.outrider.cli.importing.draft.RuleHostsAndPaths;
+import org.bolabaden.outrider.cli.importing.draft.RuleScope;
 import org.bolabaden.outrider.config.registry.load.RegistryTextValidator;
 import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
@@ -105,7 +105,7 @@ public final class TraefikConfigImporter {
     }
 
     private static Stream<String> places(ConvertedRouter route) {
-        RuleHostsAndPaths reach = route.draft().reach;
+        RuleScope reach = route.draft().reach;
         return route.isTcp()
                 ? Stream.of("tcp " + route.router().shortName() + route.router().ruleText())
                 : reach.hosts().stream()

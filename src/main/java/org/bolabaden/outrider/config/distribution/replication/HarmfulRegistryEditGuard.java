@@ -7,7 +7,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.KnownNodeAddressesAndLiveness;
+import org.bolabaden.outrider.config.registry.KnownNodes;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.RegistryVersion;
 import org.bolabaden.outrider.config.registry.running.NodeListChangeGuard;
@@ -24,7 +24,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
  * @param byPeers whether distribution.yaml has {@code method: peers}
  */
 public record HarmfulRegistryEditGuard(
-        LocalRegistryReplica replica, BooleanSupplier byPeers, Supplier<KnownNodeAddressesAndLiveness> known)
+        LocalRegistryVersion replica, BooleanSupplier byPeers, Supplier<KnownNodes> known)
         implements RegistryChangeGuard {
 
     @Override

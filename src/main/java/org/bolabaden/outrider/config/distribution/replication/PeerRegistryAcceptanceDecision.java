@@ -1,6 +1,6 @@
 package org.bolabaden.outrider.config.distribution.replication;
 
-import org.bolabaden.outrider.config.registry.KnownNodeAddressesAndLiveness;
+import org.bolabaden.outrider.config.registry.KnownNodes;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.running.NodeListChangeGuard;
 
@@ -40,8 +40,8 @@ sealed interface PeerRegistryAcceptanceDecision {
     static PeerRegistryAcceptanceDecision of(
             RegistryVersionBundle own,
             Registry running,
-            LocalRegistryReplica.Offer offer,
-            KnownNodeAddressesAndLiveness known,
+            LocalRegistryVersion.Offer offer,
+            KnownNodes known,
             boolean listed,
             boolean mayOutbid) {
         RegistryVersionBundle offered = offer.files();
@@ -68,7 +68,7 @@ sealed interface PeerRegistryAcceptanceDecision {
 
     private static boolean isWorse(
             RegistryVersionBundle own, RegistryVersionBundle offered, NodeListChangeGuard change) {
-        KnownNodeAddressesAndLiveness known = change.known();
+        KnownNodes known = change.known();
         boolean cutsOff = change.dropped().stream().anyMatch(known.alive()::contains)
                 || change.falseAddress().isPresent();
         boolean bringsBack = own.hasCommandUnknownTo(offered)

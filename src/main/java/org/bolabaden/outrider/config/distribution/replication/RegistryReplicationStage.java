@@ -38,7 +38,7 @@ public final class RegistryReplicationStage implements Stage {
     private final ReplicationPeers peers;
     private final Consumer<BooleanSupplier> reload;
     private final EventSink events;
-    private final LocalRegistryReplica replica;
+    private final LocalRegistryVersion replica;
     private final RegistryVersionFetcher fetcher;
     private final PeriodicWorker worker;
     private volatile Optional<String> fault = Optional.empty();
@@ -53,7 +53,7 @@ public final class RegistryReplicationStage implements Stage {
      */
     public RegistryReplicationStage(
             ConfigurationDirectory files,
-            LocalRegistryReplica replica,
+            LocalRegistryVersion replica,
             RegistryReloader registry,
             BooleanSupplier wanted,
             ReplicationPeers peers,

@@ -17,13 +17,13 @@ final class RegistryVersionFetcher {
     // An unlisted node's edition that was of no use is fetched again after this many rounds.
     private static final int ROUNDS_IGNORED = 20;
 
-    private final LocalRegistryReplica replica;
+    private final LocalRegistryVersion replica;
     private final ReplicationPeers peers;
     private final Map<Map.Entry<NodeName, RegistryVersion>, Integer> ignored = new HashMap<>();
     private final Set<String> outbid = new HashSet<>();
     private long passedOver;
 
-    RegistryVersionFetcher(LocalRegistryReplica replica, ReplicationPeers peers) {
+    RegistryVersionFetcher(LocalRegistryVersion replica, ReplicationPeers peers) {
         this.replica = replica;
         this.peers = peers;
     }
@@ -80,11 +80,11 @@ final class RegistryVersionFetcher {
 
     private boolean settle(NodeName peer, boolean listed, Configuration running)
             throws IOException, InterruptedException {
-        Optional<LocalRegistryReplica.Offer> tried = replica.tryOut(peers.fetchEdition(peer), running.settings());
+        Optional<LocalRegistryVersion.Offer> tried = replica.tryOut(peers.fetchEdition(peer), running.settings());
         if (tried.isEmpty()) {
             return false;
         }
-        LocalRegistryReplica.Offer offer = tried.get();
+        LocalRegistryVersion.Offer offer = tried.get();
         RegistryVersion edition = offer.files().edition();
         switch (PeerRegistryAcceptanceDecision.of(
                 replica.own(), running.registry(), offer, peers.known(), listed, !outbid.contains(edition.version()))) {

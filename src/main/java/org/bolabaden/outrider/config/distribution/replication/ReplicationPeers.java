@@ -2,7 +2,7 @@ package org.bolabaden.outrider.config.distribution.replication;
 
 import java.io.IOException;
 import java.util.Map;
-import org.bolabaden.outrider.config.registry.KnownNodeAddressesAndLiveness;
+import org.bolabaden.outrider.config.registry.KnownNodes;
 import org.bolabaden.outrider.config.registry.RegistryVersion;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 
@@ -15,7 +15,7 @@ public interface ReplicationPeers {
     boolean isListed(NodeName node);
 
     /** Returns what is known of the fleet's machines. */
-    KnownNodeAddressesAndLiveness known();
+    KnownNodes known();
 
     /**
      * Fetches the text of the peer's current edition. This call blocks.

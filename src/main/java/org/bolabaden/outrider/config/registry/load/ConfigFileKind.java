@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.load.services.RegistrySchema;
 import org.bolabaden.outrider.config.registry.load.settings.NodeSettingsSchema;
-import org.bolabaden.outrider.config.registry.load.settings.ServicesYamlSyncSchema;
+import org.bolabaden.outrider.config.registry.load.settings.DistributionSchema;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.Key;
@@ -48,7 +48,7 @@ public enum ConfigFileKind {
                 switch (this) {
                     case SERVICES -> RegistrySchema.ROOT;
                     case WATCHER -> NodeSettingsSchema.FORM;
-                    case DISTRIBUTION -> ServicesYamlSyncSchema.FORM;
+                    case DISTRIBUTION -> DistributionSchema.FORM;
                 };
         return form.keys().stream().map(Key::name).filter(keys::contains).count();
     }

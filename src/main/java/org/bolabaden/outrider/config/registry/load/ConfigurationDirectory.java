@@ -17,11 +17,11 @@ import org.bolabaden.outrider.config.registry.load.RegistryLoader.Origin;
 import org.bolabaden.outrider.config.registry.load.services.RegistryAssembler;
 import org.bolabaden.outrider.config.registry.load.services.SyncthingRsyncTempFileMatcher;
 import org.bolabaden.outrider.config.registry.load.settings.NodeSettingsSchema;
-import org.bolabaden.outrider.config.registry.load.settings.ServicesYamlSyncSchema;
+import org.bolabaden.outrider.config.registry.load.settings.DistributionSchema;
 import org.bolabaden.outrider.config.registry.load.settings.TemplateOutputPathValidator;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.config.registry.settings.ServicesYamlSandboxCheck;
-import org.bolabaden.outrider.config.registry.settings.ServicesYamlSyncSettings;
+import org.bolabaden.outrider.config.registry.settings.RegistryRightsCheck;
+import org.bolabaden.outrider.config.registry.settings.DistributionSettings;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationError;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.config.registry.yaml.EnvironmentOverlay;
@@ -169,9 +169,9 @@ public final class ConfigurationDirectory {
      *
      * @throws ConfigurationException with every mistake of the file
      */
-    public Optional<ServicesYamlSyncSettings> distribution() throws ConfigurationException {
+    public Optional<DistributionSettings> distribution() throws ConfigurationException {
         ErrorCollector mistakes = new ErrorCollector();
-        Optional<ServicesYamlSyncSettings> settings = distribution(mistakes);
+        Optional<DistributionSettings> settings = distribution(mistakes);
         mistakes.throwIfAny();
         return settings;
     }
@@ -189,10 +189,10 @@ public final class ConfigurationDirectory {
     public List<ConfigurationError> lint(Consumer<Registry> found) {
         ErrorCollector mistakes = new ErrorCollector();
         NodeSettings settings = settings(mistakes);
-        Optional<ServicesYamlSyncSettings> distribution = distribution(mistakes);
+        Optional<DistributionSettings> distribution = distribution(mistakes);
         boolean settingsAlone = !given.isEmpty()
                 && !given.containsKey(ConfigFileKind.SERVICES)
-                && distribution.flatMap(ServicesYamlSyncSettings::git).isEmpty()
+                && distribution.flatMap(DistributionSettings::git).isEmpty()
                 && Files.notExists(settings.source());
         if (source(settings, distribution).isThere() && !settingsAlone) {
             Registry registry = registry(settings, mistakes).registry();
@@ -331,13 +331,13 @@ public final class ConfigurationDirectory {
         return loaded;
     }
 
-    private RegistryFileLocator source(NodeSettings settings, Optional<ServicesYamlSyncSettings> distribution) {
+    private RegistryFileLocator source(NodeSettings settings, Optional<DistributionSettings> distribution) {
         return new RegistryFileLocator(
                 directory,
                 settings,
                 given.containsKey(ConfigFileKind.SERVICES)
-                        ? ServicesYamlSyncSettings.NONE
-                        : distribution.orElse(ServicesYamlSyncSettings.NONE));
+                        ? DistributionSettings.NONE
+                        : distribution.orElse(DistributionSettings.NONE));
     }
 
     private RegistryLoader loader(
@@ -346,19 +346,19 @@ public final class ConfigurationDirectory {
                 origin,
                 source,
                 new YamlFileDecodeOptions(
-                        directory, KnownConfigKeys::has, Optional.of(new ServicesYamlSandboxCheck(settings.rights()))),
+                        directory, KnownConfigKeys::has, Optional.of(new RegistryRightsCheck(settings.rights()))),
                 new RegistryAssembler(settings, mistakes),
                 earlier,
                 mistakes);
     }
 
-    private Optional<ServicesYamlSyncSettings> distribution(ErrorCollector mistakes) {
+    private Optional<DistributionSettings> distribution(ErrorCollector mistakes) {
         Path path = distributionFile();
         return Files.notExists(path)
                 ? Optional.empty()
                 : SourceFile.read(path, mistakes)
-                        .flatMap(file -> read(file, ServicesYamlSyncSchema.FORM, mistakes))
+                        .flatMap(file -> read(file, DistributionSchema.FORM, mistakes))
                         .flatMap(tree ->
-                                ServicesYamlSyncSchema.FORM.decode(tree, new YamlDecodeCursor(mistakes, ownFile())));
+                                DistributionSchema.FORM.decode(tree, new YamlDecodeCursor(mistakes, ownFile())));
     }
 }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.load.services.RegistrySchema;
 import org.bolabaden.outrider.config.registry.load.settings.NodeSettingsSchema;
-import org.bolabaden.outrider.config.registry.load.settings.ServicesYamlSyncSchema;
+import org.bolabaden.outrider.config.registry.load.settings.DistributionSchema;
 
 /**
  * The names of all keys in Outrider's configuration files. An error message may quote such a name from a broken line,
@@ -25,7 +25,7 @@ public final class KnownConfigKeys {
 
         private static Set<String> names() {
             Set<String> names = new HashSet<>();
-            List.of(RegistrySchema.ROOT, NodeSettingsSchema.FORM, ServicesYamlSyncSchema.FORM)
+            List.of(RegistrySchema.ROOT, NodeSettingsSchema.FORM, DistributionSchema.FORM)
                     .forEach(form -> form.schema().findValues("properties").forEach(keys -> add(keys, names)));
             return Set.copyOf(names);
         }

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.config.registry.settings.ServicesYamlSyncSettings;
+import org.bolabaden.outrider.config.registry.settings.DistributionSettings;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.SourcePosition;
 
@@ -16,7 +16,7 @@ import org.bolabaden.outrider.config.registry.yaml.SourcePosition;
  *
  * @param directory the configuration directory
  */
-record RegistryFileLocator(Path directory, NodeSettings settings, ServicesYamlSyncSettings distribution) {
+record RegistryFileLocator(Path directory, NodeSettings settings, DistributionSettings distribution) {
     /** Returns the registry's first file. If it cannot be located, the problem is reported and the result is empty. */
     Optional<Path> file(ErrorCollector mistakes) {
         return distribution.git().isEmpty() ? Optional.of(settings.source()) : pulled(mistakes);
@@ -33,7 +33,7 @@ record RegistryFileLocator(Path directory, NodeSettings settings, ServicesYamlSy
     }
 
     private Path current() {
-        return ServicesYamlSyncSettings.current(settings.stateDir());
+        return DistributionSettings.current(settings.stateDir());
     }
 
     private Optional<Path> pulled(ErrorCollector mistakes) {

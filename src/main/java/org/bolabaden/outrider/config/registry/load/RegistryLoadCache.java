@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.load.services.ParsedServicesCache;
-import org.bolabaden.outrider.config.registry.settings.ServicesYamlSandboxPolicy;
+import org.bolabaden.outrider.config.registry.settings.RegistryRights;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 
 /**
@@ -16,13 +16,13 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
  * @param services the finished services
  */
 record RegistryLoadCache(
-        Optional<ServicesYamlSandboxPolicy> rights,
+        Optional<RegistryRights> rights,
         Map<Path, ParsedServicesCache> files,
         Map<ServiceName, Service> services) {
     static final RegistryLoadCache NONE = new RegistryLoadCache(Optional.empty(), Map.of(), Map.of());
 
     /** Returns this load if it was made with the same rights, and else none. */
-    RegistryLoadCache under(ServicesYamlSandboxPolicy now) {
+    RegistryLoadCache under(RegistryRights now) {
         return rights.equals(Optional.of(now)) ? this : NONE;
     }
 

@@ -16,12 +16,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.load.services.DecodedServicesYamlFile;
+import org.bolabaden.outrider.config.registry.load.services.DecodedRegistryFile;
 import org.bolabaden.outrider.config.registry.load.services.IncludePattern;
 import org.bolabaden.outrider.config.registry.load.services.ParsedServicesCache;
 import org.bolabaden.outrider.config.registry.load.services.RegistryAssembler;
 import org.bolabaden.outrider.config.registry.load.services.RegistrySchema;
-import org.bolabaden.outrider.config.registry.settings.ServicesYamlSandboxCheck;
+import org.bolabaden.outrider.config.registry.settings.RegistryRightsCheck;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.NonConfigFileDetector;
@@ -97,7 +97,7 @@ public final class RegistryLoader {
 
     /** Returns what the next load can use of this one, which has made that registry. */
     RegistryLoadCache forNextLoad(Registry made) {
-        return new RegistryLoadCache(context.limits().map(ServicesYamlSandboxCheck::rights), files, made.services());
+        return new RegistryLoadCache(context.limits().map(RegistryRightsCheck::rights), files, made.services());
     }
 
     /** Every file that was read or looked for, and every directory where a further one could match. */
@@ -107,7 +107,7 @@ public final class RegistryLoader {
         return all;
     }
 
-    private void read(Path file, FixedKeyMappingSchema<DecodedServicesYamlFile> form, List<Path> chain) {
+    private void read(Path file, FixedKeyMappingSchema<DecodedRegistryFile> form, List<Path> chain) {
         watched.add(file);
         Optional<SourceFile> source =
                 assembly.isTooLarge() || isTooLarge() ? Optional.empty() : open(file, chain.isEmpty());
@@ -116,7 +116,7 @@ public final class RegistryLoader {
         }
         begun.add(realPath(file).orElse(file));
         contents.put(base.relativize(file).toString(), source.get().bytes());
-        Optional<DecodedServicesYamlFile> written = decode(source.get(), form, !chain.isEmpty());
+        Optional<DecodedRegistryFile> written = decode(source.get(), form, !chain.isEmpty());
         bytes += source.get().bytes().length;
         if (isTooLarge()) {
             mistakes.add(
@@ -144,14 +144,14 @@ public final class RegistryLoader {
         return bytes > MAX_MIB << 20 || values > MAX_VALUES;
     }
 
-    private Optional<DecodedServicesYamlFile> decode(
-            SourceFile source, FixedKeyMappingSchema<DecodedServicesYamlFile> form, boolean included) {
+    private Optional<DecodedRegistryFile> decode(
+            SourceFile source, FixedKeyMappingSchema<DecodedRegistryFile> form, boolean included) {
         ErrorCollector own = new ErrorCollector();
         Optional<ParsedServicesCache.Shortened> text = source.text(own).map(earlier.of(source.path())::shorten);
         Optional<YamlNode> tree = text.flatMap(some -> new YamlReader(own, context.keys()).parse(source, some.text()));
         NavigableSet<Integer> linesWithFiles = new TreeSet<>();
         YamlDecodeCursor where = new YamlDecodeCursor(own, context.telling(place -> linesWithFiles.add(place.line())));
-        Optional<DecodedServicesYamlFile> written = tree.flatMap(read -> form.decode(read, where));
+        Optional<DecodedRegistryFile> written = tree.flatMap(read -> form.decode(read, where));
         if (written.isPresent() && own.none()) {
             Optional<ParsedServicesCache> all = text.orElseThrow()
                     .complete(written.get().services(), tree.orElseThrow().size(), linesWithFiles);
@@ -159,7 +159,7 @@ public final class RegistryLoader {
             all.ifPresentOrElse(
                     services -> files.put(source.path(), services),
                     () -> mistakes.add(SourcePosition.startOf(source.path()), "must be read as a whole"));
-            return all.map(services -> new DecodedServicesYamlFile(written.get().keys(), services.services()));
+            return all.map(services -> new DecodedRegistryFile(written.get().keys(), services.services()));
         }
         values += tree.map(YamlNode::size).orElse(0);
         if (!own.none()

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.load.services.RegistrySchema;
 import org.bolabaden.outrider.config.registry.load.settings.NodeSettingsSchema;
-import org.bolabaden.outrider.config.registry.load.settings.ServicesYamlSyncSchema;
+import org.bolabaden.outrider.config.registry.load.settings.DistributionSchema;
 import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 
 /** The JSON Schemas (draft 2020-12) of the files that users write, made from the descriptions that decode them. */
@@ -26,7 +26,7 @@ public final class SchemaPrinter {
                 switch (name) {
                     case "services" -> Optional.of(RegistrySchema.ROOT);
                     case "watcher" -> Optional.of(NodeSettingsSchema.FORM);
-                    case "distribution" -> Optional.of(ServicesYamlSyncSchema.FORM);
+                    case "distribution" -> Optional.of(DistributionSchema.FORM);
                     default -> Optional.empty();
                 };
         return form.map(described -> complete(name, described).toPrettyString() + "\n");

@@ -31,6 +31,6 @@ public record ClientIpRequirements(List<String> allowed, boolean ownerOnly, bool
      * the client's address itself, else the route's allowed ranges, or "" if there are none.
      */
     public String ticket() {
-        return ownerOnly ? NodeForwardingHeaders.OF_NODE : NodeForwardingHeaders.list(allowed);
+        return ownerOnly ? HopHeaders.OF_NODE : HopHeaders.list(allowed);
     }
 }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.support.names.HostName;
-import org.bolabaden.outrider.support.names.HostNameOrWildcard;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
  * The route of a service that container labels define in the Traefik of some nodes, its owners. The owners are the
@@ -30,18 +30,18 @@ import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 public record DiscoveredRoute(
         String router,
         String rule,
-        HostNameOrWildcard host,
+        ClaimedHost host,
         String askedName,
         String path,
         AuthMiddlewarePresence guard,
         boolean http2,
         boolean sticky,
-        List<ForwardingRouterSettings> variants,
+        List<HopRouterSettings> variants,
         TraefikEntryPointNames here,
         Instant since,
         List<NodeName> apart,
-        ReplicaTrafficPolicy copies,
-        Optional<NodeToNodeRequestSecret> mark) {
+        CopyPolicy copies,
+        Optional<HopSecret> mark) {
     /** Follows the service's name in Traefik, if a file of the user's has a router or a service of that name. */
     public static final String BESIDE_THE_USERS = ":shared";
 

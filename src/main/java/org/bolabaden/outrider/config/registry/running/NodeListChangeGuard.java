@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.KnownNodeAddressesAndLiveness;
+import org.bolabaden.outrider.config.registry.KnownNodes;
 import org.bolabaden.outrider.config.registry.Node;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.values.NodeName;
@@ -16,7 +16,7 @@ import org.bolabaden.outrider.support.names.HostName;
  * <p>Only machines count: this node, and the peers that have ever answered it. An entry for a host without Outrider, or one that was
  * mistyped, may go at any time. An entry whose address stays under another name is renamed, and not dropped.
  */
-public record NodeListChangeGuard(KnownNodeAddressesAndLiveness known, Registry before, Registry after) {
+public record NodeListChangeGuard(KnownNodes known, Registry before, Registry after) {
     private static final int MAX_NAMED = 5;
 
     /** Returns why the change is held: it drops half of the nodes or more, or gives a node an address that it does not have. */

@@ -51,7 +51,7 @@ public record NodeSettings(
         List<NotificationReceiver> receivers,
         Optional<DnsSettings> dns,
         Path stateDir,
-        Optional<ServicesYamlSandboxPolicy> registryMay,
+        Optional<RegistryRights> registryMay,
         Optional<DiscoverySettings> discovery,
         Optional<StatusPageSettings> statusPage,
         Optional<CertificateSettings> certificates,
@@ -64,8 +64,8 @@ public record NodeSettings(
     }
 
     /** Returns what the registry may do on this node besides naming services. The default is everything. */
-    public ServicesYamlSandboxPolicy rights() {
-        return registryMay.orElse(ServicesYamlSandboxPolicy.EVERYTHING);
+    public RegistryRights rights() {
+        return registryMay.orElse(RegistryRights.EVERYTHING);
     }
 
     /** Returns the UNIX socket over which commands reach the sidecar, or empty if they use only {@code api.listen}. */
@@ -84,7 +84,7 @@ public record NodeSettings(
     /** Returns the files with the authorities that the operator has named for the certificates of sites. */
     public List<Path> caFilesOfSites() {
         return Stream.of(
-                        healthChecks.frontDoor().flatMap(SiteProbeSettings::caFile),
+                        healthChecks.frontDoor().flatMap(FrontDoorSettings::caFile),
                         discovery.flatMap(DiscoverySettings::caFile),
                         certificates.flatMap(CertificateSettings::caFile))
                 .flatMap(Optional::stream)
@@ -157,7 +157,7 @@ public record NodeSettings(
             boolean passive,
             HealthCheckDampingSettings judgement,
             LoadBalancingSettings pool,
-            Optional<SiteProbeSettings> frontDoor) {
+            Optional<FrontDoorSettings> frontDoor) {
         public static final HealthChecks DEFAULT = new HealthChecks(
                 new HealthCheckDefinition.Schedule(Duration.ofSeconds(2), Duration.ofMillis(500)),
                 3,
@@ -168,7 +168,7 @@ public record NodeSettings(
                 true,
                 HealthCheckDampingSettings.DEFAULT,
                 LoadBalancingSettings.DEFAULT,
-                Optional.of(SiteProbeSettings.DEFAULT));
+                Optional.of(FrontDoorSettings.DEFAULT));
 
         /**
          * Returns the interval of the quick checks of a backend that is suspected to be down. It is so short that

@@ -48,7 +48,7 @@ public final class EnvironmentOverlay {
                         .filter(text -> !text.isEmpty())
                         .map(text -> value(text, variable));
             case OneOrListSchema<?> list -> replacement(list.one(), written, variable);
-            case ScalarOrMappingSchema<?> either ->
+            case ShorthandSchema<?> either ->
                 replacement(either.brief(), written, variable).or(() -> replacement(either.full(), written, variable));
             case FixedKeyMappingSchema<?> inner -> {
                 SourcePosition place = SourcePosition.startOf(Path.of(variable));

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import org.bolabaden.outrider.config.registry.settings.ServicesYamlSandboxCheck;
+import org.bolabaden.outrider.config.registry.settings.RegistryRightsCheck;
 
 /**
  * The settings that apply while a whole file is decoded.
@@ -17,10 +17,10 @@ import org.bolabaden.outrider.config.registry.settings.ServicesYamlSandboxCheck;
 public record YamlFileDecodeOptions(
         Path directory,
         Predicate<String> keys,
-        Optional<ServicesYamlSandboxCheck> limits,
+        Optional<RegistryRightsCheck> limits,
         Consumer<SourcePosition> namesFile) {
     /** Creates a context that does not record where files are named. */
-    public YamlFileDecodeOptions(Path directory, Predicate<String> keys, Optional<ServicesYamlSandboxCheck> limits) {
+    public YamlFileDecodeOptions(Path directory, Predicate<String> keys, Optional<RegistryRightsCheck> limits) {
         this(directory, keys, limits, _ -> {});
     }
 

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.fleet.discovery.connectivity;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
- * The result of test connections from this node to one entry point of another node, whose {@code NodeConnectivityTestRouters} take them.
+ * The result of test connections from this node to one entry point of another node, whose {@code HopProbeRouters} take them.
  *
  * @param address where the connections went
  * @param atEntryPoint whether that address leads to the entry point for visitors

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.fleet.discovery.connectivity;
 
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
+import org.bolabaden.outrider.config.registry.routes.HopConfig;
 import org.bolabaden.outrider.health.ratelimit.TraefikProbeRateLimiter;
 import org.bolabaden.outrider.support.names.Endpoint;
 
@@ -11,16 +11,16 @@ public final class OwnHopProbe {
     private OwnHopProbe() {}
 
     /** Returns what keeps that way from working; empty if it works. Blocks. */
-    public static Optional<String> fault(NodeForwardingConfig.Listener listener, TraefikProbeRateLimiter budget) {
+    public static Optional<String> fault(HopConfig.Listener listener, TraefikProbeRateLimiter budget) {
         List<Endpoint> edges = listener.ownTargets().stream()
-                .map(NodeForwardingConfig.Target::address)
+                .map(HopConfig.Target::address)
                 .toList();
         if (ProxyResponseProbe.status(listener.bind(), "") == 0) {
             return Optional.of("HAProxy does not answer at " + listener.bind()
                     + "; set discovery.hop_bind in watcher.yaml to a free address of this machine");
         }
         return edges.stream()
-                .filter(edge -> new ClientIpForwardingProbe(edge, budget)
+                .filter(edge -> new ProxyHopProbe(edge, budget)
                         .ofEntryPoint(true)
                         .filter(HopProbeResult::carries)
                         .isEmpty())

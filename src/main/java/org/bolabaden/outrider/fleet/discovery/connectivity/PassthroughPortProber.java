@@ -136,8 +136,8 @@ public final class PassthroughPortProber {
         boolean down = !newSettings && edges.state(address).isDown();
         // An entry point falls silent by two failures in a row, of which the watcher's greeting may be the first.
         boolean answers = !down
-                && (ClientIpForwardingProbe.answers(address)
-                        || (!last.silent() && !retry && ClientIpForwardingProbe.answers(address)));
+                && (ProxyHopProbe.answers(address)
+                        || (!last.silent() && !retry && ProxyHopProbe.answers(address)));
         // A Traefik that answers again after a silence may have other settings, so the full test is repeated.
         if (!due && !(answers && last.silent())) {
             return new Tried(last.settings(), last.schedule(), !answers, last.due());
@@ -146,7 +146,7 @@ public final class PassthroughPortProber {
         HopProbeSchedule schedule = last.schedule()
                 .after(
                         answers
-                                ? new ClientIpForwardingProbe(address, budget).ofPassedPort(port.number())
+                                ? new ProxyHopProbe(address, budget).ofPassedPort(port.number())
                                 : Optional.empty(),
                         true);
         Duration pause = Collections.max(

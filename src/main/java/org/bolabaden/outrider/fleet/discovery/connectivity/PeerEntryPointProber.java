@@ -95,8 +95,8 @@ public final class PeerEntryPointProber {
         if (question.settings().isEmpty()) {
             return HopProbeSchedule.of(Optional.of(HopProbeResult.assumed(question.address())));
         }
-        ClientIpForwardingProbe test =
-                new ClientIpForwardingProbe(question.address(), edges.budgets().ofHost(question.address()));
+        ProxyHopProbe test =
+                new ProxyHopProbe(question.address(), edges.budgets().ofHost(question.address()));
         return known.after(down ? Optional.empty() : test.ofEntryPoint(question.wantsProxy()), question.wantsProxy());
     }
 }

@@ -11,9 +11,9 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingBackendNames;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingHeaders;
-import org.bolabaden.outrider.fleet.traefik.NodeConnectivityTestRouters;
+import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
+import org.bolabaden.outrider.config.registry.routes.HopHeaders;
+import org.bolabaden.outrider.fleet.traefik.HopProbeRouters;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
@@ -66,16 +66,16 @@ public final class ProxyResponseProbe {
     }
 
     /**
-     * The status with which HAProxy's listener answers a request with that {@link NodeForwardingBackendNames#HEADER}; 0 if it does not
+     * The status with which HAProxy's listener answers a request with that {@link HopBackendNames#HEADER}; 0 if it does not
      * answer.
      */
     static int status(Endpoint listener, String to) {
-        String request = "GET / HTTP/1.1\r\nHost: " + NodeConnectivityTestRouters.ENTRY_POINT_TEST + "\r\n"
-                + NodeForwardingBackendNames.HEADER
+        String request = "GET / HTTP/1.1\r\nHost: " + HopProbeRouters.ENTRY_POINT_TEST + "\r\n"
+                + HopBackendNames.HEADER
                 + ": " + to
-                + "\r\nX-Forwarded-For: " + NodeConnectivityTestRouters.MADE_UP + "\r\n" + NodeForwardingHeaders.HEADER
+                + "\r\nX-Forwarded-For: " + HopProbeRouters.MADE_UP + "\r\n" + HopHeaders.HEADER
                 + ": "
-                + NodeForwardingHeaders.LAST
+                + HopHeaders.LAST
                 + "\r\nConnection: close\r\n\r\n";
         return exchange(listener, request.getBytes(StandardCharsets.US_ASCII))
                 .map(bytes -> new String(bytes, StandardCharsets.US_ASCII))

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.fleet.discovery.connectivity;
 
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.UpstreamTls;
+import org.bolabaden.outrider.config.registry.BackendTls;
 import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
@@ -23,7 +23,7 @@ public final class SyntheticProbeBackendFactory {
                 false,
                 Weight.DEFAULT,
                 Optional.empty(),
-                new UpstreamTls(Optional.empty(), Optional.empty()),
+                new BackendTls(Optional.empty(), Optional.empty()),
                 check);
     }
 }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.checks.EscapedBytes;
 import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
-import org.bolabaden.outrider.fleet.traefik.NodeConnectivityTestRouters;
+import org.bolabaden.outrider.fleet.traefik.HopProbeRouters;
 
 /**
  * The check that shows whether a Traefik is at work: a TLS ClientHello that every server refuses with an alert. Unlike
@@ -28,7 +28,7 @@ public record TlsHelloProbe(Optional<String> serverName, Duration connectTimeout
     }
 
     HealthCheckDefinition check(Duration interval) {
-        byte[] hello = ProxyResponseProbe.hello(serverName.orElse(NodeConnectivityTestRouters.SOURCE));
+        byte[] hello = ProxyResponseProbe.hello(serverName.orElse(HopProbeRouters.SOURCE));
         return new HealthCheckDefinition.Tcp(
                 new HealthCheckDefinition.Common(
                         new HealthCheckDefinition.Schedule(interval, connectTimeout).patient(answerTimeout)),

@@ -4,7 +4,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.LocalInterfaceAddresses;
-import org.bolabaden.outrider.fleet.traefik.NodeConnectivityTestRouters;
+import org.bolabaden.outrider.fleet.traefik.HopProbeRouters;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
@@ -27,8 +27,8 @@ final class TraefikToHaproxyProbe {
                 .iterator();
         while (places.hasNext()) {
             Endpoint place = places.next();
-            if (ProxyResponseProbe.greet(place, NodeConnectivityTestRouters.SOURCE) == ProxyResponseProbe.Reply.TLS) {
-                ProxyResponseProbe.Reply reply = ProxyResponseProbe.greet(place, NodeConnectivityTestRouters.LISTENER);
+            if (ProxyResponseProbe.greet(place, HopProbeRouters.SOURCE) == ProxyResponseProbe.Reply.TLS) {
+                ProxyResponseProbe.Reply reply = ProxyResponseProbe.greet(place, HopProbeRouters.LISTENER);
                 if (reply != ProxyResponseProbe.Reply.TLS) {
                     return reply == ProxyResponseProbe.Reply.HTTP ? reply : ProxyResponseProbe.Reply.CLOSED;
                 }

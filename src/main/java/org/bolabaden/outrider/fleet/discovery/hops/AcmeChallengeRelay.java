@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingHeaders;
+import org.bolabaden.outrider.config.registry.routes.HopHeaders;
 import org.bolabaden.outrider.fleet.traefik.AcmeChallengeRelayRouters;
 import org.bolabaden.outrider.support.http.VertxHttpClient;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -129,9 +129,9 @@ public final class AcmeChallengeRelay implements AutoCloseable {
         RequestOptions request = VertxHttpClient.request(
                         HttpMethod.GET, edge.resolve(AcmeChallengeRelayRouters.PATH + token))
                 .putHeader("Host", host)
-                .putHeader(NodeForwardingHeaders.HEADER, NodeForwardingHeaders.LAST)
+                .putHeader(HopHeaders.HEADER, HopHeaders.LAST)
                 // This is no node's mark, which a challenge does not need: it only makes the other two headers count.
-                .putHeader(NodeForwardingHeaders.MARK, NodeForwardingHeaders.MARK_PREFIX + "challenge")
+                .putHeader(HopHeaders.MARK, HopHeaders.MARK_PREFIX + "challenge")
                 .putHeader(AcmeChallengeRelayRouters.HEADER, answerer);
         openRequests.incrementAndGet();
         return caller.send(request, "", new HttpClientOptions())

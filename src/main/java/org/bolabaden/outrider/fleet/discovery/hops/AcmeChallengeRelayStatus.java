@@ -6,8 +6,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
-import org.bolabaden.outrider.fleet.discovery.localroutes.ForwardingSensitiveTraefikSettings;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
+import org.bolabaden.outrider.fleet.discovery.localroutes.HopSensitiveSettings;
 import org.bolabaden.outrider.fleet.traefik.AcmeChallengeRelayRouters;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostName;
@@ -45,19 +45,19 @@ public sealed interface AcmeChallengeRelayStatus {
      * @param traefik the settings of this node's Traefik; empty if it was never read
      */
     static AcmeChallengeRelayStatus of(
-            NodeSettings settings, Optional<TraefikForwardingAdvice> traefik, HopProtocolSelector fleet) {
+            NodeSettings settings, Optional<TraefikHopRemedies> traefik, HopChoices fleet) {
         if (traefik.isEmpty() || fleet.own().isEmpty()) {
             return new Undecided();
         }
-        ForwardingSensitiveTraefikSettings edge = traefik.get().edge();
-        NodeRouteAdvertisement own = fleet.own().orElseThrow();
+        HopSensitiveSettings edge = traefik.get().edge();
+        NodeRoutes own = fleet.own().orElseThrow();
         if (edge.sharedChallenges().isEmpty() || own.plainEdge().isEmpty()) {
             return new None();
         }
         Endpoint api = settings.api().listen();
         boolean everywhere = HostName.isAddress(api.host())
                 && InetAddress.ofLiteral(api.host()).isAnyLocalAddress();
-        Collection<NodeRouteAdvertisement> all = fleet.offers().values();
+        Collection<NodeRoutes> all = fleet.offers().values();
         return new Relayed(
                 api,
                 everywhere ? Endpoint.of(own.edge()).host() : api.host(),

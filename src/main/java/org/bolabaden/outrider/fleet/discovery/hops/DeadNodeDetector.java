@@ -51,7 +51,7 @@ final class DeadNodeDetector implements TraefikReachabilityListener {
      *
      * @param targets the address to try for every other node of the fleet
      */
-    synchronized void follow(RespondingAndSilentPeers contact, Map<NodeName, NodeLivenessProbeTarget> targets) {
+    synchronized void follow(PeerContact contact, Map<NodeName, NodeLivenessProbeTarget> targets) {
         silent.keySet().removeIf(node -> !contact.silent().containsKey(node) || !targets.containsKey(node));
         contact.silent().forEach((node, heard) -> {
             NodeLivenessProbeTarget target = targets.get(node);

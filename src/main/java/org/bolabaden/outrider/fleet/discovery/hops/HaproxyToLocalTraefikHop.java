@@ -7,23 +7,23 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.ForwardingRouterSettings;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
+import org.bolabaden.outrider.config.registry.routes.HopRouterSettings;
+import org.bolabaden.outrider.config.registry.routes.HopConfig;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
 import org.bolabaden.outrider.support.names.Endpoint;
-import org.bolabaden.outrider.support.names.HostNameOrWildcard;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
  * The PROXY hop from this node to its own Traefik, on which a new visitor of a sticky container gets the node's cookie. The
  * WebSockets of a {@code one-at-a-time} container take it too, so that HAProxy can end them. It is proven like the hop to another node.
  * A busy copy's visitors come back by it, or by headers. Pure.
  */
-public record HaproxyToLocalTraefikHop(HopProtocolSelector hops) {
+public record HaproxyToLocalTraefikHop(HopChoices hops) {
 
     /** Returns this node's entry points that have such a route, and are known to take the PROXY protocol from this node. */
-    public List<NodeForwardingConfig.Target> targets() {
-        return hops.targetsAmong(entryPointsOf(takesTurns().or(AdvertisedRoute::sticky)));
+    public List<HopConfig.Target> targets() {
+        return hops.targetsAmong(entryPointsOf(takesTurns().or(NodeRoute::sticky)));
     }
 
     /** Returns the schemes by which WebSockets can go through HAProxy and back. */
@@ -38,9 +38,9 @@ public record HaproxyToLocalTraefikHop(HopProtocolSelector hops) {
      * Returns this node's entry point as one more owner of a route, to be reached by the same kind of hop as the others. It is empty
      * unless the applications at all of them are then told the visitor's address.
      */
-    public Optional<NodeForwardingConfig.Target> besideOwners(ForwardingRouterSettings variant) {
+    public Optional<HopConfig.Target> besideOwners(HopRouterSettings variant) {
         NodeEntryPoint own = new NodeEntryPoint(hops.self(), variant.scheme());
-        if (variant.hopKind() != ForwardingRouterSettings.HopKind.HEADERS) {
+        if (variant.hopKind() != HopRouterSettings.HopKind.HEADERS) {
             return hops.targetsAmong(Stream.of(own)).stream().findFirst();
         }
         boolean told = Stream.concat(Stream.of(hops.self()), variant.edges().keySet().stream())
@@ -48,7 +48,7 @@ public record HaproxyToLocalTraefikHop(HopProtocolSelector hops) {
         return hops.edge(own)
                 .filter(_ -> told)
                 .flatMap(edge -> hops.address(own)
-                        .map(address -> new NodeForwardingConfig.Target(own.node(), own.scheme(), edge, address)));
+                        .map(address -> new HopConfig.Target(own.node(), own.scheme(), edge, address)));
     }
 
     /** Returns why this node is not set up to return held requests to that entry point with the client's address. */
@@ -61,8 +61,8 @@ public record HaproxyToLocalTraefikHop(HopProtocolSelector hops) {
     }
 
     /** Returns the listener that leads to these entry points of this node. {@link #whyNotFor} must have found nothing against them. */
-    public NodeForwardingConfig.Listener listener(Endpoint bind, List<EntryPointScheme> schemes) {
-        return new NodeForwardingConfig.Listener(
+    public HopConfig.Listener listener(Endpoint bind, List<EntryPointScheme> schemes) {
+        return new HopConfig.Listener(
                 bind,
                 hops.known().key(),
                 Optional.empty(),
@@ -70,7 +70,7 @@ public record HaproxyToLocalTraefikHop(HopProtocolSelector hops) {
                 List.of(),
                 schemes.stream()
                         .map(scheme -> new NodeEntryPoint(hops.self(), scheme))
-                        .map(own -> new NodeForwardingConfig.Target(
+                        .map(own -> new HopConfig.Target(
                                 own.node(),
                                 own.scheme(),
                                 hops.edge(own).orElseThrow(),
@@ -96,16 +96,16 @@ public record HaproxyToLocalTraefikHop(HopProtocolSelector hops) {
     /** Returns the entry points to test. */
     Stream<NodeEntryPoint> entryPoints() {
         return Stream.concat(
-                        entryPointsOf(takesTurns().or(AdvertisedRoute::sticky)),
+                        entryPointsOf(takesTurns().or(NodeRoute::sticky)),
                         ownEntryPoints(hasTwin()).filter(own -> hops.wantsProxy(own) || trustsNodes(own)))
                 .distinct();
     }
 
-    private Predicate<AdvertisedRoute> hasTwin() {
+    private Predicate<NodeRoute> hasTwin() {
         Set<String> elsewhere = hops.offers().entrySet().stream()
                 .filter(node -> !node.getKey().equals(hops.self()))
                 .flatMap(node -> node.getValue().routes().stream())
-                .map(AdvertisedRoute::rule)
+                .map(NodeRoute::rule)
                 .collect(Collectors.toSet());
         return route -> elsewhere.contains(route.rule());
     }
@@ -115,20 +115,20 @@ public record HaproxyToLocalTraefikHop(HopProtocolSelector hops) {
     }
 
     /** The label of one copy counts for all. A node that is alone has no hop. */
-    private Predicate<AdvertisedRoute> takesTurns() {
-        Set<HostNameOrWildcard> hosts = hops.offers().values().stream()
+    private Predicate<NodeRoute> takesTurns() {
+        Set<ClaimedHost> hosts = hops.offers().values().stream()
                 .flatMap(offers -> offers.routes().stream())
                 .filter(route -> route.copies().standsIn())
-                .map(AdvertisedRoute::host)
+                .map(NodeRoute::host)
                 .collect(Collectors.toSet());
         return route -> hops.offers().size() > 1 && hosts.contains(route.host());
     }
 
-    private Stream<NodeEntryPoint> entryPointsOf(Predicate<AdvertisedRoute> wanted) {
+    private Stream<NodeEntryPoint> entryPointsOf(Predicate<NodeRoute> wanted) {
         return ownEntryPoints(wanted).filter(hops::wantsProxy);
     }
 
-    private Stream<NodeEntryPoint> ownEntryPoints(Predicate<AdvertisedRoute> wanted) {
+    private Stream<NodeEntryPoint> ownEntryPoints(Predicate<NodeRoute> wanted) {
         return hops.own().stream()
                 .flatMap(offers -> offers.routes().stream())
                 .filter(wanted)

@@ -8,17 +8,17 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedTraefikCapabilities;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
+import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
 import org.bolabaden.outrider.fleet.discovery.connectivity.BrokenPeerLinkDetector;
-import org.bolabaden.outrider.fleet.discovery.connectivity.HaproxyForwardingProber;
+import org.bolabaden.outrider.fleet.discovery.connectivity.HaproxyHopProber;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeResult;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
 import org.bolabaden.outrider.fleet.discovery.connectivity.PeerEntryPointProber;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /** Says what this node has to test and to watch of its hops. Pure. */
-record HopProbeTargets(HopProtocolSelector choices) {
+record HopProbeTargets(HopChoices choices) {
     /** Describes the other nodes for the {@link BrokenPeerLinkDetector}. */
     Map<NodeName, BrokenPeerLinkDetector.Other> linked() {
         Map<NodeName, BrokenPeerLinkDetector.Other> others = new TreeMap<>();
@@ -28,7 +28,7 @@ record HopProbeTargets(HopProtocolSelector choices) {
                                 node,
                                 new BrokenPeerLinkDetector.Other(
                                         edge,
-                                        nodeOffers.facts().map(AdvertisedTraefikCapabilities::links),
+                                        nodeOffers.facts().map(TraefikCapabilities::links),
                                         choices.known()
                                                 .through()
                                                 .contains(new NodeEntryPoint(node, EntryPointScheme.HTTPS))))));
@@ -51,14 +51,14 @@ record HopProbeTargets(HopProtocolSelector choices) {
                                         address,
                                         choices.offersOf(entryPoint)
                                                 .facts()
-                                                .filter(AdvertisedTraefikCapabilities::provable)
+                                                .filter(TraefikCapabilities::provable)
                                                 .map(facts ->
                                                         facts.entryPoints().get(entryPoint.scheme()))
                                                 .map(Object::toString),
                                         choices.areSetUpForProxy(entryPoint),
                                         choices.offersOf(entryPoint)
                                                 .facts()
-                                                .filter(AdvertisedTraefikCapabilities::quiet)
+                                                .filter(TraefikCapabilities::quiet)
                                                 .isPresent()))));
         return questions;
     }
@@ -74,7 +74,7 @@ record HopProbeTargets(HopProtocolSelector choices) {
      * Returns what to test through this node's own Traefik and HAProxy: the other nodes' entry points that accept the
      * PROXY header according to {@code results}, each with its host names.
      */
-    HaproxyForwardingProber.Request listenerQuestion(Endpoint bind, Map<NodeEntryPoint, HopProbeResult> results) {
+    HaproxyHopProber.Request listenerQuestion(Endpoint bind, Map<NodeEntryPoint, HopProbeResult> results) {
         Map<NodeEntryPoint, List<String>> hosts = new TreeMap<>();
         choices.entryPoints()
                 .filter(entryPoint -> choices.wantsProxy(entryPoint)
@@ -90,7 +90,7 @@ record HopProbeTargets(HopProtocolSelector choices) {
                                 // tried.
                                 .sorted(Comparator.comparing(
                                         route -> route.host().isPattern()))
-                                .map(AdvertisedRoute::askedName)
+                                .map(NodeRoute::askedName)
                                 .distinct()
                                 .toList()));
         if (!hosts.isEmpty()) {
@@ -103,6 +103,6 @@ record HopProbeTargets(HopProtocolSelector choices) {
                 .flatMap(edge -> Stream.concat(
                         choices.resolved(edge).stream(), Stream.of(new Endpoint("127.0.0.1", edge.port()))))
                 .toList();
-        return new HaproxyForwardingProber.Request(bind, choices.known().key(), ownEdges, hosts);
+        return new HaproxyHopProber.Request(bind, choices.known().key(), ownEdges, hosts);
     }
 }

@@ -14,9 +14,9 @@ import java.util.function.Supplier;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
-import org.bolabaden.outrider.fleet.discovery.advertised.PeerTraefikUrlValidator;
-import org.bolabaden.outrider.fleet.discovery.connectivity.HaproxyForwardingProber;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
+import org.bolabaden.outrider.fleet.discovery.routes.PeerTraefikUrlValidator;
+import org.bolabaden.outrider.fleet.discovery.connectivity.HaproxyHopProber;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeResult;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshotFile;
@@ -44,7 +44,7 @@ final class HopProber implements AutoCloseable {
     private static final int KEY_BYTES = 16;
 
     private final Supplier<Configuration> files;
-    private final Supplier<Map<NodeName, NodeRouteAdvertisement>> offers;
+    private final Supplier<Map<NodeName, NodeRoutes>> offers;
     private final Runnable changed;
     private final HopProbeSnapshotFile disk;
     private final FailureReportingStateWriter stateWriter;
@@ -59,8 +59,8 @@ final class HopProber implements AutoCloseable {
     // These two take a time that grows with the square of the number of nodes.
     private final MemoizedResult<Set<String>> hosts = new MemoizedResult<>();
     private final MemoizedResult<Requests> questions = new MemoizedResult<>();
-    private final MemoizedResult<HaproxyForwardingProber.Request> listenerQuestion = new MemoizedResult<>();
-    private HaproxyForwardingProber listener;
+    private final MemoizedResult<HaproxyHopProber.Request> listenerQuestion = new MemoizedResult<>();
+    private HaproxyHopProber listener;
 
     private record Requests(HopProbeTargets all, Map<NodeEntryPoint, PeerEntryPointProber.Request> ofOwners) {}
 
@@ -73,7 +73,7 @@ final class HopProber implements AutoCloseable {
      */
     HopProber(
             Supplier<Configuration> files,
-            Supplier<Map<NodeName, NodeRouteAdvertisement>> offers,
+            Supplier<Map<NodeName, NodeRoutes>> offers,
             Path stateDirectory,
             Optional<String> renderedKey,
             TraefikReachabilityMonitor edges,
@@ -90,7 +90,7 @@ final class HopProber implements AutoCloseable {
         this.names = new NodeNameResolver(known.resolved());
         this.owners = new PeerEntryPointProber(known.results(), edges);
         this.budgets = edges.budgets();
-        this.listener = new HaproxyForwardingProber(known.through(), budgets);
+        this.listener = new HaproxyHopProber(known.through(), budgets);
         this.worker = new PeriodicWorker(
                 "discovery-hops",
                 LONGEST_TURN,
@@ -120,7 +120,7 @@ final class HopProber implements AutoCloseable {
         if (wanted.isEmpty()) {
             return PACE;
         }
-        Map<NodeName, NodeRouteAdvertisement> offersByNode = offers.get();
+        Map<NodeName, NodeRoutes> offersByNode = offers.get();
         Map<String, List<InetAddress>> resolved = names.resolve(hosts.of(
                 List.of(now, offersByNode),
                 () -> PeerTraefikUrlValidator.names(now.settings(), now.registry(), offersByNode)));
@@ -128,13 +128,13 @@ final class HopProber implements AutoCloseable {
                 key, resolved, known.results(), known.listener(), known.through(), known.faults()));
         Requests asked = questions.of(List.of(now, offersByNode, known), () -> {
             HopProbeTargets all =
-                    new HopProbeTargets(HopProtocolSelector.of(now.settings(), now.registry(), offersByNode, known));
+                    new HopProbeTargets(HopChoices.of(now.settings(), now.registry(), offersByNode, known));
             return new Requests(all, all.ownerQuestions());
         });
         Map<NodeEntryPoint, HopProbeResult> results = owners.run(asked.ofOwners());
         Endpoint bind = wanted.get().hopBind();
         if (!bind.toString().equals(known.listener())) {
-            listener = new HaproxyForwardingProber(Set.of(), budgets);
+            listener = new HaproxyHopProber(Set.of(), budgets);
         }
         listener.run(listenerQuestion.of(
                 List.of(asked, bind, results), () -> asked.all().listenerQuestion(bind, results)));

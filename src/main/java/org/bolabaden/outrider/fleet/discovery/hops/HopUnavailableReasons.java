@@ -4,14 +4,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.AddressRange;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedTraefikCapabilities;
-import org.bolabaden.outrider.fleet.discovery.advertised.XForwardedForHopRequirements;
+import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
+import org.bolabaden.outrider.fleet.discovery.routes.HeaderHopRequirements;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeResult;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
-import org.bolabaden.outrider.fleet.discovery.localroutes.HopWithoutProxyProtocolPolicy;
+import org.bolabaden.outrider.fleet.discovery.localroutes.HeaderHopPolicy;
 
 /** Says why a route cannot take the hop by headers or the PROXY hop, and what would mend that. Pure. */
-public record HopUnavailableReasons(HopProtocolSelector choices) {
+public record HopUnavailableReasons(HopChoices choices) {
     private static final String END_MASQUERADING =
             "let connections from the other nodes reach Traefik's port directly, with no MASQUERADE rule and no docker-proxy between"
                     + " (docs/own-proxies.md#masquerading); never trust the gateway's address, since outside clients can have it too";
@@ -20,7 +20,7 @@ public record HopUnavailableReasons(HopProtocolSelector choices) {
      * Returns why the hop by headers to another node's entry point does not meet a route's conditions, with the
      * remedies; empty if it does.
      */
-    public Optional<String> whyNotByHeaders(NodeEntryPoint entryPoint, XForwardedForHopRequirements needs) {
+    public Optional<String> whyNotByHeaders(NodeEntryPoint entryPoint, HeaderHopRequirements needs) {
         if (needs.exactEntryPoint()
                 && choices.proof(entryPoint)
                         .filter(HopProbeResult::atEntryPoint)
@@ -30,7 +30,7 @@ public record HopUnavailableReasons(HopProtocolSelector choices) {
         return unmet(entryPoint, needs)
                 .map(why -> why + ". The route must be forwarded with the PROXY protocol,"
                         + " but " + whyNoProxy(choices.entered(entryPoint))
-                        + HopWithoutProxyProtocolPolicy.orHarmless(needs));
+                        + HeaderHopPolicy.orHarmless(needs));
     }
 
     /** Returns why a pattern of hosts does not reach that entry point. By headers, all its names would share one certificate check. */
@@ -39,12 +39,12 @@ public record HopUnavailableReasons(HopProtocolSelector choices) {
                 + whyNoProxy(choices.entered(entryPoint));
     }
 
-    private Optional<String> unmet(NodeEntryPoint entryPoint, XForwardedForHopRequirements needs) {
-        AdvertisedTraefikCapabilities.OfEntryPoint here = choices.ownSettings(entryPoint.scheme());
+    private Optional<String> unmet(NodeEntryPoint entryPoint, HeaderHopRequirements needs) {
+        TraefikCapabilities.OfEntryPoint here = choices.ownSettings(entryPoint.scheme());
         if (needs.excused()) {
             return Optional.empty();
         }
-        if (needs.level() == XForwardedForHopRequirements.Level.ADDRESS) {
+        if (needs.level() == HeaderHopRequirements.Level.ADDRESS) {
             return Optional.of(needs.cause());
         }
         if (!here.guards().containsAll(needs.repeated())) {
@@ -52,13 +52,13 @@ public record HopUnavailableReasons(HopProtocolSelector choices) {
                     + " has a middleware that may depend on the client's address,"
                     + " and this node's entry point does not have the same middleware");
         }
-        return needs.level() == XForwardedForHopRequirements.Level.FORWARDED
+        return needs.level() == HeaderHopRequirements.Level.FORWARDED
                 ? untrusted(entryPoint, here).map(why -> needs.cause() + ", but " + why)
                 : Optional.empty();
     }
 
     /** Why the owner would not get the visitor's address from X-Forwarded-For, or could get a forged one. */
-    private Optional<String> untrusted(NodeEntryPoint entryPoint, AdvertisedTraefikCapabilities.OfEntryPoint here) {
+    private Optional<String> untrusted(NodeEntryPoint entryPoint, TraefikCapabilities.OfEntryPoint here) {
         if (choices.proof(entryPoint).filter(HopProbeResult::asNode).isEmpty()) {
             return Optional.of(
                     "no probe has confirmed that " + entryPoint.node() + " sees this node's real source address");
@@ -67,7 +67,7 @@ public record HopUnavailableReasons(HopProtocolSelector choices) {
         if (!first.equals(entryPoint)
                 && !choices.nodes()
                         .areAllIn(choices.settingsOf(first)
-                                .orElse(AdvertisedTraefikCapabilities.OfEntryPoint.UNKNOWN)
+                                .orElse(TraefikCapabilities.OfEntryPoint.UNKNOWN)
                                 .trusted())) {
             return Optional.of("its requests are relayed through " + first.node()
                     + ", which does not trust X-Forwarded-For from the nodes");
@@ -99,7 +99,7 @@ public record HopUnavailableReasons(HopProtocolSelector choices) {
     String whyNoProxy(NodeEntryPoint entryPoint) {
         if (choices.offersOf(entryPoint)
                 .facts()
-                .filter(AdvertisedTraefikCapabilities::provable)
+                .filter(TraefikCapabilities::provable)
                 .isEmpty()) {
             return entryPoint.node() + " runs an earlier release, or lacks builtin:traefik-http under 'templates' in"
                     + " its watcher.yaml";

@@ -10,8 +10,8 @@ import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeResult;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
-import org.bolabaden.outrider.fleet.discovery.localroutes.TraefikForwardingSettingsReader;
-import org.bolabaden.outrider.fleet.traefik.PlannedRouterCaAndDrainFiles;
+import org.bolabaden.outrider.fleet.discovery.localroutes.TraefikCapabilitiesReader;
+import org.bolabaden.outrider.fleet.traefik.PlannedProxyFiles;
 import org.bolabaden.outrider.support.files.FileAttributesFingerprint;
 import org.bolabaden.outrider.support.files.FileContent;
 
@@ -61,7 +61,7 @@ public final class NodeCaCertificates {
     public static Optional<Path> copy(NodeSettings settings) {
         return settings.discovery()
                 .flatMap(DiscoverySettings::caFile)
-                .flatMap(any -> TraefikForwardingSettingsReader.haproxyFile(settings))
+                .flatMap(any -> TraefikCapabilitiesReader.haproxyFile(settings))
                 .map(rendered -> rendered.toAbsolutePath().resolveSibling(COPY));
     }
 
@@ -71,11 +71,11 @@ public final class NodeCaCertificates {
     }
 
     /** Returns HAProxy's copy of these certificates; empty if no PROXY hop needs it, or there are none. */
-    public static Optional<PlannedRouterCaAndDrainFiles.Authorities> wantedCopy(
+    public static Optional<PlannedProxyFiles.Authorities> wantedCopy(
             NodeSettings settings, HopProbeSnapshot hops, String text) {
         if (text.isEmpty() || !isWanted(settings, hops)) {
             return Optional.empty();
         }
-        return copy(settings).map(file -> new PlannedRouterCaAndDrainFiles.Authorities(file, text));
+        return copy(settings).map(file -> new PlannedProxyFiles.Authorities(file, text));
     }
 }

@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.PeerList;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
@@ -21,7 +21,7 @@ public record NodeLivenessProbeTarget(Endpoint address, boolean hostOnly) {
      * @param accepted the offers of the nodes whose edge is their own
      */
     public static Map<NodeName, NodeLivenessProbeTarget> ofPeers(
-            Configuration files, Map<NodeName, NodeRouteAdvertisement> accepted) {
+            Configuration files, Map<NodeName, NodeRoutes> accepted) {
         Map<NodeName, NodeLivenessProbeTarget> targets = new HashMap<>();
         PeerList.of(files.settings(), files.registry())
                 .forEach((node, url) -> targets.put(

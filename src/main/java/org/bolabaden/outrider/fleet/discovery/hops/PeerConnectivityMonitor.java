@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.fleet.discovery.connectivity.BrokenPeerLinkDetector;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
@@ -31,7 +31,7 @@ public final class PeerConnectivityMonitor implements AutoCloseable {
     private final EventSink events;
     private final FaultTracker<NodeName> slow = new FaultTracker<>();
 
-    private @Nullable HopProtocolSelector followed;
+    private @Nullable HopChoices followed;
 
     /**
      * The missing links and the dead nodes that an earlier process knew.
@@ -48,7 +48,7 @@ public final class PeerConnectivityMonitor implements AutoCloseable {
      */
     public PeerConnectivityMonitor(
             Supplier<Configuration> files,
-            Supplier<Map<NodeName, NodeRouteAdvertisement>> offers,
+            Supplier<Map<NodeName, NodeRoutes>> offers,
             Path stateDirectory,
             Restored restored,
             TraefikReachabilityMonitor edges,
@@ -86,8 +86,8 @@ public final class PeerConnectivityMonitor implements AutoCloseable {
      * @param targets the address at which each other node shows that it is alive
      */
     public void follow(
-            HopProtocolSelector fleet,
-            RespondingAndSilentPeers contact,
+            HopChoices fleet,
+            PeerContact contact,
             Map<NodeName, NodeLivenessProbeTarget> targets) {
         dead.follow(contact, targets);
         if (!fleet.equals(followed)) {

@@ -10,8 +10,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeAddresses;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeAddresses;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeResult;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
@@ -27,7 +27,7 @@ import org.bolabaden.outrider.support.names.HostResolver;
  */
 public record PeerTraefikReachability(
         NodeName node,
-        NodeRouteAdvertisement said,
+        NodeRoutes said,
         List<InetAddress> addresses,
         Map<NodeEntryPoint, HopProbeResult> results,
         Set<NodeEntryPoint> through) {
@@ -35,7 +35,7 @@ public record PeerTraefikReachability(
      * Records how a node is reached now: the addresses of its Traefik, and the results of the connection tests to these
      * addresses.
      */
-    static PeerTraefikReachability of(NodeName node, NodeRouteAdvertisement said, HopProbeSnapshot hops) {
+    static PeerTraefikReachability of(NodeName node, NodeRoutes said, HopProbeSnapshot hops) {
         List<InetAddress> addresses = NodeAddresses.addresses(Stream.of(host(said)), hops.resolved());
         Set<String> texts = addresses.stream().map(HostResolver::text).collect(Collectors.toSet());
         Map<NodeEntryPoint, HopProbeResult> results = new TreeMap<>(hops.results());
@@ -47,7 +47,7 @@ public record PeerTraefikReachability(
         return new PeerTraefikReachability(node, said, addresses, results, through);
     }
 
-    private static String host(NodeRouteAdvertisement said) {
+    private static String host(NodeRoutes said) {
         return Endpoint.of(said.edge()).host();
     }
 
@@ -84,7 +84,7 @@ public record PeerTraefikReachability(
     }
 
     /** Returns the node's latest offers, with its Traefik's URLs replaced by those recorded here. */
-    NodeRouteAdvertisement carrying(NodeRouteAdvertisement latest) {
+    NodeRoutes carrying(NodeRoutes latest) {
         return latest.at(said.edge(), said.plainEdge());
     }
 

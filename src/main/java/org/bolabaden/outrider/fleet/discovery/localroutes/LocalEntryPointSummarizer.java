@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.AddressRange;
-import org.bolabaden.outrider.fleet.discovery.advertised.EntryPointSummary;
+import org.bolabaden.outrider.fleet.discovery.routes.EntryPointSummary;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
@@ -66,7 +66,7 @@ public record LocalEntryPointSummarizer(TraefikConfig config, List<String> nodes
 
     /** Single addresses are left out: they may be nodes that are just being added or removed. */
     private static List<String> publicProxies(EntryPoint.Trust trust) {
-        return TraefikForwardingSettingsReader.ranges(trust).stream()
+        return TraefikCapabilitiesReader.ranges(trust).stream()
                 .filter(range -> range.contains("/") && !isPrivate(range))
                 .sorted()
                 .toList();

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRouteValidator;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRouteValidator;
 import org.bolabaden.outrider.fleet.ownership.NodeSubdomainMatcher;
 import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
@@ -25,11 +25,11 @@ import org.bolabaden.outrider.support.observe.PrintableText;
  * @param copies the labels' {@code X-Outrider-Copies} settings
  */
 public record LocalOnlyRouterReasons(
-        NodeName self, DiscoveryRules names, TraefikConfig config, ReplicaModeLabels copies) {
+        NodeName self, DiscoveryRules names, TraefikConfig config, CopyLabels copies) {
     private static final int LONGEST_ERROR = 300;
 
     public LocalOnlyRouterReasons(NodeName self, DiscoveryRules names, TraefikConfig config) {
-        this(self, names, config, ReplicaModeLabels.of(config, names));
+        this(self, names, config, CopyLabels.of(config, names));
     }
 
     /** Returns why the router is not shared, whichever entry point it listens at; empty if it can be shared. */
@@ -97,7 +97,7 @@ public record LocalOnlyRouterReasons(
      * are still shared.
      */
     Optional<String> ofHost(String host) {
-        return AdvertisedRouteValidator.isFullName(host)
+        return NodeRouteValidator.isFullName(host)
                 ? ofClaimed(host)
                 : Optional.of(host + " is not a fully qualified host name");
     }
@@ -111,7 +111,7 @@ public record LocalOnlyRouterReasons(
         if (byCopies.isEmpty() && !names.takes(host)) {
             return Optional.of(
                     names.isKeptByLabel(host)
-                            ? ReplicaModeLabels.KEPT_BY_LABEL
+                            ? CopyLabels.KEPT_BY_LABEL
                             : "discovery.names in services.yaml excludes " + host + " from sharing between nodes");
         }
         return byCopies;

@@ -5,17 +5,17 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.fleet.ownership.AccessMiddleware;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
-import org.bolabaden.outrider.fleet.traefik.model.RouterMiddlewareServiceChain;
+import org.bolabaden.outrider.fleet.traefik.model.RouterChain;
 
 /**
  * The guards in front of a router's container, in the form in which the nodes compare their copies. Pure.
  *
  * @param passages all ways that the router's requests can take
  */
-record RouterAccessControls(List<RouterMiddlewareServiceChain> passages) {
+record RouterAccessControls(List<RouterChain> passages) {
     /** Returns the guards other than address lists, which the nodes compare by their ranges. */
     List<AccessMiddleware> named() {
-        return guards().filter(one -> !HopWithoutProxyProtocolPolicy.isList(one))
+        return guards().filter(one -> !HeaderHopPolicy.isList(one))
                 .map(one -> new AccessMiddleware(kind(one), one.name().replaceFirst("@[^@]*$", "")))
                 .toList();
     }
@@ -39,7 +39,7 @@ record RouterAccessControls(List<RouterMiddlewareServiceChain> passages) {
     }
 
     private static String kind(Middleware guard) {
-        if (HopWithoutProxyProtocolPolicy.isList(guard)) {
+        if (HeaderHopPolicy.isList(guard)) {
             return "ipallowlist";
         }
         return guard.type().equals("plugin")

@@ -18,7 +18,7 @@ import org.bolabaden.outrider.support.names.HostName;
 /**
  * An entry point of this node at which connections can be passed through, in either direction. Pure.
  *
- * @param port by which the nodes pair their entry points, as in {@link SniName}
+ * @param port by which the nodes pair their entry points, as in {@link PassthroughName}
  * @param tcp its working TCP routers
  * @param https its working HTTP routers with TLS
  */
@@ -30,7 +30,7 @@ record PassthroughEntryPoint(int port, EntryPoint settings, RoutersByHost tcp, R
         config.entryPoints().values().stream()
                 .filter(one -> !one.udp() && whyUnpaired(one, config, visitors).isEmpty())
                 .map(one -> new PassthroughEntryPoint(
-                        visitors.equals(Optional.of(one.name())) ? SniName.VISITORS : one.port(),
+                        visitors.equals(Optional.of(one.name())) ? PassthroughName.VISITORS : one.port(),
                         one,
                         new RoutersByHost(working(config.tcp(), one).toList()),
                         new RoutersByHost(working(config.http(), one)
@@ -51,7 +51,7 @@ record PassthroughEntryPoint(int port, EntryPoint settings, RoutersByHost tcp, R
         if (isBoundTo(one, List.of("127.0.0.0/8", "::1/128")) || one.host().equals("localhost")) {
             return Optional.of("it listens at " + one.name() + ", which is bound to the loopback");
         }
-        boolean taken = one.port() == SniName.VISITORS
+        boolean taken = one.port() == PassthroughName.VISITORS
                 || one.port() == 0
                 || config.entryPoints().values().stream()
                         .anyMatch(other -> !other.udp() && other.port() == one.port() && !other.equals(one));
@@ -83,7 +83,7 @@ record PassthroughEntryPoint(int port, EntryPoint settings, RoutersByHost tcp, R
     }
 
     boolean isInternal() {
-        return port != SniName.VISITORS && isBoundTo(settings, AddressRange.PRIVATE);
+        return port != PassthroughName.VISITORS && isBoundTo(settings, AddressRange.PRIVATE);
     }
 
     /**

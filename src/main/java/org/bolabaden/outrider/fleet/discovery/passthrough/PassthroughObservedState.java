@@ -19,7 +19,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
 public record PassthroughObservedState(
         PassthroughStateFile.Content stored,
         OptionalLong loaded,
-        OrphanedSniRouterStatus unleased,
+        OrphanedRouterStatus unleased,
         PassthroughPortProber.Results portTests,
         Set<Endpoint> down,
         Set<Endpoint> listening,
@@ -29,7 +29,7 @@ public record PassthroughObservedState(
     public static final PassthroughObservedState NONE = new PassthroughObservedState(
             PassthroughStateFile.Content.NOTHING,
             OptionalLong.empty(),
-            OrphanedSniRouterStatus.NONE,
+            OrphanedRouterStatus.NONE,
             new PassthroughPortProber.Results(Set.of(), Set.of()),
             Set.of(),
             Set.of(),

@@ -25,9 +25,9 @@ public record PassthroughPeers(
         Map<NodeName, Peer> peers,
         Map<NodeName, Set<String>> refused,
         List<String> addresses,
-        UnavailablePassthroughReplicas outages,
+        UnavailablePassthroughCopies outages,
         List<String> former,
-        ActiveStandbySniRelayPlanner relays) {
+        OneAtATimeRelays relays) {
 
     /** Describes a fleet that has removed no node, seen from a node without relays. */
     public PassthroughPeers(
@@ -36,8 +36,8 @@ public record PassthroughPeers(
             Map<NodeName, Peer> peers,
             Map<NodeName, Set<String>> refused,
             List<String> addresses,
-            UnavailablePassthroughReplicas outages) {
-        this(self, members, peers, refused, addresses, outages, List.of(), ActiveStandbySniRelayPlanner.NONE);
+            UnavailablePassthroughCopies outages) {
+        this(self, members, peers, refused, addresses, outages, List.of(), OneAtATimeRelays.NONE);
     }
 
     /** Returns this fleet with those addresses of removed nodes. */
@@ -54,7 +54,7 @@ public record PassthroughPeers(
     }
 
     /** Returns this fleet as a node with those relays sees it. */
-    public PassthroughPeers with(ActiveStandbySniRelayPlanner own) {
+    public PassthroughPeers with(OneAtATimeRelays own) {
         return new PassthroughPeers(self, members, peers, refused, addresses, outages, former, own);
     }
 
@@ -68,36 +68,36 @@ public record PassthroughPeers(
      */
     public record Peer(
             Optional<Endpoint> edge,
-            PassthroughAdvertisement offers,
+            PassthroughReport offers,
             Set<String> httpsHosts,
             String settings,
             boolean quiet) {
-        /** Returns the address of its entry point for a name with that {@link SniName#port}. */
+        /** Returns the address of its entry point for a name with that {@link PassthroughName#port}. */
         Optional<Endpoint> entryPoint(int port) {
-            return edge.map(visitors -> port == SniName.VISITORS ? visitors : new Endpoint(visitors.host(), port));
+            return edge.map(visitors -> port == PassthroughName.VISITORS ? visitors : new Endpoint(visitors.host(), port));
         }
     }
 
-    boolean isRefused(NodeName node, SniName name) {
+    boolean isRefused(NodeName node, PassthroughName name) {
         return refused.getOrDefault(node, Set.of()).contains(name.host());
     }
 
-    Map<NodeName, SniForwardingLeases> leases() {
-        Map<NodeName, SniForwardingLeases> all = new TreeMap<>();
-        members.forEach(node -> all.put(node, SniForwardingLeases.NONE));
+    Map<NodeName, PassthroughLeases> leases() {
+        Map<NodeName, PassthroughLeases> all = new TreeMap<>();
+        members.forEach(node -> all.put(node, PassthroughLeases.NONE));
         peers.forEach((node, peer) -> all.put(node, peer.offers().leases()));
         return all;
     }
 
     /** Returns for each TLS server name the other nodes that have a router for it, in order of preference. */
-    Map<SniName, List<SniAdvertisingNode>> claimants() {
+    Map<PassthroughName, List<PassthroughOwner>> claimants() {
         return peers.entrySet().stream()
                 .flatMap(peer -> peer.getValue().offers().claims().stream()
-                        .filter(claim -> claim.standing() != AdvertisedSniRoute.Standing.OWN
+                        .filter(claim -> claim.standing() != PassthroughRoute.Standing.OWN
                                 && !isRefused(peer.getKey(), claim.name()))
-                        .map(claim -> new SniAdvertisingNode(
+                        .map(claim -> new PassthroughOwner(
                                 peer.getKey(), peer.getValue(), outages.judged(peer.getKey(), claim))))
-                .sorted(SniAdvertisingNode.FIRST)
+                .sorted(PassthroughOwner.FIRST)
                 .collect(Collectors.groupingBy(claimant -> claimant.claim().name()));
     }
 }

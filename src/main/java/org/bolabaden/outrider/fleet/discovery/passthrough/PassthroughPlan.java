@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.ElectedActiveReplica;
+import org.bolabaden.outrider.config.registry.ServiceTurn;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.connectivity.PassthroughPortProber;
 import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
@@ -20,9 +20,9 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * Pure.
  */
 final class PassthroughPlan {
-    private final LocalSniRouteClassifier local;
+    private final PassthroughRouteClassifier local;
     private final PassthroughPeers fleet;
-    private final List<SniRouteDecision> choices;
+    private final List<PassthroughDecision> choices;
 
     /**
      * The pass-through routers for Traefik, and the state of each TLS server name as shown to the operator.
@@ -31,31 +31,31 @@ final class PassthroughPlan {
      */
     record Outcome(
             PassthroughRouters routers,
-            List<SniRouteStatus> names,
-            List<PassthroughReplicas> copies,
-            Map<SniName, String> lasting) {}
+            List<PassthroughStatus> names,
+            List<PassthroughCopies> copies,
+            Map<PassthroughName, String> lasting) {}
 
-    PassthroughPlan(LocalSniRouteClassifier local, List<AdvertisedSniRoute> claims, PassthroughPeers fleet) {
+    PassthroughPlan(PassthroughRouteClassifier local, List<PassthroughRoute> claims, PassthroughPeers fleet) {
         this.local = local;
         this.fleet = fleet;
-        Map<SniName, AdvertisedSniRoute> own =
-                claims.stream().collect(Collectors.toMap(AdvertisedSniRoute::name, claim -> claim));
-        Map<SniName, List<SniAdvertisingNode>> others = fleet.claimants();
+        Map<PassthroughName, PassthroughRoute> own =
+                claims.stream().collect(Collectors.toMap(PassthroughRoute::name, claim -> claim));
+        Map<PassthroughName, List<PassthroughOwner>> others = fleet.claimants();
         this.choices = Stream.concat(own.keySet().stream(), others.keySet().stream())
                 .distinct()
                 .sorted()
-                .map(name -> SniRouteDecision.among(
+                .map(name -> PassthroughDecision.among(
                         name, Optional.ofNullable(own.get(name)), others.getOrDefault(name, List.of()), local, fleet))
                 .toList();
     }
 
-    SniForwardingLeases.Input input(long loaded) {
-        Map<SniName, List<NodeName>> wanted = new HashMap<>();
+    PassthroughLeases.Input input(long loaded) {
+        Map<PassthroughName, List<NodeName>> wanted = new HashMap<>();
         choices.forEach(choice -> wanted.put(
                 choice.name(),
-                choice.wanted().stream().map(SniAdvertisingNode::node).toList()));
-        Set<SniName> claimed = sharedHere().map(SniRouteDecision::name).collect(Collectors.toSet());
-        return new SniForwardingLeases.Input(fleet.self(), wanted, claimed, fleet.leases(), loaded);
+                choice.wanted().stream().map(PassthroughOwner::node).toList()));
+        Set<PassthroughName> claimed = sharedHere().map(PassthroughDecision::name).collect(Collectors.toSet());
+        return new PassthroughLeases.Input(fleet.self(), wanted, claimed, fleet.leases(), loaded);
     }
 
     /** Returns true if other nodes, present or removed, may pass connections here. */
@@ -77,22 +77,22 @@ final class PassthroughPlan {
         return sharedHere()
                 .flatMap(choice -> choice
                         .own()
-                        .filter(claim -> claim.kind() == AdvertisedSniRoute.Kind.TCP && claim.isGuarded())
+                        .filter(claim -> claim.kind() == PassthroughRoute.Kind.TCP && claim.isGuarded())
                         .flatMap(claim -> choice.entryPoint()
                                 .filter(at -> !at.speaksFirst())
                                 .map(at -> new PassthroughRouters.Tcp(
                                         "removed:" + claim.name(),
-                                        AdvertisedSniRoute.rule(claim.name()) + from,
+                                        PassthroughRoute.rule(claim.name()) + from,
                                         at.aboveTcp(claim.name().host()),
                                         at.name(),
                                         Optional.empty())))
                         .stream());
     }
 
-    private Stream<SniRouteDecision> sharedHere() {
+    private Stream<PassthroughDecision> sharedHere() {
         return choices.stream()
                 .filter(choice ->
-                        choice.own().filter(AdvertisedSniRoute::isShared).isPresent());
+                        choice.own().filter(PassthroughRoute::isShared).isPresent());
     }
 
     /**
@@ -129,7 +129,7 @@ final class PassthroughPlan {
     Map<PassthroughPortProber.Port, PassthroughPortProber.Request> allQuestions() {
         Map<PassthroughPortProber.Port, PassthroughPortProber.Request> all = questions();
         sharedHere()
-                .flatMap(choice -> ActiveStandbySniRelayRouting.ownPort(choice).stream())
+                .flatMap(choice -> OneAtATimeRelayRouting.ownPort(choice).stream())
                 .forEach(port -> all.put(port, fleet.relays().ownTest()));
         return all;
     }
@@ -139,26 +139,26 @@ final class PassthroughPlan {
     }
 
     /** Returns the fleet's choice among the name's copies, if this node follows it. */
-    Optional<ElectedActiveReplica> turn(SniName name) {
+    Optional<ServiceTurn> turn(PassthroughName name) {
         return choices.stream()
                 .filter(choice -> choice.name().equals(name))
                 .findFirst()
-                .flatMap(SniRouteDecision::turn);
+                .flatMap(PassthroughDecision::turn);
     }
 
-    Outcome outcome(SniForwardingLeases leases, PassthroughPortProber.Results portTests, Set<Endpoint> listening) {
-        Map<SniName, Set<NodeName>> usable = leases.usable(fleet.self(), fleet.leases());
-        Map<SniName, PassthroughRouters.Tcp> tcp = new TreeMap<>();
+    Outcome outcome(PassthroughLeases leases, PassthroughPortProber.Results portTests, Set<Endpoint> listening) {
+        Map<PassthroughName, Set<NodeName>> usable = leases.usable(fleet.self(), fleet.leases());
+        Map<PassthroughName, PassthroughRouters.Tcp> tcp = new TreeMap<>();
         List<PassthroughRouters.Misdirected> misdirected = new ArrayList<>();
-        List<SniRouteStatus> names = new ArrayList<>();
-        List<PassthroughReplicas> copies = new ArrayList<>();
+        List<PassthroughStatus> names = new ArrayList<>();
+        List<PassthroughCopies> copies = new ArrayList<>();
         List<PassthroughRouters.Tcp> aboveLabels =
                 new ArrayList<>(closedToFormerNodes().toList());
-        Map<SniName, String> lasting = new TreeMap<>();
-        for (SniRouteDecision choice : choices) {
-            SniRouterBuilder routing =
-                    new SniRouterBuilder(choice, leases, usable.getOrDefault(choice.name(), Set.of()), portTests);
-            ActiveStandbySniRelayRouting relay = new ActiveStandbySniRelayRouting(choice, listening, portTests);
+        Map<PassthroughName, String> lasting = new TreeMap<>();
+        for (PassthroughDecision choice : choices) {
+            PassthroughRouterBuilder routing =
+                    new PassthroughRouterBuilder(choice, leases, usable.getOrDefault(choice.name(), Set.of()), portTests);
+            OneAtATimeRelayRouting relay = new OneAtATimeRelayRouting(choice, listening, portTests);
             routing.router().map(relay::relayed).ifPresent(router -> tcp.put(choice.name(), router));
             relay.ownRouter().ifPresent(aboveLabels::add);
             relay.whyLasting().ifPresent(why -> lasting.put(choice.name(), why));
@@ -187,12 +187,12 @@ final class PassthroughPlan {
      * Returns a router that closes the connections for a name that another node may still pass here. They must not fall
      * to this node's HTTP routers.
      */
-    private Optional<PassthroughRouters.Tcp> closing(SniName name) {
+    private Optional<PassthroughRouters.Tcp> closing(PassthroughName name) {
         return local.entryPoint(name.port())
                 .filter(at -> !at.speaksFirst())
                 .map(at -> new PassthroughRouters.Tcp(
                         name.toString(),
-                        AdvertisedSniRoute.rule(name),
+                        PassthroughRoute.rule(name),
                         at.belowOwn(name.host()),
                         at.name(),
                         Optional.empty()));

@@ -10,45 +10,45 @@ import org.bolabaden.outrider.support.names.Endpoint;
 /**
  * Decides this node's claims, leases and routers for the names that are passed through. Immutable and pure.
  *
- * <p>Routers and offers follow the leases that are on the disk, as {@link SniForwardingLeases} needs to rule out loops. New leases only go into
+ * <p>Routers and offers follow the leases that are on the disk, as {@link PassthroughLeases} needs to rule out loops. New leases only go into
  * {@link #toStore}, and count in the decision after they were saved.
  */
 public final class PassthroughRouting {
 
     private static final long UNSEEN = -1;
 
-    private final Optional<LocalSniRouteClassifier> local;
+    private final Optional<PassthroughRouteClassifier> local;
     private final Optional<PassthroughPlan> plan;
     private final Optional<PassthroughPlan.Outcome> outcome;
-    private final PassthroughAdvertisement offers;
+    private final PassthroughReport offers;
     private final PassthroughStateFile.Content toStore;
     private final PassthroughObservedState facts;
-    private final List<ActiveStandbySniRelay> relays;
+    private final List<OneAtATimeRelay> relays;
 
     private PassthroughRouting(
-            Optional<LocalSniRouteClassifier> local,
-            List<AdvertisedSniRoute> claims,
-            List<SniNameReservation> stopped,
+            Optional<PassthroughRouteClassifier> local,
+            List<PassthroughRoute> claims,
+            List<PassthroughReservation> stopped,
             PassthroughPeers fleet,
             PassthroughObservedState facts,
             Instant now) {
-        SniForwardingLeases stored = facts.stored().leases();
+        PassthroughLeases stored = facts.stored().leases();
         this.local = local;
         this.facts = facts;
-        this.offers = new PassthroughAdvertisement(claims, stopped, stored);
+        this.offers = new PassthroughReport(claims, stopped, stored);
         this.plan = local.map(own -> new PassthroughPlan(own, claims, fleet));
         Optional<PassthroughPlan> acting =
-                facts.unleased() == OrphanedSniRouterStatus.PRESENT ? Optional.empty() : plan;
+                facts.unleased() == OrphanedRouterStatus.PRESENT ? Optional.empty() : plan;
         this.outcome = acting.map(known -> known.outcome(stored, facts.portTests(), facts.listening()));
         this.relays = fleet.relays().all().stream()
-                .map(relay -> new ActiveStandbySniRelay(
+                .map(relay -> new OneAtATimeRelay(
                         relay.name(), relay.links(), acting.flatMap(known -> known.turn(relay.name()))))
                 .toList();
         // Without a directory for Traefik there is no router file, and so no router to wait for.
-        long loaded = local.filter(LocalSniRouteClassifier::writesRouters).isPresent()
+        long loaded = local.filter(PassthroughRouteClassifier::writesRouters).isPresent()
                 ? facts.loaded().orElse(UNSEEN)
                 : stored.retired();
-        Optional<PassthroughPlan> leasing = facts.unleased() == OrphanedSniRouterStatus.NONE ? plan : Optional.empty();
+        Optional<PassthroughPlan> leasing = facts.unleased() == OrphanedRouterStatus.NONE ? plan : Optional.empty();
         this.toStore = leasing.map(known -> new PassthroughStateFile.Content(
                         stored.next(known.input(loaded), now), facts.portTests().trusting()))
                 .orElse(facts.stored());
@@ -60,13 +60,13 @@ public final class PassthroughRouting {
      * @param local the names of this node's Traefik; empty until it was read, and nothing changes so long
      */
     public static PassthroughRouting decide(
-            Optional<LocalSniRouteClassifier> local,
-            PassthroughAdvertisement ranked,
+            Optional<PassthroughRouteClassifier> local,
+            PassthroughReport ranked,
             PassthroughPeers fleet,
             PassthroughObservedState facts,
             Instant now) {
-        List<AdvertisedSniRoute> claims = local.map(own ->
-                        ranked.dated(own.claims(), AdvertisedSniRoute::since).stream()
+        List<PassthroughRoute> claims = local.map(own ->
+                        ranked.dated(own.claims(), PassthroughRoute::since).stream()
                                 .map(claim -> isDown(claim, own, facts)
                                                 || fleet.outages().isDrained(fleet.self(), claim.name())
                                         ? claim.down()
@@ -77,7 +77,7 @@ public final class PassthroughRouting {
     }
 
     private static boolean isDown(
-            AdvertisedSniRoute claim, LocalSniRouteClassifier own, PassthroughObservedState facts) {
+            PassthroughRoute claim, PassthroughRouteClassifier own, PassthroughObservedState facts) {
         List<Endpoint> containers = own.containers(claim.name());
         return !containers.isEmpty() && facts.down().containsAll(containers);
     }
@@ -96,27 +96,27 @@ public final class PassthroughRouting {
     }
 
     /** Returns for each passed name where this node sends its connections, or why it cannot. */
-    public List<SniRouteStatus> names() {
+    public List<PassthroughStatus> names() {
         return outcome.map(PassthroughPlan.Outcome::names).orElse(List.of());
     }
 
     /** Returns the copies of each passed name that this node is to serve. */
-    public List<PassthroughReplicas> copies() {
+    public List<PassthroughCopies> copies() {
         return outcome.map(PassthroughPlan.Outcome::copies).orElse(List.of());
     }
 
     /** Returns the relays for HAProxy, each with its turn. */
-    public List<ActiveStandbySniRelay> relays() {
+    public List<OneAtATimeRelay> relays() {
         return relays;
     }
 
     /** Returns why some connections for the name at this node would outlast a change of turn; empty if none would. */
-    public Optional<String> whyLasting(SniName name) {
+    public Optional<String> whyLasting(PassthroughName name) {
         return outcome.map(known -> known.lasting().get(name));
     }
 
     /** Returns what this node tells its peers: its names, and the leases that it asks for and grants. */
-    public PassthroughAdvertisement offers() {
+    public PassthroughReport offers() {
         return offers;
     }
 
@@ -136,7 +136,7 @@ public final class PassthroughRouting {
     /** Returns the leases that the owners remember of this node, brought up to date; empty if they remember none. */
     Optional<PassthroughStateFile.Content> recalled(Instant now) {
         return plan.map(known -> known.input(UNSEEN)).flatMap(input -> {
-            SniForwardingLeases leases = SniForwardingLeases.recalled(input);
+            PassthroughLeases leases = PassthroughLeases.recalled(input);
             return leases.asked().isEmpty()
                     ? Optional.empty()
                     : Optional.of(new PassthroughStateFile.Content(

@@ -28,7 +28,7 @@ public final class PassthroughStateCollector implements AutoCloseable {
 
     private volatile PassthroughStateFile.Content stored;
     private volatile OptionalLong loaded = OptionalLong.empty();
-    private volatile OrphanedSniRouterStatus unleased;
+    private volatile OrphanedRouterStatus unleased;
     private volatile List<LocalOnlyTcpRouter> udp = List.of();
 
     // Only the poller's thread uses this field.
@@ -57,7 +57,7 @@ public final class PassthroughStateCollector implements AutoCloseable {
         this.stored = disk.read();
         this.checks =
                 new PassthroughConnectivityProber(stored.proven(), relaysInUse(templates), edges, changed, events);
-        this.unleased = OrphanedSniRouterStatus.atStart(stored.leases(), passesOn(templates));
+        this.unleased = OrphanedRouterStatus.atStart(stored.leases(), passesOn(templates));
     }
 
     /** Returns true if Traefik's directory has routers that pass connections on. Traefik cannot load a file that Outrider cannot read. */
@@ -101,12 +101,12 @@ public final class PassthroughStateCollector implements AutoCloseable {
 
     /** Takes the lost leases back from their owners, so that the routers for them need not be purged. */
     public void recall(PassthroughRouting decided, Instant now) {
-        if (unleased == OrphanedSniRouterStatus.PRESENT) {
+        if (unleased == OrphanedRouterStatus.PRESENT) {
             decided.recalled(now)
                     .filter(content -> kept.write(() -> disk.write(content)))
                     .ifPresent(content -> {
                         stored = content;
-                        unleased = OrphanedSniRouterStatus.NONE;
+                        unleased = OrphanedRouterStatus.NONE;
                     });
         }
     }
@@ -122,18 +122,18 @@ public final class PassthroughStateCollector implements AutoCloseable {
      */
     public void ask(TraefikApi api) {
         try {
-            if (unleased == OrphanedSniRouterStatus.UNKNOWN) {
+            if (unleased == OrphanedRouterStatus.UNKNOWN) {
                 unleased = PassthroughRouters.passesOn(api)
-                        ? OrphanedSniRouterStatus.PRESENT
-                        : OrphanedSniRouterStatus.NONE;
+                        ? OrphanedRouterStatus.PRESENT
+                        : OrphanedRouterStatus.NONE;
                 changed.run();
             }
-            boolean purging = unleased == OrphanedSniRouterStatus.PRESENT;
+            boolean purging = unleased == OrphanedRouterStatus.PRESENT;
             if (purging || !stored.leases().ending().isEmpty()) {
                 boolean inDirectory = purging && passesOn(templates);
                 loaded = PassthroughRouters.mark(api);
                 if (!inDirectory && loaded.isEmpty()) {
-                    unleased = OrphanedSniRouterStatus.NONE;
+                    unleased = OrphanedRouterStatus.NONE;
                 }
                 changed.run();
             }

@@ -22,18 +22,18 @@ public record PassthroughStateFile(Path path) {
     private record Stored(
             long serial,
             long retired,
-            List<SniForwardingLeaseJson> asked,
-            List<SniForwardingLeaseJson> ending,
-            List<SniForwardingLeaseJson> granted,
+            List<PassthroughLeaseJson> asked,
+            List<PassthroughLeaseJson> ending,
+            List<PassthroughLeaseJson> granted,
             List<TestedPort> proven)
             implements JsonRecord {
         Content toContent() {
             return new Content(
-                    new SniForwardingLeases(
+                    new PassthroughLeases(
                             serial,
-                            SniForwardingLeaseJson.toLeases(asked),
-                            SniForwardingLeaseJson.toLeases(ending),
-                            SniForwardingLeaseJson.toLeases(granted),
+                            PassthroughLeaseJson.toLeases(asked),
+                            PassthroughLeaseJson.toLeases(ending),
+                            PassthroughLeaseJson.toLeases(granted),
                             retired),
                     proven.stream()
                             .map(one -> new PassthroughPortProber.Port(
@@ -45,8 +45,8 @@ public record PassthroughStateFile(Path path) {
     @RegisterForReflection
     private record TestedPort(String address, int port, int entryPort) {}
 
-    public record Content(SniForwardingLeases leases, Set<PassthroughPortProber.Port> proven) {
-        static final Content NOTHING = new Content(SniForwardingLeases.NONE, Set.of());
+    public record Content(PassthroughLeases leases, Set<PassthroughPortProber.Port> proven) {
+        static final Content NOTHING = new Content(PassthroughLeases.NONE, Set.of());
     }
 
     static PassthroughStateFile in(Path stateDirectory) {
@@ -60,15 +60,15 @@ public record PassthroughStateFile(Path path) {
 
     /** Writes the file atomically. It is on the disk when this method returns. */
     void write(Content content) throws IOException {
-        SniForwardingLeases leases = content.leases();
+        PassthroughLeases leases = content.leases();
         FILE.write(
                 path,
                 new Stored(
                         leases.serial(),
                         leases.retired(),
-                        SniForwardingLeaseJson.of(leases.asked()),
-                        SniForwardingLeaseJson.of(leases.ending()),
-                        SniForwardingLeaseJson.of(leases.granted()),
+                        PassthroughLeaseJson.of(leases.asked()),
+                        PassthroughLeaseJson.of(leases.ending()),
+                        PassthroughLeaseJson.of(leases.granted()),
                         content.proven().stream()
                                 .map(one -> new TestedPort(
                                         one.address().host(), one.address().port(), one.number()))

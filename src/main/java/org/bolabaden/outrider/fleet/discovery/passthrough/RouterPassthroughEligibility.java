@@ -10,7 +10,7 @@ import org.bolabaden.outrider.fleet.traefik.model.Middleware;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.RouterChainResolver;
-import org.bolabaden.outrider.fleet.traefik.model.RouterMiddlewareServiceChain;
+import org.bolabaden.outrider.fleet.traefik.model.RouterChain;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
@@ -130,7 +130,7 @@ record RouterPassthroughEligibility(TraefikConfig config, RouterChainResolver ch
         return passages(router).flatMap(passage -> passage.services().stream());
     }
 
-    private Stream<RouterMiddlewareServiceChain> passages(Router router) {
+    private Stream<RouterChain> passages(Router router) {
         return router.entryPoints().stream().limit(1).flatMap(name -> chains.passages(router, name).stream());
     }
 }

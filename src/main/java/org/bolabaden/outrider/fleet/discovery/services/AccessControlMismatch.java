@@ -4,8 +4,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
-import org.bolabaden.outrider.fleet.ownership.HostOrPortClaim;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
+import org.bolabaden.outrider.fleet.ownership.RouteClaim;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.observe.Event;
@@ -23,9 +23,9 @@ public record AccessControlMismatch(FleetWideRoute route) {
         return routes.stream()
                 .filter(route -> route.owners().size() > 1 && route.route().login() && !route.isGone())
                 .filter(route -> route.owners().values().stream()
-                                .map(AdvertisedRoute::protection)
-                                .filter(HostOrPortClaim.Guard::isNamed)
-                                .map(HostOrPortClaim.Guard::named)
+                                .map(NodeRoute::protection)
+                                .filter(RouteClaim.Guard::isNamed)
+                                .map(RouteClaim.Guard::named)
                                 .distinct()
                                 .count()
                         > 1)

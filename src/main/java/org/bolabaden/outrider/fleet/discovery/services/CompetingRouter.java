@@ -5,8 +5,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 
 /**
  * One of the routers, on any node, that may take requests for a host.
@@ -35,7 +35,7 @@ public record CompetingRouter(String rule, int priority, Kind kind) {
 
     /** Returns all routers for one host at one entry point, as this node sees them. */
     static List<CompetingRouter> of(NodeName self, EntryPointScheme scheme, FleetRoutersForHostName host) {
-        List<NodeRouteAdvertisement.HomeRouter> refused =
+        List<NodeRoutes.HomeRouter> refused =
                 new PeerOnlyRouterDenyRules(self, host).refused(scheme).toList();
         Stream<CompetingRouter> routes = host.routes().entrySet().stream()
                 .flatMap(node -> node.getValue().stream()
@@ -54,12 +54,12 @@ public record CompetingRouter(String rule, int priority, Kind kind) {
                 .toList();
     }
 
-    private static Kind kind(AdvertisedRoute route, boolean here) {
+    private static Kind kind(NodeRoute route, boolean here) {
         return route.gone().isPresent() ? Kind.NONE : here ? Kind.LABEL : Kind.STAND_IN;
     }
 
     private static Stream<CompetingRouter> of(
-            Stream<NodeRouteAdvertisement.HomeRouter> routers, EntryPointScheme scheme, Kind kind) {
+            Stream<NodeRoutes.HomeRouter> routers, EntryPointScheme scheme, Kind kind) {
         return routers.filter(router -> router.schemes().contains(scheme))
                 .map(router -> new CompetingRouter(router.rule(), router.priority(), kind));
     }

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
-import org.bolabaden.outrider.fleet.discovery.localroutes.RouteUpstreamContainer;
+import org.bolabaden.outrider.fleet.discovery.localroutes.RouteContainer;
 
 /**
  * A node's copy of a discovered route.
@@ -19,11 +19,11 @@ import org.bolabaden.outrider.fleet.discovery.localroutes.RouteUpstreamContainer
  *     it now
  */
 public record DiscoveredBackend(
-        Backend backend, String route, boolean twin, boolean gone, Optional<RouteUpstreamContainer> container) {
+        Backend backend, String route, boolean twin, boolean gone, Optional<RouteContainer> container) {
 
     /** Returns the backends of the routes that this node serves. Pure. */
     public static List<DiscoveredBackend> all(
-            DiscoveredServicesMergeResult shared, Map<String, RouteUpstreamContainer> containers) {
+            DiscoveredServicesMergeResult shared, Map<String, RouteContainer> containers) {
         return shared.routes().stream()
                 .flatMap(route -> shared.registry().service(route.name()).stream()
                         .flatMap(service -> service.backends().stream())
@@ -32,7 +32,7 @@ public record DiscoveredBackend(
     }
 
     private static Stream<DiscoveredBackend> of(
-            Backend backend, FleetWideRoute route, Map<String, RouteUpstreamContainer> containers) {
+            Backend backend, FleetWideRoute route, Map<String, RouteContainer> containers) {
         return Stream.ofNullable(route.owners().get(backend.node()))
                 .map(offered -> new DiscoveredBackend(
                         backend,

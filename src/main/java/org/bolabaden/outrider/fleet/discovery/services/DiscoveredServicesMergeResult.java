@@ -8,26 +8,26 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
+import org.bolabaden.outrider.config.registry.routes.HopConfig;
 import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
 import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedTraefikCapabilities;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.hops.HaproxyToLocalTraefikHop;
-import org.bolabaden.outrider.fleet.discovery.hops.HopProtocolSelector;
+import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeCaCertificates;
-import org.bolabaden.outrider.fleet.discovery.localroutes.RouteUpstreamContainer;
-import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
+import org.bolabaden.outrider.fleet.discovery.localroutes.RouteContainer;
+import org.bolabaden.outrider.fleet.ownership.AbsentNodes;
 import org.bolabaden.outrider.fleet.ownership.HostNameOwnershipRules;
-import org.bolabaden.outrider.fleet.ownership.HostOrPortClaim;
+import org.bolabaden.outrider.fleet.ownership.RouteClaim;
 import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim;
-import org.bolabaden.outrider.support.names.HostNameOrWildcard;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
  * The result of adding the discovered routes to the registry: one service for each shared route, beside those of
@@ -40,7 +40,7 @@ import org.bolabaden.outrider.support.names.HostNameOrWildcard;
  */
 public record DiscoveredServicesMergeResult(
         List<FleetWideRoute> routes,
-        List<UnforwardablePeerRoute> unserved,
+        List<RefusedPeerRoute> unserved,
         List<RejectedHostNameClaim> refused,
         Registry registry) {
 
@@ -53,11 +53,11 @@ public record DiscoveredServicesMergeResult(
      * @param nodes which nodes are dead or renamed
      */
     public record Input(
-            Map<NodeName, NodeRouteAdvertisement> offers,
-            Map<String, RouteUpstreamContainer> containers,
+            Map<NodeName, NodeRoutes> offers,
+            Map<String, RouteContainer> containers,
             HopProbeSnapshot hops,
             String authorities,
-            DeadAndRenamedNodes nodes) {}
+            AbsentNodes nodes) {}
 
     /**
      * Adds a service for each shared route to the registry. Pure.
@@ -65,17 +65,17 @@ public record DiscoveredServicesMergeResult(
      * @param files the registry of services.yaml, with the services of Outrider's own labels
      */
     public static DiscoveredServicesMergeResult of(
-            NodeSettings settings, Registry files, Input known, HopProtocolSelector hops, RouteServices services) {
+            NodeSettings settings, Registry files, Input known, HopChoices hops, RouteServices services) {
         HostNameOwnershipRules owners = new HostNameOwnershipRules(files, known.nodes());
         FleetWideRoutes all = services.all;
         RejectedHostClaimHandler refused = services.refused;
-        Map<HostNameOrWildcard, FleetRoutersForHostName> hosts = services.hosts;
+        Map<ClaimedHost, FleetRoutersForHostName> hosts = services.hosts;
         TcpRouterHosts tcp = services.tcp;
         HostPatternExclusions patterns = services.patterns;
-        List<UnforwardablePeerRoute> yielded = new ArrayList<>();
+        List<RefusedPeerRoute> yielded = new ArrayList<>();
         Map<ServiceName, Service> discovered = new LinkedHashMap<>();
         List<FleetWideRoute> routes = new ArrayList<>();
-        List<UnforwardablePeerRoute> unserved =
+        List<RefusedPeerRoute> unserved =
                 new ArrayList<>(refused.unserved().toList());
         for (RouteServices.Planned planned : services.planned()) {
             tcp.unserved(hops.self(), planned.route()).forEach(yielded::add);
@@ -85,13 +85,13 @@ public record DiscoveredServicesMergeResult(
                 discovered.put(service.name(), service);
             });
         }
-        Stream<NodeForwardingConfig.Closed> shadows = hosts.entrySet().stream()
+        Stream<HopConfig.Closed> shadows = hosts.entrySet().stream()
                 .filter(host -> !host.getValue().home().isEmpty()
                         && owners.isLeftToLabels(host.getKey().text()))
                 .flatMap(host -> new PeerOnlyRouterDenyRules(hops.self(), host.getValue()).closed());
-        List<NodeForwardingConfig.Closed> closed = distinct(Stream.concat(
+        List<HopConfig.Closed> closed = distinct(Stream.concat(
                         unserved.stream()
-                                .map(UnforwardablePeerRoute::requests)
+                                .map(RefusedPeerRoute::requests)
                                 .filter(one -> mustBeRefused(one, all))
                                 .map(patterns::narrow),
                         Stream.concat(
@@ -100,37 +100,37 @@ public record DiscoveredServicesMergeResult(
                 .filter(one -> !tcp.take(one.host(), one.scheme()))
                 .map(one -> withOwnersOptions(one, hosts, hops)));
         unserved.addAll(yielded);
-        NodeForwardingConfig forwarding = forwarding(settings, hops, closed, known)
+        HopConfig forwarding = forwarding(settings, hops, closed, known)
                 .withWaysBack(new SpilloverRoutes(settings, hops, known.containers()).of(routes, discovered));
         return new DiscoveredServicesMergeResult(
                 routes, unserved, all.refused(), with(files, discovered, services, forwarding));
     }
 
     /** An open pattern that cannot be passed on leaves its requests to the lower routers, as it does while it is not shared. */
-    private static boolean mustBeRefused(NodeForwardingConfig.Closed requests, FleetWideRoutes all) {
+    private static boolean mustBeRefused(HopConfig.Closed requests, FleetWideRoutes all) {
         return !requests.host().isPattern()
                 || all.routes().stream()
                         .map(FleetWideRoute::route)
                         .noneMatch(route -> route.rule().equals(requests.rule())
-                                && route.protection().equals(HostOrPortClaim.Guard.NONE));
+                                && route.protection().equals(RouteClaim.Guard.NONE));
     }
 
     /** Adds the TLS options that the host has at its owners, if this node defines them and they ask for no client certificate. */
-    private static NodeForwardingConfig.Closed withOwnersOptions(
-            NodeForwardingConfig.Closed closed,
-            Map<HostNameOrWildcard, FleetRoutersForHostName> hosts,
-            HopProtocolSelector hops) {
+    private static HopConfig.Closed withOwnersOptions(
+            HopConfig.Closed closed,
+            Map<ClaimedHost, FleetRoutersForHostName> hosts,
+            HopChoices hops) {
         if (closed.scheme() != EntryPointScheme.HTTPS) {
             return closed;
         }
         List<String> defined = hops.own()
-                .flatMap(NodeRouteAdvertisement::facts)
-                .map(AdvertisedTraefikCapabilities::tlsOptions)
+                .flatMap(NodeRoutes::facts)
+                .map(TraefikCapabilities::tlsOptions)
                 .orElse(List.of());
         Optional<String> options = Optional.ofNullable(hosts.get(closed.host()))
                 .flatMap(host -> host.tlsOptionsForeignTo(hops.self()))
                 .filter(defined::contains);
-        return new NodeForwardingConfig.Closed(
+        return new HopConfig.Closed(
                 closed.host(), closed.rule(), closed.scheme(), closed.priority(), options);
     }
 
@@ -138,19 +138,19 @@ public record DiscoveredServicesMergeResult(
      * Removes duplicates among the routers that refuse requests, keeping the highest priority for each rule and scheme.
      * Several nodes may cause the same refusal.
      */
-    private static List<NodeForwardingConfig.Closed> distinct(Stream<NodeForwardingConfig.Closed> closed) {
-        Map<String, NodeForwardingConfig.Closed> first = new LinkedHashMap<>();
+    private static List<HopConfig.Closed> distinct(Stream<HopConfig.Closed> closed) {
+        Map<String, HopConfig.Closed> first = new LinkedHashMap<>();
         closed.forEach(one -> first.merge(
                 one.scheme() + one.rule(), one, (known, other) -> other.priority() > known.priority() ? other : known));
         return List.copyOf(first.values());
     }
 
-    private static NodeForwardingConfig forwarding(
-            NodeSettings settings, HopProtocolSelector hops, List<NodeForwardingConfig.Closed> closed, Input known) {
-        List<NodeForwardingConfig.Target> targets = hops.targets();
+    private static HopConfig forwarding(
+            NodeSettings settings, HopChoices hops, List<HopConfig.Closed> closed, Input known) {
+        List<HopConfig.Target> targets = hops.targets();
         Optional<DiscoverySettings> listening = targets.isEmpty() ? Optional.empty() : settings.discovery();
-        return new NodeForwardingConfig(
-                listening.map(wanted -> new NodeForwardingConfig.Listener(
+        return new HopConfig(
+                listening.map(wanted -> new HopConfig.Listener(
                         wanted.hopBind(),
                         known.hops().key(),
                         NodeCaCertificates.copy(settings),
@@ -161,7 +161,7 @@ public record DiscoveredServicesMergeResult(
                 closed,
                 hops.nodes().ofPeers(),
                 known.authorities(),
-                hops.own().map(NodeRouteAdvertisement::entryPoints).orElse(TraefikEntryPointNames.UNKNOWN),
+                hops.own().map(NodeRoutes::entryPoints).orElse(TraefikEntryPointNames.UNKNOWN),
                 hops.marks());
     }
 
@@ -169,7 +169,7 @@ public record DiscoveredServicesMergeResult(
             Registry files,
             Map<ServiceName, Service> discovered,
             RouteServices services,
-            NodeForwardingConfig forwarding) {
+            HopConfig forwarding) {
         if (discovered.isEmpty()
                 && forwarding.listener().isEmpty()
                 && forwarding.closed().isEmpty()) {
@@ -177,7 +177,7 @@ public record DiscoveredServicesMergeResult(
         }
         Map<ServiceName, Service> all = new LinkedHashMap<>();
         files.services().values().stream()
-                .filter(service -> service.section() == ServicesYamlSection.HTTP)
+                .filter(service -> service.section() == RegistrySection.HTTP)
                 .forEach(service -> all.put(service.name(), service));
         all.putAll(discovered);
         files.services().forEach(all::putIfAbsent);

@@ -9,13 +9,13 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRouter;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedTraefikCapabilities;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
-import org.bolabaden.outrider.fleet.discovery.advertised.WildcardRouter;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
+import org.bolabaden.outrider.fleet.discovery.routes.OwnerRouter;
+import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
+import org.bolabaden.outrider.fleet.discovery.routes.WildcardRouter;
 import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
-import org.bolabaden.outrider.support.names.HostNameOrWildcard;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
  * The routers that all nodes report for one host.
@@ -25,19 +25,19 @@ import org.bolabaden.outrider.support.names.HostNameOrWildcard;
  * @param wide this node's {@link WildcardRouter}s, restricted to the host
  */
 record FleetRoutersForHostName(
-        Map<NodeName, List<AdvertisedRoute>> routes,
-        Map<NodeName, List<NodeRouteAdvertisement.HomeRouter>> home,
-        List<NodeRouteAdvertisement.HomeRouter> wide) {
+        Map<NodeName, List<NodeRoute>> routes,
+        Map<NodeName, List<NodeRoutes.HomeRouter>> home,
+        List<NodeRoutes.HomeRouter> wide) {
 
     /** Groups the nodes' offers by host. */
-    static Map<HostNameOrWildcard, FleetRoutersForHostName> byHost(
-            NodeName self, Map<NodeName, NodeRouteAdvertisement> offers) {
+    static Map<ClaimedHost, FleetRoutersForHostName> byHost(
+            NodeName self, Map<NodeName, NodeRoutes> offers) {
         List<WildcardRouter> wide = Optional.ofNullable(offers.get(self))
-                .flatMap(NodeRouteAdvertisement::facts)
-                .map(AdvertisedTraefikCapabilities::wide)
+                .flatMap(NodeRoutes::facts)
+                .map(TraefikCapabilities::wide)
                 .orElse(List.of());
-        Map<HostNameOrWildcard, FleetRoutersForHostName> all = new TreeMap<>();
-        Function<HostNameOrWildcard, FleetRoutersForHostName> of = host -> all.computeIfAbsent(
+        Map<ClaimedHost, FleetRoutersForHostName> all = new TreeMap<>();
+        Function<ClaimedHost, FleetRoutersForHostName> of = host -> all.computeIfAbsent(
                 host,
                 first -> new FleetRoutersForHostName(
                         new TreeMap<>(),
@@ -68,7 +68,7 @@ record FleetRoutersForHostName(
      * Priorities are not compared: they differ if they come from rules with the nodes' names in them.
      */
     private static boolean isCatchAllOfBoth(
-            NodeRouteAdvertisement.HomeRouter router, NodeRouteAdvertisement nodeOffers, FleetRoutersForHostName host) {
+            NodeRoutes.HomeRouter router, NodeRoutes nodeOffers, FleetRoutersForHostName host) {
         return host.wide.stream()
                         .anyMatch(own -> own.rule().equals(router.rule())
                                 && own.schemes().equals(router.schemes()))
@@ -79,7 +79,7 @@ record FleetRoutersForHostName(
 
     /** Returns a copy without that node's routes for that rule. */
     FleetRoutersForHostName without(NodeName node, String rule) {
-        Map<NodeName, List<AdvertisedRoute>> others = new TreeMap<>(routes);
+        Map<NodeName, List<NodeRoute>> others = new TreeMap<>(routes);
         others.put(
                 node,
                 routesOf(node).stream()
@@ -95,10 +95,10 @@ record FleetRoutersForHostName(
                         allRoutes()
                                 .filter(route -> route.gone().isEmpty())
                                 .flatMap(route -> route.variant(EntryPointScheme.HTTPS).stream())
-                                .map(AdvertisedRouter::tlsOptions),
+                                .map(OwnerRouter::tlsOptions),
                         allHome()
                                 .filter(TcpRouterHosts::servesHttps)
-                                .map(NodeRouteAdvertisement.HomeRouter::tlsOptions))
+                                .map(NodeRoutes.HomeRouter::tlsOptions))
                 .distinct()
                 .toList();
         boolean namedHere = routesOf(self).stream().anyMatch(TcpRouterHosts::servesHttps)
@@ -108,19 +108,19 @@ record FleetRoutersForHostName(
                 : Optional.of(options.getFirst());
     }
 
-    List<AdvertisedRoute> routesOf(NodeName node) {
+    List<NodeRoute> routesOf(NodeName node) {
         return routes.getOrDefault(node, List.of());
     }
 
-    List<NodeRouteAdvertisement.HomeRouter> homeOf(NodeName node) {
+    List<NodeRoutes.HomeRouter> homeOf(NodeName node) {
         return home.getOrDefault(node, List.of());
     }
 
-    Stream<AdvertisedRoute> allRoutes() {
+    Stream<NodeRoute> allRoutes() {
         return routes.values().stream().flatMap(List::stream);
     }
 
-    Stream<NodeRouteAdvertisement.HomeRouter> allHome() {
+    Stream<NodeRoutes.HomeRouter> allHome() {
         return home.values().stream().flatMap(List::stream);
     }
 }

@@ -5,10 +5,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
+import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
 
 /**
  * A route as all nodes serve it, merged from the equal offers of its owners.
@@ -22,19 +22,19 @@ import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
  */
 public record FleetWideRoute(
         ServiceName name,
-        Map<NodeName, AdvertisedRoute> owners,
-        Map<NodeName, AdvertisedRoute> apart,
+        Map<NodeName, NodeRoute> owners,
+        Map<NodeName, NodeRoute> apart,
         List<NodeName> listed,
-        ReplicaTrafficPolicy copies) {
+        CopyPolicy copies) {
     /** Returns the first owner's offer. All owners agree in everything that matters. */
-    public AdvertisedRoute route() {
+    public NodeRoute route() {
         return owners.values().iterator().next();
     }
 
     /** Returns when the first of the owners got the route. */
     Instant since() {
         return owners.values().stream()
-                .map(AdvertisedRoute::since)
+                .map(NodeRoute::since)
                 .min(Instant::compareTo)
                 .orElse(Instant.EPOCH);
     }
@@ -68,14 +68,14 @@ public record FleetWideRoute(
         if (!displaces(node)) {
             return this;
         }
-        Map<NodeName, AdvertisedRoute> all = new LinkedHashMap<>(owners);
-        Map<NodeName, AdvertisedRoute> others = new TreeMap<>(apart);
+        Map<NodeName, NodeRoute> all = new LinkedHashMap<>(owners);
+        Map<NodeName, NodeRoute> others = new TreeMap<>(apart);
         all.put(node, others.remove(node));
         return new FleetWideRoute(name, all, others, listed, copies);
     }
 
     public boolean isGone() {
-        for (AdvertisedRoute route : owners.values()) {
+        for (NodeRoute route : owners.values()) {
             if (route.gone().isEmpty()) {
                 return false;
             }

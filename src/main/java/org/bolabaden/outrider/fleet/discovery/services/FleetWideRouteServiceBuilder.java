@@ -11,22 +11,22 @@ import org.bolabaden.outrider.config.registry.DiscoveredHostnameSettings;
 import org.bolabaden.outrider.config.registry.DiscoveredServiceBackendFactory;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.checks.HttpStatusRanges;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
-import org.bolabaden.outrider.config.registry.routes.ForwardingRouterSettings;
+import org.bolabaden.outrider.config.registry.routes.HopRouterSettings;
 import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
 import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
-import org.bolabaden.outrider.fleet.discovery.hops.HopProtocolSelector;
-import org.bolabaden.outrider.fleet.discovery.localroutes.RouteUpstreamContainer;
+import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
+import org.bolabaden.outrider.fleet.discovery.localroutes.RouteContainer;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.support.names.HostName;
 
@@ -41,11 +41,11 @@ import org.bolabaden.outrider.support.names.HostName;
 record FleetWideRouteServiceBuilder(
         NodeSettings settings,
         DiscoveryRules rules,
-        HopProtocolSelector hops,
-        Map<String, RouteUpstreamContainer> containers,
+        HopChoices hops,
+        Map<String, RouteContainer> containers,
         FleetRoutersForHostName host) {
 
-    Service of(FleetWideRoute shared, List<ForwardingRouterSettings> variants) {
+    Service of(FleetWideRoute shared, List<HopRouterSettings> variants) {
         DiscoveredHostnameSettings wanted = rules.of(shared.route().host().text());
         Map<BackendId, Backend> backends = new LinkedHashMap<>();
         shared.owners().forEach((node, own) -> {
@@ -62,7 +62,7 @@ record FleetWideRouteServiceBuilder(
         });
         return new Service(
                 shared.name(),
-                ServicesYamlSection.HTTP,
+                RegistrySection.HTTP,
                 List.of(),
                 OptionalInt.empty(),
                 wanted.balance(),
@@ -77,8 +77,8 @@ record FleetWideRouteServiceBuilder(
                 Optional.of(route(shared, variants, wanted)));
     }
 
-    private Backend backend(ServiceName name, NodeName node, AdvertisedRoute own, DiscoveredHostnameSettings wanted) {
-        NodeRouteAdvertisement nodeOffers = Objects.requireNonNull(hops.offers().get(node));
+    private Backend backend(ServiceName name, NodeName node, NodeRoute own, DiscoveredHostnameSettings wanted) {
+        NodeRoutes nodeOffers = Objects.requireNonNull(hops.offers().get(node));
         String asked = askedName(own, wanted);
         boolean here = node.equals(hops.self());
         HealthCheckInterception interception = new HealthCheckInterception(hops, host, node, own, asked);
@@ -106,13 +106,13 @@ record FleetWideRouteServiceBuilder(
                 rules.schedule());
         return Optional.ofNullable(containers.get(own.key()))
                 .filter(container -> here && container.login() && !DiscoveredBackend.isWatched(through))
-                .flatMap(RouteUpstreamContainer::address)
+                .flatMap(RouteContainer::address)
                 .map(port -> DiscoveredServiceBackendFactory.asking(through, port))
                 .orElse(through);
     }
 
     /** The check in services.yaml may give a pattern a name that its application knows. */
-    private static String askedName(AdvertisedRoute route, DiscoveredHostnameSettings wanted) {
+    private static String askedName(NodeRoute route, DiscoveredHostnameSettings wanted) {
         return wanted.check()
                 .flatMap(check -> check.request().host())
                 .filter(name -> route.host().covers(name)
@@ -122,19 +122,19 @@ record FleetWideRouteServiceBuilder(
     }
 
     /** A check that accepts any status only sets the schedule. */
-    private static String requestedPath(AdvertisedRoute route, HealthCheckDefinition.Http check) {
+    private static String requestedPath(NodeRoute route, HealthCheckDefinition.Http check) {
         return check.expect().status().equals(HttpStatusRanges.ANY_ANSWER)
                 ? route.path().orElseThrow()
                 : check.request().path();
     }
 
-    private static boolean takes(AdvertisedRoute route, String path) {
+    private static boolean takes(NodeRoute route, String path) {
         return Rule.asWritten(route.rule()).answer(route.askedName(), path.replaceFirst("[?].*", "")) != Rule.Answer.NO;
     }
 
     private DiscoveredRoute route(
-            FleetWideRoute shared, List<ForwardingRouterSettings> variants, DiscoveredHostnameSettings wanted) {
-        AdvertisedRoute first = shared.route();
+            FleetWideRoute shared, List<HopRouterSettings> variants, DiscoveredHostnameSettings wanted) {
+        NodeRoute first = shared.route();
         return new DiscoveredRoute(
                 first.router(),
                 first.rule(),
@@ -145,7 +145,7 @@ record FleetWideRouteServiceBuilder(
                 first.http2(),
                 first.sticky(),
                 variants,
-                hops.own().map(NodeRouteAdvertisement::entryPoints).orElse(TraefikEntryPointNames.UNKNOWN),
+                hops.own().map(NodeRoutes::entryPoints).orElse(TraefikEntryPointNames.UNKNOWN),
                 shared.since(),
                 shared.contesting(),
                 shared.copies(),

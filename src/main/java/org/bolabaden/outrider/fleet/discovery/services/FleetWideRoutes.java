@@ -14,15 +14,15 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
+import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
 import org.bolabaden.outrider.fleet.ownership.HostNameOwnership;
 import org.bolabaden.outrider.fleet.ownership.HostNameOwnershipRules;
-import org.bolabaden.outrider.fleet.ownership.HostOrPortClaim;
+import org.bolabaden.outrider.fleet.ownership.RouteClaim;
 import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim;
-import org.bolabaden.outrider.support.names.HostNameOrWildcard;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
  * The routes that all nodes serve: one named route for each group of twins that {@link HostNameOwnershipRules} lets serve. Pure,
@@ -43,18 +43,18 @@ public record FleetWideRoutes(List<FleetWideRoute> routes, List<RejectedHostName
      * @param files the registry of services.yaml, with the services of Outrider's own labels
      */
     public static FleetWideRoutes of(
-            Map<HostOrPortClaim, AdvertisedRoute> offered, HostNameOwnership owners, Registry files) {
+            Map<RouteClaim, NodeRoute> offered, HostNameOwnership owners, Registry files) {
         HostNameOwnership ownership = owners.ofTraefik();
-        Map<HostNameOrWildcard, List<RejectedHostNameClaim>> refused = ownership.refused().stream()
+        Map<ClaimedHost, List<RejectedHostNameClaim>> refused = ownership.refused().stream()
                 .collect(Collectors.groupingBy(refusal -> refusal.claim().host()));
-        Map<HostNameOrWildcard, ReplicaTrafficPolicy> copies = copies(ownership);
+        Map<ClaimedHost, CopyPolicy> copies = copies(ownership);
         Set<ServiceName> taken = new HashSet<>(files.services().keySet());
         List<FleetWideRoute> routes = new ArrayList<>();
-        for (List<HostOrPortClaim> twins : oldestFirst(ownership)) {
-            HostNameOrWildcard host = twins.getFirst().host();
+        for (List<RouteClaim> twins : oldestFirst(ownership)) {
+            ClaimedHost host = twins.getFirst().host();
             ServiceName name = name(offer(oldest(twins), offered), taken);
             taken.add(name);
-            ReplicaTrafficPolicy said = Objects.requireNonNull(copies.get(host));
+            CopyPolicy said = Objects.requireNonNull(copies.get(host));
             routes.add(new FleetWideRoute(
                     name,
                     byNode(twins, offered, said.takesTurns() ? new LinkedHashMap<>() : new TreeMap<>()),
@@ -62,7 +62,7 @@ public record FleetWideRoutes(List<FleetWideRoute> routes, List<RejectedHostName
                     refused.getOrDefault(host, List.of()).stream()
                                     .anyMatch(refusal -> refusal.kind() == RejectedHostNameClaim.Kind.SECOND_COPY
                                             && refusal.claim().hasRuleOf(twins.getFirst()))
-                            ? twins.stream().map(HostOrPortClaim::node).toList()
+                            ? twins.stream().map(RouteClaim::node).toList()
                             : files.discovery().of(host.text()).nodes(),
                     said));
         }
@@ -71,30 +71,30 @@ public record FleetWideRoutes(List<FleetWideRoute> routes, List<RejectedHostName
     }
 
     /** Returns each host's setting for copies. The strictest setting of any owner holds for all routes of the host. */
-    private static Map<HostNameOrWildcard, ReplicaTrafficPolicy> copies(HostNameOwnership ownership) {
-        Map<HostNameOrWildcard, ReplicaTrafficPolicy> copies = new HashMap<>();
+    private static Map<ClaimedHost, CopyPolicy> copies(HostNameOwnership ownership) {
+        Map<ClaimedHost, CopyPolicy> copies = new HashMap<>();
         ownership.served().stream()
                 .flatMap(List::stream)
-                .forEach(claim -> copies.merge(claim.host(), claim.copies(), ReplicaTrafficPolicy::stricter));
+                .forEach(claim -> copies.merge(claim.host(), claim.copies(), CopyPolicy::stricter));
         return copies;
     }
 
     /** Orders the routes by age. The older route gets the shorter name, so that a new route renames no service. */
-    private static List<List<HostOrPortClaim>> oldestFirst(HostNameOwnership ownership) {
+    private static List<List<RouteClaim>> oldestFirst(HostNameOwnership ownership) {
         return ownership.served().stream()
-                .sorted(Comparator.comparing(FleetWideRoutes::oldest, HostOrPortClaim.OLDEST_FIRST))
+                .sorted(Comparator.comparing(FleetWideRoutes::oldest, RouteClaim.OLDEST_FIRST))
                 .toList();
     }
 
-    private static HostOrPortClaim oldest(List<HostOrPortClaim> twins) {
-        return twins.stream().min(HostOrPortClaim.OLDEST_FIRST).orElseThrow();
+    private static RouteClaim oldest(List<RouteClaim> twins) {
+        return twins.stream().min(RouteClaim.OLDEST_FIRST).orElseThrow();
     }
 
     /**
      * Returns the claims of containers that have the same rule as these twins, but were refused the host name.
      * Containers on dead nodes that have been replaced are left out.
      */
-    private static List<HostOrPortClaim> apart(List<HostOrPortClaim> twins, List<RejectedHostNameClaim> refused) {
+    private static List<RouteClaim> apart(List<RouteClaim> twins, List<RejectedHostNameClaim> refused) {
         return refused.stream()
                 .filter(refusal -> refusal.kind() != RejectedHostNameClaim.Kind.REPLACED)
                 .filter(refusal -> refusal.holder().map(twins::contains).orElse(true))
@@ -103,17 +103,17 @@ public record FleetWideRoutes(List<FleetWideRoute> routes, List<RejectedHostName
                 .toList();
     }
 
-    private static Map<NodeName, AdvertisedRoute> byNode(
-            List<HostOrPortClaim> claims,
-            Map<HostOrPortClaim, AdvertisedRoute> offered,
-            Map<NodeName, AdvertisedRoute> into) {
+    private static Map<NodeName, NodeRoute> byNode(
+            List<RouteClaim> claims,
+            Map<RouteClaim, NodeRoute> offered,
+            Map<NodeName, NodeRoute> into) {
         claims.forEach(claim -> into.putIfAbsent(claim.node(), offer(claim, offered)));
         return into;
     }
 
     /** Returns the route behind a claim. If the claim was split by scheme, it returns that part of the route. */
-    private static AdvertisedRoute offer(HostOrPortClaim claim, Map<HostOrPortClaim, AdvertisedRoute> offered) {
-        AdvertisedRoute whole = offered.get(claim);
+    private static NodeRoute offer(RouteClaim claim, Map<RouteClaim, NodeRoute> offered) {
+        NodeRoute whole = offered.get(claim);
         if (whole != null) {
             return whole;
         }
@@ -128,7 +128,7 @@ public record FleetWideRoutes(List<FleetWideRoute> routes, List<RejectedHostName
     }
 
     /** Names a route's service: by the host alone if the route takes all of it, and else by host and router. */
-    private static ServiceName name(AdvertisedRoute route, Set<ServiceName> taken) {
+    private static ServiceName name(NodeRoute route, Set<ServiceName> taken) {
         if (route.whole() && !taken.contains(shortened(route.host().sample()))) {
             return shortened(route.host().sample());
         }

@@ -7,10 +7,10 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.values.AddressRange;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement.HomeRouter;
-import org.bolabaden.outrider.fleet.discovery.hops.HopProtocolSelector;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes.HomeRouter;
+import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
 import org.bolabaden.outrider.fleet.traefik.model.HealthCheckRuleMatcher;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 
@@ -25,10 +25,10 @@ import org.bolabaden.outrider.fleet.traefik.model.Rule;
  * @param askedName the host name in the check's request
  */
 record HealthCheckInterception(
-        HopProtocolSelector hops,
+        HopChoices hops,
         FleetRoutersForHostName host,
         NodeName owner,
-        AdvertisedRoute route,
+        NodeRoute route,
         String askedName) {
 
     // A Traefik sees its own node's checks come from one of these, unless they come from the node's address.
@@ -47,14 +47,14 @@ record HealthCheckInterception(
     private Stream<String> namingRules() {
         Set<String> harmless = host.routesOf(owner).stream()
                 .filter(this::leadsToTheSameContainer)
-                .map(AdvertisedRoute::rule)
+                .map(NodeRoute::rule)
                 .collect(Collectors.toSet());
         Stream<String> shared = host.allRoutes()
                 .filter(other -> other.gone().isEmpty() && !harmless.contains(other.rule()))
                 .filter(other -> other.variant(scheme())
                         .filter(variant -> mayOutrank(variant.priority()))
                         .isPresent())
-                .map(AdvertisedRoute::rule);
+                .map(NodeRoute::rule);
         Stream<String> localOnly = host.allHome()
                 .filter(router -> router.schemes().contains(scheme()) && mayOutrank(router.priority()))
                 .map(HomeRouter::rule);
@@ -62,7 +62,7 @@ record HealthCheckInterception(
     }
 
     /** A router that depends on the client's address refuses the check of another route. */
-    private boolean leadsToTheSameContainer(AdvertisedRoute other) {
+    private boolean leadsToTheSameContainer(NodeRoute other) {
         return other.gone().isEmpty()
                 && other.service().equals(route.service())
                 && other.variant(scheme())
@@ -83,7 +83,7 @@ record HealthCheckInterception(
                 .map(HomeRouter::rule);
     }
 
-    private boolean sharesPattern(NodeRouteAdvertisement node) {
+    private boolean sharesPattern(NodeRoutes node) {
         return node.routes().stream()
                 .anyMatch(other -> other.host().isPattern() && other.host().covers(askedName));
     }

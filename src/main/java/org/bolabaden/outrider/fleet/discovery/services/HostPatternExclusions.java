@@ -13,23 +13,23 @@ import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.HostPathRoute;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
+import org.bolabaden.outrider.config.registry.routes.HopConfig;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement.HomeRouter;
-import org.bolabaden.outrider.fleet.discovery.passthrough.AdvertisedSniRoute;
-import org.bolabaden.outrider.fleet.discovery.passthrough.SniName;
-import org.bolabaden.outrider.fleet.discovery.passthrough.SniNameReservation;
-import org.bolabaden.outrider.fleet.ownership.HostOrPortClaim;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes.HomeRouter;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRoute;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughName;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughReservation;
+import org.bolabaden.outrider.fleet.ownership.RouteClaim;
 import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim;
 import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
 import org.bolabaden.outrider.fleet.traefik.model.HostToRegexpRewriter;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.support.names.HostName;
-import org.bolabaden.outrider.support.names.HostNameOrWildcard;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
  * Finds the requests below a pattern of hosts that this node must not give to the pattern. Pure.
@@ -42,7 +42,7 @@ import org.bolabaden.outrider.support.names.HostNameOrWildcard;
  */
 record HostPatternExclusions(
         NodeName self,
-        Map<NodeName, NodeRouteAdvertisement> offers,
+        Map<NodeName, NodeRoutes> offers,
         Registry files,
         List<RejectedHostNameClaim> refused,
         Map<NodeName, List<WildcardRouterPatterns>> wide) {
@@ -52,7 +52,7 @@ record HostPatternExclusions(
 
     HostPatternExclusions(
             NodeName self,
-            Map<NodeName, NodeRouteAdvertisement> offers,
+            Map<NodeName, NodeRoutes> offers,
             Registry files,
             List<RejectedHostNameClaim> refused) {
         this(
@@ -66,7 +66,7 @@ record HostPatternExclusions(
     }
 
     /** The router of a pattern at one entry point. */
-    record Ranked(HostNameOrWildcard pattern, String rule, EntryPointScheme scheme, int priority) {}
+    record Ranked(ClaimedHost pattern, String rule, EntryPointScheme scheme, int priority) {}
 
     /** Returns the rules of all these requests; none for a named host. */
     List<String> of(Ranked router) {
@@ -98,7 +98,7 @@ record HostPatternExclusions(
     }
 
     private static List<String> texts(Ranked router, Supplier<Stream<Rule>> found) {
-        HostNameOrWildcard pattern = router.pattern();
+        ClaimedHost pattern = router.pattern();
         if (!pattern.isPattern()) {
             return List.of();
         }
@@ -121,25 +121,25 @@ record HostPatternExclusions(
     }
 
     /** Narrows a router that refuses a pattern's requests in the same way. */
-    NodeForwardingConfig.Closed narrow(NodeForwardingConfig.Closed closed) {
+    HopConfig.Closed narrow(HopConfig.Closed closed) {
         return without(closed, of(new Ranked(closed.host(), closed.rule(), closed.scheme(), closed.priority())));
     }
 
     /** Narrows a router that stands just above this node's own label, and must leave that label nothing. */
-    NodeForwardingConfig.Closed narrowAboveLabel(NodeForwardingConfig.Closed closed) {
+    HopConfig.Closed narrowAboveLabel(HopConfig.Closed closed) {
         return without(
                 closed, justAbove(new Ranked(closed.host(), closed.rule(), closed.scheme(), closed.priority() - 1)));
     }
 
-    private static NodeForwardingConfig.Closed without(NodeForwardingConfig.Closed closed, List<String> rules) {
+    private static HopConfig.Closed without(HopConfig.Closed closed, List<String> rules) {
         String others = rules.stream().map(rule -> " && !(" + rule + ")").collect(Collectors.joining());
-        return new NodeForwardingConfig.Closed(
+        return new HopConfig.Closed(
                 closed.host(), closed.rule() + others, closed.scheme(), closed.priority(), closed.tlsOptions());
     }
 
     private Stream<Rule> ofNode(NodeName node, Ranked router) {
-        NodeRouteAdvertisement said = Objects.requireNonNull(offers.get(node));
-        HostNameOrWildcard pattern = router.pattern();
+        NodeRoutes said = Objects.requireNonNull(offers.get(node));
+        ClaimedHost pattern = router.pattern();
         return Stream.of(
                         routesBelow(node, router)
                                 .filter(route -> isWithheld(node, route, router))
@@ -158,7 +158,7 @@ record HostPatternExclusions(
                 .flatMap(Function.identity());
     }
 
-    private Stream<AdvertisedRoute> routesBelow(NodeName node, Ranked router) {
+    private Stream<NodeRoute> routesBelow(NodeName node, Ranked router) {
         return Objects.requireNonNull(offers.get(node)).routes().stream()
                 .filter(route -> !route.host().equals(router.pattern())
                         && router.pattern().covers(route.host().text())
@@ -171,7 +171,7 @@ record HostPatternExclusions(
                         && home.schemes().contains(router.scheme()));
     }
 
-    private static int priority(AdvertisedRoute route, Ranked router) {
+    private static int priority(NodeRoute route, Ranked router) {
         return route.variant(router.scheme()).orElseThrow().priority();
     }
 
@@ -180,14 +180,14 @@ record HostPatternExclusions(
         return priority >= router.priority() && priority <= router.priority() + 2L;
     }
 
-    private boolean isWithheld(NodeName node, AdvertisedRoute route, Ranked router) {
-        boolean guarded = !route.protection().equals(HostOrPortClaim.Guard.NONE);
+    private boolean isWithheld(NodeName node, NodeRoute route, Ranked router) {
+        boolean guarded = !route.protection().equals(RouteClaim.Guard.NONE);
         return isServed(node, route)
                 ? guarded && !isNear(priority(route, router), router)
                 : guarded || !isServed(route.rule());
     }
 
-    private boolean isServed(NodeName node, AdvertisedRoute route) {
+    private boolean isServed(NodeName node, NodeRoute route) {
         return route.gone().isEmpty()
                 && !isRefused(node, route)
                 && offers.values().stream()
@@ -201,7 +201,7 @@ record HostPatternExclusions(
                         .anyMatch(route -> route.rule().equals(rule) && isServed(node.getKey(), route)));
     }
 
-    private boolean isRefused(NodeName node, AdvertisedRoute route) {
+    private boolean isRefused(NodeName node, NodeRoute route) {
         return refused.stream()
                 .map(RejectedHostNameClaim::claim)
                 .anyMatch(claim ->
@@ -209,7 +209,7 @@ record HostPatternExclusions(
     }
 
     /** A catch-all that also names a host, as for a bare domain, keeps that host no more than any other. */
-    private static boolean isLowerCatchAll(NodeRouteAdvertisement said, HomeRouter home, Ranked router) {
+    private static boolean isLowerCatchAll(NodeRoutes said, HomeRouter home, Ranked router) {
         return home.priority() < router.priority()
                 && said.wide().stream()
                         .filter(one -> one.at(home.host()).equals(Optional.of(home)))
@@ -222,14 +222,14 @@ record HostPatternExclusions(
         return home.rule().isEmpty() ? HostPatterns.matcher(home.host()) : Rule.asWritten(home.rule());
     }
 
-    private static Stream<Rule> withoutOurTls(NodeRouteAdvertisement said) {
+    private static Stream<Rule> withoutOurTls(NodeRoutes said) {
         Stream<String> passed = Stream.concat(
-                        said.passed().claims().stream().map(AdvertisedSniRoute::name),
-                        said.passed().stopped().stream().map(SniNameReservation::name))
-                .filter(name -> name.port() == SniName.VISITORS)
-                .map(SniName::host);
+                        said.passed().claims().stream().map(PassthroughRoute::name),
+                        said.passed().stopped().stream().map(PassthroughReservation::name))
+                .filter(name -> name.port() == PassthroughName.VISITORS)
+                .map(PassthroughName::host);
         return Stream.concat(said.closed().stream(), passed)
-                .map(HostNameOrWildcard::new)
+                .map(ClaimedHost::new)
                 .filter(host -> !host.isPattern())
                 .map(HostPatterns::matcher);
     }
@@ -247,7 +247,7 @@ record HostPatternExclusions(
 
     private boolean staysAtHome(
             NodeName node, WildcardRouterPatterns other, Ranked router, Optional<String> usualName) {
-        HostNameOrWildcard pattern = router.pattern();
+        ClaimedHost pattern = router.pattern();
         int priority = other.priority();
         if (other.unshared().contains(pattern)) {
             boolean sameRule = WildcardRouterPatterns.isUnder(other.rule(), pattern, router.rule());
@@ -261,9 +261,9 @@ record HostPatternExclusions(
                 && usualName.filter(other.rule()::mayTake).isEmpty();
     }
 
-    private Stream<Rule> written(HostNameOrWildcard pattern) {
+    private Stream<Rule> written(ClaimedHost pattern) {
         Stream<Rule> services = files.services().values().stream()
-                .filter(service -> service.section() == ServicesYamlSection.HTTP)
+                .filter(service -> service.section() == RegistrySection.HTTP)
                 .flatMap(service -> HostPathRoute.of(service).stream())
                 .filter(claim -> claim.host().isWild()
                         ? claim.host().text().contains(".")
@@ -292,6 +292,6 @@ record HostPatternExclusions(
         return glob.contains("*")
                 ? Rule.Matcher.of(
                         "hostregexp", List.of("^" + glob.replace(".", "[.]").replace("*", star) + "[.]?$"))
-                : HostPatterns.matcher(new HostNameOrWildcard(glob));
+                : HostPatterns.matcher(new ClaimedHost(glob));
     }
 }

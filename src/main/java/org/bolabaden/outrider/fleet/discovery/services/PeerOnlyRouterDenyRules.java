@@ -4,10 +4,10 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
+import org.bolabaden.outrider.config.registry.routes.HopConfig;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRouter;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement.HomeRouter;
+import org.bolabaden.outrider.fleet.discovery.routes.OwnerRouter;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes.HomeRouter;
 
 /**
  * Finds the requests that this node must refuse because they belong to a router that another node does not share. On
@@ -16,7 +16,7 @@ import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement.
  */
 record PeerOnlyRouterDenyRules(NodeName self, FleetRoutersForHostName host) {
 
-    Stream<NodeForwardingConfig.Closed> closed() {
+    Stream<HopConfig.Closed> closed() {
         return Stream.concat(
                         Stream.of(EntryPointScheme.values())
                                 .flatMap(scheme -> refused(scheme).map(router -> closed(router, scheme))),
@@ -81,7 +81,7 @@ record PeerOnlyRouterDenyRules(NodeName self, FleetRoutersForHostName host) {
     private boolean hasRouterBelow(HomeRouter shadow, EntryPointScheme scheme) {
         IntStream offered = host.allRoutes()
                 .flatMap(route -> route.variant(scheme).stream())
-                .mapToInt(AdvertisedRouter::priority);
+                .mapToInt(OwnerRouter::priority);
         return shadow.priority() > RouterPriorityArithmetic.PATTERNS
                 || IntStream.concat(offered, unshared(scheme)).anyMatch(priority -> priority < shadow.priority());
     }
@@ -124,7 +124,7 @@ record PeerOnlyRouterDenyRules(NodeName self, FleetRoutersForHostName host) {
         IntStream offered = host.allRoutes()
                 .filter(route -> !route.rule().equals(own.rule()))
                 .flatMap(route -> route.variant(scheme).stream())
-                .mapToInt(AdvertisedRouter::priority);
+                .mapToInt(OwnerRouter::priority);
         IntStream unshared = Stream.concat(host.homeOf(self).stream(), host.wide().stream())
                 .filter(router ->
                         router.schemes().contains(scheme) && !router.rule().equals(own.rule()))
@@ -133,8 +133,8 @@ record PeerOnlyRouterDenyRules(NodeName self, FleetRoutersForHostName host) {
                 .anyMatch(priority -> priority >= own.priority() && priority < shadow.priority());
     }
 
-    private NodeForwardingConfig.Closed closed(HomeRouter router, EntryPointScheme scheme) {
+    private HopConfig.Closed closed(HomeRouter router, EntryPointScheme scheme) {
         int priority = RouterPriorities.of(self, scheme, host).standingIn(router.priority());
-        return new NodeForwardingConfig.Closed(router.host(), router.rule(), scheme, priority);
+        return new HopConfig.Closed(router.host(), router.rule(), scheme, priority);
     }
 }

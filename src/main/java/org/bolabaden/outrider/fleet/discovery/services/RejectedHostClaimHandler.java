@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
+import org.bolabaden.outrider.config.registry.routes.HopConfig;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
-import org.bolabaden.outrider.fleet.discovery.advertised.LocalOnlyRouter;
-import org.bolabaden.outrider.fleet.ownership.HostOrPortClaim;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
+import org.bolabaden.outrider.fleet.discovery.routes.LocalOnlyRouter;
+import org.bolabaden.outrider.fleet.ownership.RouteClaim;
 import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim;
-import org.bolabaden.outrider.support.names.HostNameOrWildcard;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 import org.bolabaden.outrider.support.observe.TraefikRuleRedactor;
 
 /** Works out what this node must do about routes whose node was not accepted as an owner of their host name. Pure. */
@@ -21,12 +21,12 @@ public record RejectedHostClaimHandler(
      * Returns the guarded paths of containers whose node is not in the host's {@code nodes} list in services.yaml. This
      * node refuses their requests, which would otherwise reach the owner's unguarded router.
      */
-    Stream<UnforwardablePeerRoute> unserved() {
+    Stream<RefusedPeerRoute> unserved() {
         return refused.stream()
                 .filter(refusal ->
                         refusal.kind() == RejectedHostNameClaim.Kind.NOT_LISTED && wouldBeOpened(refusal.claim()))
                 .flatMap(refusal -> closed(refusal.claim())
-                        .map(requests -> new UnforwardablePeerRoute(
+                        .map(requests -> new RefusedPeerRoute(
                                 requests, refusal.claim().node(), refusal.reason())));
     }
 
@@ -34,7 +34,7 @@ public record RejectedHostClaimHandler(
      * Removes the routes of other nodes for which this node has no router, so that they do not affect the priorities of
      * its other routers.
      */
-    void removeFrom(Map<HostNameOrWildcard, FleetRoutersForHostName> hosts) {
+    void removeFrom(Map<ClaimedHost, FleetRoutersForHostName> hosts) {
         refused.stream()
                 .filter(refusal -> !refusal.claim().node().equals(self))
                 .filter(refusal -> switch (refusal.kind()) {
@@ -49,7 +49,7 @@ public record RejectedHostClaimHandler(
     }
 
     /** Returns routers that refuse the visitors of this node's second copies, where no route leads them to the holder. */
-    Stream<NodeForwardingConfig.Closed> secondCopies(Collection<Service> served) {
+    Stream<HopConfig.Closed> secondCopies(Collection<Service> served) {
         return refused.stream()
                 .filter(refusal -> refusal.kind() == RejectedHostNameClaim.Kind.SECOND_COPY
                         && refusal.claim().node().equals(self))
@@ -59,14 +59,14 @@ public record RejectedHostClaimHandler(
                         .filter(route -> route.rule().equals(own.rule()))
                         .flatMap(route -> route.variants().stream())
                         .noneMatch(variant -> variant.scheme() == own.scheme() && variant.priority() > own.priority()))
-                .map(own -> new NodeForwardingConfig.Closed(
+                .map(own -> new HopConfig.Closed(
                         own.host(),
                         own.rule(),
                         own.scheme(),
                         Math.clamp(own.priority() + 1L, Integer.MIN_VALUE, Integer.MAX_VALUE)));
     }
 
-    private boolean wouldBeOpened(HostOrPortClaim claim) {
+    private boolean wouldBeOpened(RouteClaim claim) {
         return claim.isGuarded()
                 && !claim.requests().all()
                 && !claim.node().equals(self)
@@ -76,14 +76,14 @@ public record RejectedHostClaimHandler(
                                 && route.rule().equals(claim.requests().rule()));
     }
 
-    private static Stream<NodeForwardingConfig.Closed> closed(HostOrPortClaim claim) {
+    private static Stream<HopConfig.Closed> closed(RouteClaim claim) {
         return claim.requests().priorities().entrySet().stream()
-                .map(variant -> new NodeForwardingConfig.Closed(
+                .map(variant -> new HopConfig.Closed(
                         claim.host(), claim.requests().rule(), variant.getKey(), variant.getValue()));
     }
 
     /** Returns this node's routes that the other nodes do not serve because the name belongs to another node. */
-    public Stream<LocalOnlyRouter> atHome(List<AdvertisedRoute> own) {
+    public Stream<LocalOnlyRouter> atHome(List<NodeRoute> own) {
         return refused.stream()
                 .filter(refusal ->
                         refusal.claim().node().equals(self) && refusal.kind() != RejectedHostNameClaim.Kind.WRITTEN)

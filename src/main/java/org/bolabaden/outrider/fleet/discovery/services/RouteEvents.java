@@ -8,7 +8,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
 import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.FaultTracker;
@@ -62,7 +62,7 @@ public final class RouteEvents {
     }
 
     private static String contest(FleetWideRoute route) {
-        Map.Entry<NodeName, AdvertisedRoute> other =
+        Map.Entry<NodeName, NodeRoute> other =
                 route.apart().entrySet().iterator().next();
         boolean copies = other.getValue().application().equals(route.route().application());
         return other.getKey() + " runs a different application under this"
@@ -75,7 +75,7 @@ public final class RouteEvents {
                 + nodes(route.nodes()) + "]}}";
     }
 
-    private static String describe(AdvertisedRoute route) {
+    private static String describe(NodeRoute route) {
         return route.application() + route.protection().description();
     }
 

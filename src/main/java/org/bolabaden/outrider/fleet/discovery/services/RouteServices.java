@@ -12,30 +12,30 @@ import org.bolabaden.outrider.config.registry.DiscoveryRules;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.ForwardingRouterSettings;
+import org.bolabaden.outrider.config.registry.routes.HopRouterSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.discovery.hops.HopProtocolSelector;
-import org.bolabaden.outrider.fleet.discovery.localroutes.RouteUpstreamContainer;
-import org.bolabaden.outrider.support.names.HostNameOrWildcard;
+import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
+import org.bolabaden.outrider.fleet.discovery.localroutes.RouteContainer;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
  * The service of each shared route, or why this node has none. Immutable and pure.
  *
- * <p>The route of a named host is planned from its own host's routers, and from {@link HopProtocolSelector#withoutNamedHosts}. So it cannot
+ * <p>The route of a named host is planned from its own host's routers, and from {@link HopChoices#withoutNamedHosts}. So it cannot
  * depend on another name, and keeps its service while those inputs are equal. A pattern depends on the names below it, and is always planned.
  */
 public final class RouteServices {
     final FleetWideRoutes all;
-    final Map<HostNameOrWildcard, FleetRoutersForHostName> hosts;
+    final Map<ClaimedHost, FleetRoutersForHostName> hosts;
     final RejectedHostClaimHandler refused;
     final TcpRouterHosts tcp;
     final HostPatternExclusions patterns;
 
     private final NodeSettings settings;
     private final DiscoveryRules rules;
-    private final HopProtocolSelector hops;
-    private final Map<String, RouteUpstreamContainer> containers;
+    private final HopChoices hops;
+    private final Map<String, RouteContainer> containers;
     private final Map<ServiceName, Planned> byName = new LinkedHashMap<>();
 
     /**
@@ -48,7 +48,7 @@ public final class RouteServices {
             FleetWideRoute route,
             List<?> inputs,
             Optional<Service> service,
-            List<UnforwardablePeerRoute> unserved,
+            List<RefusedPeerRoute> unserved,
             int fingerprint) {}
 
     /**
@@ -61,7 +61,7 @@ public final class RouteServices {
             NodeSettings settings,
             Registry files,
             DiscoveredServicesMergeResult.Input known,
-            HopProtocolSelector fleet,
+            HopChoices fleet,
             FleetWideRoutes all,
             Optional<RouteServices> before) {
         this.all = all;
@@ -86,12 +86,12 @@ public final class RouteServices {
     }
 
     private Planned planned(FleetWideRoute shared, Optional<Planned> last) {
-        HostNameOrWildcard name = shared.route().host();
+        ClaimedHost name = shared.route().host();
         FleetRoutersForHostName host = Objects.requireNonNull(hosts.get(name));
         List<EntryPointScheme> schemes = Stream.of(EntryPointScheme.values())
                 .filter(scheme -> !tcp.take(name, scheme))
                 .toList();
-        Optional<RouteUpstreamContainer> container =
+        Optional<RouteContainer> container =
                 Optional.ofNullable(shared.owners().get(hops.self())).map(own -> containers.get(own.key()));
         // The owners' order counts, which the equality of their map leaves out.
         List<?> inputs = List.of(shared, shared.nodes(), host, schemes, container);
@@ -102,10 +102,10 @@ public final class RouteServices {
 
     private Planned plan(
             FleetWideRoute shared, List<?> inputs, FleetRoutersForHostName host, List<EntryPointScheme> schemes) {
-        List<ForwardingRouterSettings> variants = new ArrayList<>();
-        List<UnforwardablePeerRoute> unserved = new ArrayList<>();
+        List<HopRouterSettings> variants = new ArrayList<>();
+        List<RefusedPeerRoute> unserved = new ArrayList<>();
         for (EntryPointScheme scheme : schemes) {
-            RouteForwardingPlanner choice = new RouteForwardingPlanner(hops, shared, scheme, host, patterns);
+            RouteHopPlanner choice = new RouteHopPlanner(hops, shared, scheme, host, patterns);
             choice.variant()
                     .ifPresentOrElse(variants::add, () -> choice.unserved().ifPresent(unserved::add));
         }

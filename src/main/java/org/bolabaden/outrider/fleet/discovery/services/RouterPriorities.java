@@ -7,11 +7,11 @@ import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.ForwardingRouterSettings;
+import org.bolabaden.outrider.config.registry.routes.HopRouterSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRouteValidator;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRouter;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRouteValidator;
+import org.bolabaden.outrider.fleet.discovery.routes.OwnerRouter;
 import org.bolabaden.outrider.fleet.discovery.services.CompetingRouter.Kind;
 
 /**
@@ -31,7 +31,7 @@ import org.bolabaden.outrider.fleet.discovery.services.CompetingRouter.Kind;
 record RouterPriorities(
         NodeName self,
         EntryPointScheme scheme,
-        List<AdvertisedRoute> labels,
+        List<NodeRoute> labels,
         List<CompetingRouter> rivals,
         boolean aboveRedirect) {
 
@@ -39,7 +39,7 @@ record RouterPriorities(
      * Collects the routers of all nodes that compete for one host name, so that priorities can be chosen among them.
      */
     static RouterPriorities of(NodeName self, EntryPointScheme scheme, FleetRoutersForHostName host) {
-        List<AdvertisedRoute> labels = host.routesOf(self).stream()
+        List<NodeRoute> labels = host.routesOf(self).stream()
                 .filter(route -> route.variant(scheme).isPresent())
                 .toList();
         return new RouterPriorities(
@@ -49,7 +49,7 @@ record RouterPriorities(
                 CompetingRouter.of(self, scheme, host),
                 host.allRoutes()
                         .flatMap(route -> route.variant(scheme).stream())
-                        .anyMatch(AdvertisedRouter::beforeRedirect));
+                        .anyMatch(OwnerRouter::beforeRedirect));
     }
 
     /**
@@ -125,7 +125,7 @@ record RouterPriorities(
      * Returns the router, ranked above the local container's, that refuses requests from nodes which did not handle the
      * visitor's address as the route requires; empty if the route does not depend on that address.
      */
-    Optional<ForwardingRouterSettings.Guard> guard(FleetWideRoute shared) {
+    Optional<HopRouterSettings.Guard> guard(FleetWideRoute shared) {
         return own(shared)
                 .flatMap(label -> label.variant(scheme))
                 .filter(variant -> variant.needs().terms().matter())
@@ -141,7 +141,7 @@ record RouterPriorities(
                                     .noneMatch(router -> router.rule().equals(rule)))
                             .distinct()
                             .toList();
-                    return new ForwardingRouterSettings.Guard(
+                    return new HopRouterSettings.Guard(
                             priority, variant.needs().terms(), except);
                 });
     }
@@ -154,7 +154,7 @@ record RouterPriorities(
     private IntStream claims(FleetWideRoute shared) {
         return Stream.concat(shared.owners().values().stream(), shared.apart().values().stream())
                 .flatMap(route -> route.variant(scheme).stream())
-                .mapToInt(AdvertisedRouter::priority);
+                .mapToInt(OwnerRouter::priority);
     }
 
     /**
@@ -177,7 +177,7 @@ record RouterPriorities(
 
     private boolean canRise(FleetWideRoute shared, int from) {
         return nextAbove(shared, from)
-                .allMatch(other -> AdvertisedRouteValidator.isRule(
+                .allMatch(other -> NodeRouteValidator.isRule(
                         other.rule(), shared.route().host()));
     }
 
@@ -200,14 +200,14 @@ record RouterPriorities(
                 .filter(label -> !shared.apart().containsKey(self)
                         && (shared.owners().containsKey(self) || label.isOfTheSame(shared.route())))
                 .flatMap(label -> label.variant(scheme))
-                .map(AdvertisedRouter::priority);
+                .map(OwnerRouter::priority);
     }
 
     /**
      * Returns this node's own version of the shared route, from its containers' labels. After a router is renamed both
      * versions are known for a while, and the existing one is preferred to the removed one.
      */
-    private Optional<AdvertisedRoute> own(FleetWideRoute shared) {
+    private Optional<NodeRoute> own(FleetWideRoute shared) {
         return labels.stream()
                 .filter(label -> label.isUnderSameRule(shared.route())
                         && (shared.isClaimedBy(self) || label.isOfTheSame(shared.route())))

@@ -6,15 +6,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.routes.ForwardingRouterSettings;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
+import org.bolabaden.outrider.config.registry.routes.HopRouterSettings;
+import org.bolabaden.outrider.config.registry.routes.HopConfig;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
-import org.bolabaden.outrider.fleet.discovery.advertised.XForwardedForHopRequirements;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
+import org.bolabaden.outrider.fleet.discovery.routes.HeaderHopRequirements;
 import org.bolabaden.outrider.fleet.discovery.hops.HaproxyToLocalTraefikHop;
-import org.bolabaden.outrider.fleet.discovery.hops.HopProtocolSelector;
-import org.bolabaden.outrider.fleet.discovery.localroutes.RouteUpstreamContainer;
+import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
+import org.bolabaden.outrider.fleet.discovery.localroutes.RouteContainer;
 
 /**
  * Finds the routes whose copy on this node may share its visitors while it is busy. Pure.
@@ -25,16 +25,16 @@ import org.bolabaden.outrider.fleet.discovery.localroutes.RouteUpstreamContainer
  * @param containers this node's containers, by the keys of their routes
  */
 record SpilloverRoutes(
-        NodeSettings settings, HopProtocolSelector hops, Map<String, RouteUpstreamContainer> containers) {
+        NodeSettings settings, HopChoices hops, Map<String, RouteContainer> containers) {
 
-    /** Returns the value of {@link NodeForwardingConfig#waysBack}. */
-    Map<ServiceName, List<NodeForwardingConfig.Target>> of(
+    /** Returns the value of {@link HopConfig#waysBack}. */
+    Map<ServiceName, List<HopConfig.Target>> of(
             List<FleetWideRoute> routes, Map<ServiceName, Service> services) {
-        Map<ServiceName, List<NodeForwardingConfig.Target>> ways = new HashMap<>();
+        Map<ServiceName, List<HopConfig.Target>> ways = new HashMap<>();
         for (FleetWideRoute shared : routes) {
-            AdvertisedRoute own = shared.owners().get(hops.self());
+            NodeRoute own = shared.owners().get(hops.self());
             if (own != null && shared.owners().size() > 1 && mayShare(shared, own)) {
-                List<NodeForwardingConfig.Target> back =
+                List<HopConfig.Target> back =
                         Objects.requireNonNull(services.get(shared.name())).route().stream()
                                 .flatMap(route -> route.variants().stream())
                                 .flatMap(variant -> wayBack(own, variant).stream())
@@ -48,8 +48,8 @@ record SpilloverRoutes(
     }
 
     /** A visitor must meet the same guards at each copy, and must not get a rate limit's allowance once at each. */
-    private boolean mayShare(FleetWideRoute shared, AdvertisedRoute own) {
-        RouteUpstreamContainer container = containers.get(own.key());
+    private boolean mayShare(FleetWideRoute shared, NodeRoute own) {
+        RouteContainer container = containers.get(own.key());
         return container != null
                 && !container.remembers()
                 && !shared.copies().takesTurns()
@@ -63,11 +63,11 @@ record SpilloverRoutes(
         return !template.kind().equals(template.input());
     }
 
-    private Optional<NodeForwardingConfig.Target> wayBack(AdvertisedRoute own, ForwardingRouterSettings variant) {
+    private Optional<HopConfig.Target> wayBack(NodeRoute own, HopRouterSettings variant) {
         return own.variant(variant.scheme())
                 .filter(_ -> variant.above().isPresent() && !variant.edges().isEmpty())
-                .filter(offered -> variant.hopKind() != ForwardingRouterSettings.HopKind.HEADERS
-                        || (offered.needs().level() == XForwardedForHopRequirements.Level.NOTHING
+                .filter(offered -> variant.hopKind() != HopRouterSettings.HopKind.HEADERS
+                        || (offered.needs().level() == HeaderHopRequirements.Level.NOTHING
                                 && !offered.needs().excused()))
                 .flatMap(_ -> new HaproxyToLocalTraefikHop(hops).besideOwners(variant));
     }

@@ -3,11 +3,11 @@ package org.bolabaden.outrider.fleet.discovery.services;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
-import org.bolabaden.outrider.fleet.discovery.advertised.WildcardRouter;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
+import org.bolabaden.outrider.fleet.discovery.routes.WildcardRouter;
 import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
-import org.bolabaden.outrider.support.names.HostNameOrWildcard;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
  * A wildcard router, and which of its patterns of hosts its node shares. Finding those is costly, and each shared pattern of the fleet
@@ -17,30 +17,30 @@ import org.bolabaden.outrider.support.names.HostNameOrWildcard;
  * @param sharesAny true if the rule has a further pattern, which its node advertises
  */
 record WildcardRouterPatterns(
-        Rule rule, int priority, EntryPointScheme scheme, List<HostNameOrWildcard> unshared, boolean sharesAny) {
+        Rule rule, int priority, EntryPointScheme scheme, List<ClaimedHost> unshared, boolean sharesAny) {
 
     /** Leaves out the routers whose rule cannot be read. */
-    static List<WildcardRouterPatterns> of(NodeRouteAdvertisement node) {
+    static List<WildcardRouterPatterns> of(NodeRoutes node) {
         return node.wide().stream()
                 .flatMap(router -> router.rule().map(rule -> of(node, router, rule)).stream())
                 .toList();
     }
 
-    private static WildcardRouterPatterns of(NodeRouteAdvertisement node, WildcardRouter router, Rule rule) {
-        List<HostNameOrWildcard> all = HostPatterns.in(rule);
-        List<HostNameOrWildcard> unshared =
+    private static WildcardRouterPatterns of(NodeRoutes node, WildcardRouter router, Rule rule) {
+        List<ClaimedHost> all = HostPatterns.in(rule);
+        List<ClaimedHost> unshared =
                 all.stream().filter(one -> !isAdvertised(node, rule, one)).toList();
         return new WildcardRouterPatterns(
                 rule, router.priority(), router.scheme(), unshared, unshared.size() < all.size());
     }
 
-    private static boolean isAdvertised(NodeRouteAdvertisement node, Rule rule, HostNameOrWildcard pattern) {
+    private static boolean isAdvertised(NodeRoutes node, Rule rule, ClaimedHost pattern) {
         return node.routes().stream()
                 .anyMatch(route -> route.host().equals(pattern) && isUnder(rule, pattern, route.rule()));
     }
 
     /** Returns true if the rule, narrowed to the pattern, has that text. */
-    static boolean isUnder(Rule rule, HostNameOrWildcard pattern, String restricted) {
+    static boolean isUnder(Rule rule, ClaimedHost pattern, String restricted) {
         return HostPatterns.restricted(rule, pattern).map(Rule::text).equals(Optional.of(restricted));
     }
 }

@@ -15,18 +15,18 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices.NotReached;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
-import org.bolabaden.outrider.fleet.election.ElectionOutcome;
+import org.bolabaden.outrider.fleet.holders.HolderOutcome;
 import org.bolabaden.outrider.fleet.ownership.HostNameOwnership;
 import org.bolabaden.outrider.fleet.ownership.HostNameOwnershipRules;
-import org.bolabaden.outrider.fleet.ownership.HostOrPortClaim;
+import org.bolabaden.outrider.fleet.ownership.RouteClaim;
 import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim;
-import org.bolabaden.outrider.fleet.ownership.UndeclaredReplicaPool;
-import org.bolabaden.outrider.support.names.HostNameOrWildcard;
+import org.bolabaden.outrider.fleet.ownership.UndeclaredPool;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
  * Settles conflicts over service names and ports between pools, which are the copies of one container across the nodes.
@@ -37,24 +37,24 @@ import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 public final class ContainerConflictResolver {
     private final Registry registry;
     private final Set<String> hosts;
-    private final ElectionOutcome holdings;
+    private final HolderOutcome holdings;
     private final List<RejectedHostNameClaim> lost = new ArrayList<>();
     private final Map<Integer, String> ports = new HashMap<>();
-    private final SortedMap<String, ContainerReplicaSet> named = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    private final SortedMap<String, ContainerPool> named = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private final List<NotReached> refused = new ArrayList<>();
     private final Map<String, String> withoutPort = new HashMap<>();
 
     private final List<TcpLabelConflict> takenByServices = new ArrayList<>();
 
-    private ContainerConflictResolver(Registry registry, HostNameOwnership hostOwners, ElectionOutcome holdings) {
+    private ContainerConflictResolver(Registry registry, HostNameOwnership hostOwners, HolderOutcome holdings) {
         this.holdings = holdings;
         this.registry = registry;
         this.hosts = Stream.concat(
                         hostOwners.served().stream().flatMap(List::stream),
                         hostOwners.refused().stream().map(RejectedHostNameClaim::claim))
-                .filter(claim -> claim.source() == HostOrPortClaim.Source.TRAEFIK)
-                .map(HostOrPortClaim::host)
-                .map(HostNameOrWildcard::text)
+                .filter(claim -> claim.source() == RouteClaim.Source.TRAEFIK)
+                .map(RouteClaim::host)
+                .map(ClaimedHost::text)
                 .collect(Collectors.toSet());
         registry.services()
                 .values()
@@ -71,29 +71,29 @@ public final class ContainerConflictResolver {
             Registry registry,
             Map<NodeName, List<PublishedPortService>> offers,
             HostNameOwnership hostOwners,
-            ElectionOutcome holdings) {
+            HolderOutcome holdings) {
         ContainerConflictResolver contest = new ContainerConflictResolver(registry, hostOwners, holdings);
         HttpLabelHostOwners owned = HttpLabelHostOwners.of(offers, hostOwners);
         contest.lost.addAll(owned.contested());
         contest.refused.addAll(owned.refused());
-        List<ContainerReplicaSet> pools = contest.admitted(owned.offers());
+        List<ContainerPool> pools = contest.admitted(owned.offers());
         // Name the HTTP services first: their name is their host name, while a TCP service can be renamed in a
         // conflict.
         pools.stream()
                 .filter(pool -> pools.stream().noneMatch(pool::hasMovedTo))
                 .sorted(Comparator.comparing(
-                                (ContainerReplicaSet pool) -> pool.offer().section() == ServicesYamlSection.TCP)
+                                (ContainerPool pool) -> pool.offer().section() == RegistrySection.TCP)
                         .thenComparing(pool -> contest.formerName(pool.offer()).isEmpty()))
                 .forEach(contest::enter);
         return contest;
     }
 
     /** Refuses the containers that the holders keep out, and returns the pools of the others. */
-    private List<ContainerReplicaSet> admitted(Map<NodeName, List<PublishedPortService>> offers) {
-        List<ContainerReplicaSet> pools = new ArrayList<>(ContainerReplicaSet.of(those(offers, Optional::isEmpty)));
+    private List<ContainerPool> admitted(Map<NodeName, List<PublishedPortService>> offers) {
+        List<ContainerPool> pools = new ArrayList<>(ContainerPool.of(those(offers, Optional::isEmpty)));
         Map<NodeName, List<PublishedPortService>> out = those(offers, Optional::isPresent);
-        for (ContainerReplicaSet pool : ContainerReplicaSet.of(out)) {
-            ElectionOutcome.Refused why =
+        for (ContainerPool pool : ContainerPool.of(out)) {
+            HolderOutcome.Refused why =
                     pool.members().getFirst().refusal(holdings).orElseThrow();
             if (!why.secondCopy()) {
                 refuse(pool, why.reason());
@@ -109,15 +109,15 @@ public final class ContainerConflictResolver {
     }
 
     private Map<NodeName, List<PublishedPortService>> those(
-            Map<NodeName, List<PublishedPortService>> offers, Predicate<Optional<ElectionOutcome.Refused>> wanted) {
+            Map<NodeName, List<PublishedPortService>> offers, Predicate<Optional<HolderOutcome.Refused>> wanted) {
         Map<NodeName, List<PublishedPortService>> some = new TreeMap<>(offers);
         some.replaceAll((node, all) -> all.stream()
-                .filter(offer -> wanted.test(new ContainerReplicaSet.Member(node, offer).refusal(holdings)))
+                .filter(offer -> wanted.test(new ContainerPool.Member(node, offer).refusal(holdings)))
                 .toList());
         return some;
     }
 
-    boolean admits(ContainerReplicaSet.Member member) {
+    boolean admits(ContainerPool.Member member) {
         return member.refusal(holdings).isEmpty();
     }
 
@@ -127,10 +127,10 @@ public final class ContainerConflictResolver {
     }
 
     /** Returns the groups of containers that become services, by service name: HTTP before TCP, each sorted by name. */
-    Map<ServiceName, ContainerReplicaSet> served() {
-        Map<ServiceName, ContainerReplicaSet> served = new LinkedHashMap<>();
+    Map<ServiceName, ContainerPool> served() {
+        Map<ServiceName, ContainerPool> served = new LinkedHashMap<>();
         named.entrySet().stream()
-                .sorted(Comparator.comparing(one -> one.getValue().offer().section() == ServicesYamlSection.TCP))
+                .sorted(Comparator.comparing(one -> one.getValue().offer().section() == RegistrySection.TCP))
                 .forEach(one -> served.put(new ServiceName(one.getKey()), one.getValue()));
         return served;
     }
@@ -162,14 +162,14 @@ public final class ContainerConflictResolver {
     }
 
     /** Returns the services whose copies on several nodes share the clients, although no label asks for that. */
-    public List<UndeclaredReplicaPool> unaskedPools() {
+    public List<UndeclaredPool> unaskedPools() {
         return named.entrySet().stream()
                 .filter(one -> one.getValue().runs() && !one.getValue().copies().isSaid())
-                .map(one -> new UndeclaredReplicaPool(
+                .map(one -> new UndeclaredPool(
                         new ServiceName(one.getKey()),
                         one.getKey(),
                         one.getValue().nodes(),
-                        UndeclaredReplicaPool.Labels.OF_OUTRIDER))
+                        UndeclaredPool.Labels.OF_OUTRIDER))
                 .filter(pool -> pool.nodes().size() > 1)
                 .toList();
     }
@@ -179,9 +179,9 @@ public final class ContainerConflictResolver {
         return Set.copyOf(named.keySet());
     }
 
-    private void enter(ContainerReplicaSet pool) {
+    private void enter(ContainerPool pool) {
         PublishedPortService offer = pool.offer();
-        if (offer.section() == ServicesYamlSection.HTTP) {
+        if (offer.section() == RegistrySection.HTTP) {
             if (!isWritten(offer.name())) {
                 named.put(offer.name(), pool);
             }
@@ -211,7 +211,7 @@ public final class ContainerConflictResolver {
 
     private Optional<String> formerName(PublishedPortService offer) {
         return holdings.at(offer.place())
-                .map(ElectionOutcome.Holding::service)
+                .map(HolderOutcome.Holding::service)
                 .filter(name -> possibleNames(offer).anyMatch(name::equals));
     }
 
@@ -228,12 +228,12 @@ public final class ContainerConflictResolver {
         return registry.services().values().stream().anyMatch(service -> service.isCalled(name));
     }
 
-    private void list(ContainerReplicaSet pool, String reason) {
+    private void list(ContainerPool pool, String reason) {
         pool.members().forEach(member -> withoutPort.put(member.key(), reason));
         refused.add(new NotReached(pool.description(), "port " + pool.offer().port(), reason));
     }
 
-    private void refuse(ContainerReplicaSet pool, String reason) {
+    private void refuse(ContainerPool pool, String reason) {
         list(pool, reason);
         if (pool.runs()) {
             takenByServices.add(new TcpLabelConflict.ByService(

@@ -7,12 +7,12 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.ElectedActiveReplica;
+import org.bolabaden.outrider.config.registry.ServiceTurn;
 import org.bolabaden.outrider.config.registry.Node;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
-import org.bolabaden.outrider.config.registry.UpstreamTls;
+import org.bolabaden.outrider.config.registry.RegistrySection;
+import org.bolabaden.outrider.config.registry.BackendTls;
 import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.checks.HttpStatusRanges;
 import org.bolabaden.outrider.config.registry.checks.HttpVersion;
@@ -53,7 +53,7 @@ public record ContainerServiceRegistrar(
                 : registry.with(all, Integer.toHexString(mark.toString().hashCode()));
     }
 
-    private Service service(ServiceName name, ContainerReplicaSet pool, ContainerConflictResolver contest) {
+    private Service service(ServiceName name, ContainerPool pool, ContainerConflictResolver contest) {
         PublishedPortService first = pool.offer();
         List<Backend> backends = pool.inOrderOfTurns().stream()
                 .filter(member -> contest.admits(member) && isThere(member, pool))
@@ -70,7 +70,7 @@ public record ContainerServiceRegistrar(
         if (backends.isEmpty()) {
             service = service.with(
                     pool.copies(),
-                    Optional.of(ElectedActiveReplica.none("none of its containers is running")),
+                    Optional.of(ServiceTurn.none("none of its containers is running")),
                     backends);
         }
         return bound
@@ -81,15 +81,15 @@ public record ContainerServiceRegistrar(
     }
 
     /** A client may reach any copy that is not refused, so the port is public only if all of those say so. */
-    private static boolean isPublic(ContainerReplicaSet pool, ContainerConflictResolver contest) {
-        List<ContainerReplicaSet.Member> admitted =
+    private static boolean isPublic(ContainerPool pool, ContainerConflictResolver contest) {
+        List<ContainerPool.Member> admitted =
                 pool.members().stream().filter(contest::admits).toList();
         return !admitted.isEmpty()
                 && admitted.stream().allMatch(member -> member.offer().publicPort());
     }
 
     /** A container that is gone has no backend, since any other program may listen at its address by now. */
-    private boolean isThere(ContainerReplicaSet.Member member, ContainerReplicaSet pool) {
+    private boolean isThere(ContainerPool.Member member, ContainerPool pool) {
         return pool.runs()
                 || (stopping.contains(member.key())
                         && pool.members().stream()
@@ -98,7 +98,7 @@ public record ContainerServiceRegistrar(
                                 .anyMatch(member::equals));
     }
 
-    private Backend backend(ServiceName service, ContainerReplicaSet.Member member) {
+    private Backend backend(ServiceName service, ContainerPool.Member member) {
         String host = member.node().value();
         int port = member.offer().published();
         String address = Optional.ofNullable(nodes.get(member.node()))
@@ -111,12 +111,12 @@ public record ContainerServiceRegistrar(
                 member.node().equals(self),
                 Weight.DEFAULT,
                 Optional.empty(),
-                UpstreamTls.DEFAULT,
+                BackendTls.DEFAULT,
                 check(member.offer().section(), registry.discovery().schedule()));
     }
 
     /** Returns the check of a container at its published port. */
-    public static HealthCheckDefinition check(ServicesYamlSection section, HealthCheckDefinition.Schedule schedule) {
+    public static HealthCheckDefinition check(RegistrySection section, HealthCheckDefinition.Schedule schedule) {
         return switch (section) {
             case TCP -> new HealthCheckDefinition.Tcp(schedule);
             case HTTP ->

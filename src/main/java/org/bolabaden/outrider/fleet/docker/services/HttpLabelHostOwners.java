@@ -5,13 +5,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices.NotReached;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.fleet.ownership.HostNameOwnership;
 import org.bolabaden.outrider.fleet.ownership.HostNameOwnershipRules;
-import org.bolabaden.outrider.fleet.ownership.HostOrPortClaim;
+import org.bolabaden.outrider.fleet.ownership.RouteClaim;
 import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim;
 
 /**
@@ -35,7 +35,7 @@ public record HttpLabelHostOwners(
                 .collect(Collectors.toSet());
         Map<NodeName, List<PublishedPortService>> owned = new TreeMap<>(offers);
         owned.replaceAll((node, services) -> services.stream()
-                .filter(offer -> offer.section() != ServicesYamlSection.HTTP
+                .filter(offer -> offer.section() != RegistrySection.HTTP
                         || served.contains(List.of(node, offer.key(), offer.since(), offer.gone())))
                 .toList());
         return new HttpLabelHostOwners(
@@ -51,10 +51,10 @@ public record HttpLabelHostOwners(
     }
 
     private static boolean isBetweenKinds(RejectedHostNameClaim refusal) {
-        HostOrPortClaim.Source loser = refusal.claim().source();
+        RouteClaim.Source loser = refusal.claim().source();
         return switch (refusal.kind()) {
             case CONTESTED -> refusal.holder().orElseThrow().source() != loser;
-            case GUARDED -> loser == HostOrPortClaim.Source.OUTRIDER;
+            case GUARDED -> loser == RouteClaim.Source.OUTRIDER;
             case WRITTEN, NOT_LISTED, NODE_NAME, REPLACED, SECOND_COPY -> false;
         };
     }
@@ -64,7 +64,7 @@ public record HttpLabelHostOwners(
         List<RejectedHostNameClaim> contested = contested();
         return refusals.stream()
                 .filter(refusal -> contested.contains(refusal)
-                        || (refusal.claim().source() == HostOrPortClaim.Source.OUTRIDER
+                        || (refusal.claim().source() == RouteClaim.Source.OUTRIDER
                                 && refusal.kind() != RejectedHostNameClaim.Kind.WRITTEN))
                 .map(refusal -> new NotReached(
                         refusal.claim().description(), refusal.claim().host().text(), refusal.reason()))

@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
-import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
+import org.bolabaden.outrider.config.registry.RegistrySection;
+import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.support.files.UnknownJsonKeys;
 
@@ -60,9 +60,9 @@ public final class PublishedServicesJson {
     private static Optional<PublishedPortService> service(JsonNode one) {
         try {
             return Optional.of(new PublishedPortService(
-                            one.path("section").asText().equals(ServicesYamlSection.HTTP.key())
-                                    ? ServicesYamlSection.HTTP
-                                    : ServicesYamlSection.TCP,
+                            one.path("section").asText().equals(RegistrySection.HTTP.key())
+                                    ? RegistrySection.HTTP
+                                    : RegistrySection.TCP,
                             one.path("name").asText(),
                             one.path("port").asInt(),
                             one.path("published").asInt(),
@@ -71,7 +71,7 @@ public final class PublishedServicesJson {
                                     : Optional.empty(),
                             Optional.ofNullable(one.path("project").textValue()),
                             one.has("since") ? Instant.parse(one.path("since").asText()) : Instant.EPOCH,
-                            ReplicaTrafficPolicy.reported(one.path("copies").asText()),
+                            CopyPolicy.reported(one.path("copies").asText()),
                             one.path("public").booleanValue(),
                             UnknownJsonKeys.beyond(one, KEYS)))
                     .filter(PublishedPortService::canBe);

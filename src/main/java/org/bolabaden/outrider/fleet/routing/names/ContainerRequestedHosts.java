@@ -10,11 +10,11 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
-import org.bolabaden.outrider.fleet.discovery.hops.HopProtocolSelector;
-import org.bolabaden.outrider.fleet.discovery.passthrough.SniName;
-import org.bolabaden.outrider.fleet.discovery.passthrough.SniRouteStatus;
-import org.bolabaden.outrider.fleet.ownership.HostOrPortClaim;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
+import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughName;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughStatus;
+import org.bolabaden.outrider.fleet.ownership.RouteClaim;
 import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim;
 import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
 import org.bolabaden.outrider.fleet.routing.services.HostNameOwners;
@@ -25,36 +25,36 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 /** Lists the names and ports that containers ask for, on all nodes, with what the decision has refused. Pure. */
 public final class ContainerRequestedHosts {
 
-    private final HopProtocolSelector fleet;
+    private final HopChoices fleet;
     private final ServicesFromOutriderLabels labelled;
     private final Map<String, List<RejectedHostNameClaim>> refusedByHost;
-    private final Map<SniName, SniRouteStatus> passed;
+    private final Map<PassthroughName, PassthroughStatus> passed;
 
     public ContainerRequestedHosts(
-            HopProtocolSelector fleet,
+            HopChoices fleet,
             HostNameOwners owners,
             ServicesFromOutriderLabels labelled,
-            List<SniRouteStatus> passed) {
+            List<PassthroughStatus> passed) {
         this.fleet = fleet;
         this.labelled = labelled;
         this.refusedByHost = owners.ownership().refused().stream()
                 .collect(Collectors.groupingBy(refusal -> refusal.claim().host().text()));
-        this.passed = passed.stream().collect(Collectors.toMap(SniRouteStatus::name, name -> name));
+        this.passed = passed.stream().collect(Collectors.toMap(PassthroughStatus::name, name -> name));
     }
 
     static int port(EntryPointScheme scheme) {
-        return scheme == EntryPointScheme.HTTPS ? RequestedHostsAndPorts.HTTPS : RequestedHostsAndPorts.HTTP;
+        return scheme == EntryPointScheme.HTTPS ? RequestedNames.HTTPS : RequestedNames.HTTP;
     }
 
     /**
-     * Returns the rows for the {@link RequestedHostsAndPorts}.
+     * Returns the rows for the {@link RequestedNames}.
      *
      * @param traefik this node's Traefik; until it was read, the offers that an earlier process saved stand for it
      */
-    public Stream<RequestedHostOrPort> all(FleetRouteClaims claims, Optional<TraefikConfig> traefik) {
+    public Stream<RequestedName> all(FleetRouteClaims claims, Optional<TraefikConfig> traefik) {
         NodeName self = fleet.self();
         TraefikEntryPointNames visitors =
-                fleet.own().map(NodeRouteAdvertisement::entryPoints).orElse(TraefikEntryPointNames.UNKNOWN);
+                fleet.own().map(NodeRoutes::entryPoints).orElse(TraefikEntryPointNames.UNKNOWN);
         return Stream.of(
                         traefik.stream()
                                 .flatMap(config ->
@@ -63,7 +63,7 @@ public final class ContainerRequestedHosts {
                                 .filter(node ->
                                         traefik.isEmpty() || !node.getKey().equals(self))
                                 .flatMap(node -> ofTraefik(node.getKey(), node.getValue(), claims)),
-                        rows(claims, claim -> claim.source() == HostOrPortClaim.Source.OUTRIDER))
+                        rows(claims, claim -> claim.source() == RouteClaim.Source.OUTRIDER))
                 .flatMap(Function.identity());
     }
 
@@ -84,21 +84,21 @@ public final class ContainerRequestedHosts {
                 .findFirst();
     }
 
-    private Stream<RequestedHostOrPort> ofTraefik(
-            NodeName node, NodeRouteAdvertisement offers, FleetRouteClaims claims) {
-        Stream<RequestedHostOrPort> home = offers.home().stream()
+    private Stream<RequestedName> ofTraefik(
+            NodeName node, NodeRoutes offers, FleetRouteClaims claims) {
+        Stream<RequestedName> home = offers.home().stream()
                 .flatMap(router -> router.schemes().stream()
-                        .map(scheme -> new RequestedHostOrPort(
+                        .map(scheme -> new RequestedName(
                                 router.host().text(),
                                 port(scheme),
-                                RequestedHostOrPort.Source.HTTP_ROUTER,
+                                RequestedName.Source.HTTP_ROUTER,
                                 Optional.of(node),
                                 "for " + router.host(),
                                 Optional.of(atHome(node)))));
         return Stream.of(
                         rows(
                                 claims,
-                                claim -> claim.node().equals(node) && claim.source() == HostOrPortClaim.Source.TRAEFIK),
+                                claim -> claim.node().equals(node) && claim.source() == RouteClaim.Source.TRAEFIK),
                         home,
                         rows(claims, claim -> claim.node().equals(node) && claim.isPassed()))
                 .flatMap(Function.identity());
@@ -109,41 +109,41 @@ public final class ContainerRequestedHosts {
                 + node + " says why";
     }
 
-    private Stream<RequestedHostOrPort> rows(FleetRouteClaims claims, Predicate<HostOrPortClaim> wanted) {
-        return claims.all().stream().filter(wanted.and(HostOrPortClaim::runs)).flatMap(this::rows);
+    private Stream<RequestedName> rows(FleetRouteClaims claims, Predicate<RouteClaim> wanted) {
+        return claims.all().stream().filter(wanted.and(RouteClaim::runs)).flatMap(this::rows);
     }
 
-    private Stream<RequestedHostOrPort> rows(HostOrPortClaim claim) {
-        RequestedHostOrPort.Source source =
+    private Stream<RequestedName> rows(RouteClaim claim) {
+        RequestedName.Source source =
                 switch (claim.source()) {
-                    case TRAEFIK, CLIENT_CERTIFICATE -> RequestedHostOrPort.Source.HTTP_ROUTER;
-                    case TCP_ROUTER -> RequestedHostOrPort.Source.TCP_ROUTER;
-                    case OUTRIDER -> RequestedHostOrPort.Source.OWN_LABEL;
+                    case TRAEFIK, CLIENT_CERTIFICATE -> RequestedName.Source.HTTP_ROUTER;
+                    case TCP_ROUTER -> RequestedName.Source.TCP_ROUTER;
+                    case OUTRIDER -> RequestedName.Source.OWN_LABEL;
                 };
         String asker = claim.asker().name();
         Optional<String> refusal = refusal(claim);
         return ports(claim)
-                .map(port -> new RequestedHostOrPort(
+                .map(port -> new RequestedName(
                         claim.host().text(), port, source, Optional.of(claim.node()), asker, refusal));
     }
 
     /** Returns the ports at which the claim's clients arrive. */
-    static Stream<Integer> ports(HostOrPortClaim claim) {
-        if (claim.source() == HostOrPortClaim.Source.TRAEFIK) {
+    static Stream<Integer> ports(RouteClaim claim) {
+        if (claim.source() == RouteClaim.Source.TRAEFIK) {
             return claim.requests().priorities().keySet().stream().map(ContainerRequestedHosts::port);
         }
         return claim.port() > 0
                 ? Stream.of(claim.port())
-                : Stream.of(RequestedHostsAndPorts.HTTP, RequestedHostsAndPorts.HTTPS);
+                : Stream.of(RequestedNames.HTTP, RequestedNames.HTTPS);
     }
 
-    private Optional<String> refusal(HostOrPortClaim claim) {
-        if (claim.sharing() == HostOrPortClaim.Sharing.LOCAL_ONLY) {
+    private Optional<String> refusal(RouteClaim claim) {
+        if (claim.sharing() == RouteClaim.Sharing.LOCAL_ONLY) {
             return Optional.of(atHome(claim.node()));
         }
         if (claim.isPassed()) {
-            return Optional.ofNullable(passed.get(SniName.ofClaim(claim)))
-                    .map(SniRouteStatus::reason)
+            return Optional.ofNullable(passed.get(PassthroughName.ofClaim(claim)))
+                    .map(PassthroughStatus::reason)
                     .filter(reason -> !reason.isEmpty());
         }
         return claim.hasHost()

@@ -24,11 +24,11 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 record RouterRequestedHosts(NodeName self, TraefikConfig traefik, TraefikEntryPointNames visitors) {
 
     /**
-     * Returns the rows for the {@link RequestedHostsAndPorts}.
+     * Returns the rows for the {@link RequestedNames}.
      *
      * @param refusals gives Outrider's reason for refusing a router its host
      */
-    Stream<RequestedHostOrPort> all(BiFunction<Router, String, Optional<String>> refusals) {
+    Stream<RequestedName> all(BiFunction<Router, String, Optional<String>> refusals) {
         Stream<Router> routers =
                 Stream.concat(traefik.http().routers().values().stream(), traefik.tcp().routers().values().stream());
         return Stream.concat(
@@ -41,15 +41,15 @@ record RouterRequestedHosts(NodeName self, TraefikConfig traefik, TraefikEntryPo
                                 Optional.empty())));
     }
 
-    private Stream<RequestedHostOrPort> of(Router router, BiFunction<Router, String, Optional<String>> refusals) {
+    private Stream<RequestedName> of(Router router, BiFunction<Router, String, Optional<String>> refusals) {
         Optional<String> error = router.refusal().map(why -> "Traefik refuses it: " + why);
         Set<String> named = Rule.readOrGuess(router.ruleText()).hosts();
-        RequestedHostOrPort.Source source = router.protocol() == Protocol.HTTP
-                ? RequestedHostOrPort.Source.HTTP_ROUTER
-                : RequestedHostOrPort.Source.TCP_ROUTER;
-        Stream<RequestedHostOrPort> hosts = (named.isEmpty() ? Stream.of("") : named.stream())
+        RequestedName.Source source = router.protocol() == Protocol.HTTP
+                ? RequestedName.Source.HTTP_ROUTER
+                : RequestedName.Source.TCP_ROUTER;
+        Stream<RequestedName> hosts = (named.isEmpty() ? Stream.of("") : named.stream())
                 .flatMap(host -> ports(router)
-                        .map(port -> new RequestedHostOrPort(
+                        .map(port -> new RequestedName(
                                 host,
                                 port,
                                 source,
@@ -59,7 +59,7 @@ record RouterRequestedHosts(NodeName self, TraefikConfig traefik, TraefikEntryPo
         return Stream.concat(hosts, domains(router.definition().at("tls"), ports(router), router.shortName(), error));
     }
 
-    private Stream<RequestedHostOrPort> domains(
+    private Stream<RequestedName> domains(
             TraefikConfigTree tls, Stream<Integer> ports, String asker, Optional<String> refusal) {
         List<String> names = tls.at("domains").items().stream()
                 .flatMap(domain ->
@@ -68,8 +68,8 @@ record RouterRequestedHosts(NodeName self, TraefikConfig traefik, TraefikEntryPo
                 .map(name -> name.toLowerCase(Locale.ROOT))
                 .toList();
         return ports.flatMap(port -> names.stream()
-                .map(name -> new RequestedHostOrPort(
-                        name, port, RequestedHostOrPort.Source.TLS_DOMAINS, Optional.of(self), asker, refusal)));
+                .map(name -> new RequestedName(
+                        name, port, RequestedName.Source.TLS_DOMAINS, Optional.of(self), asker, refusal)));
     }
 
     private Stream<Integer> ports(Router router) {

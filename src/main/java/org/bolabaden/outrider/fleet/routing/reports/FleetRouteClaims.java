@@ -8,42 +8,42 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
+import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
-import org.bolabaden.outrider.fleet.discovery.passthrough.AdvertisedSniRoute;
-import org.bolabaden.outrider.fleet.discovery.passthrough.SniName;
-import org.bolabaden.outrider.fleet.discovery.passthrough.SniNameReservation;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRoute;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughName;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughReservation;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
-import org.bolabaden.outrider.fleet.missing.MissingServiceNotice;
-import org.bolabaden.outrider.fleet.missing.StoredRouteClaimKey;
-import org.bolabaden.outrider.fleet.ownership.HostOrPortClaim;
-import org.bolabaden.outrider.fleet.ownership.HostOrPortClaim.Asker;
-import org.bolabaden.outrider.fleet.ownership.HostOrPortClaim.Guard;
-import org.bolabaden.outrider.fleet.ownership.HostOrPortClaim.Requests;
-import org.bolabaden.outrider.fleet.ownership.HostOrPortClaim.Sharing;
-import org.bolabaden.outrider.fleet.ownership.HostOrPortClaim.Source;
+import org.bolabaden.outrider.fleet.gone.GoneNote;
+import org.bolabaden.outrider.fleet.gone.RouteClaimKey;
+import org.bolabaden.outrider.fleet.ownership.RouteClaim;
+import org.bolabaden.outrider.fleet.ownership.RouteClaim.Asker;
+import org.bolabaden.outrider.fleet.ownership.RouteClaim.Guard;
+import org.bolabaden.outrider.fleet.ownership.RouteClaim.Requests;
+import org.bolabaden.outrider.fleet.ownership.RouteClaim.Sharing;
+import org.bolabaden.outrider.fleet.ownership.RouteClaim.Source;
 import org.bolabaden.outrider.fleet.ownership.StoppedContainerClaimRetention;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.RuleHostCoverage;
-import org.bolabaden.outrider.support.names.HostNameOrWildcard;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one place where routes, passed names and containers with Outrider's labels become {@link HostOrPortClaim}s. Pure.
+ * The one place where routes, passed names and containers with Outrider's labels become {@link RouteClaim}s. Pure.
  *
  * @param all the stopped ones included: node by node those of Traefik, and then those of Outrider's labels
  * @param routes the route behind each claim of an HTTP router
  */
-public record FleetRouteClaims(List<HostOrPortClaim> all, Map<HostOrPortClaim, AdvertisedRoute> routes) {
+public record FleetRouteClaims(List<RouteClaim> all, Map<RouteClaim, NodeRoute> routes) {
 
     public static FleetRouteClaims of(
-            Map<NodeName, NodeRouteAdvertisement> traefik, Map<NodeName, List<PublishedPortService>> containers) {
-        List<HostOrPortClaim> all = new ArrayList<>();
-        Map<HostOrPortClaim, AdvertisedRoute> routes = new LinkedHashMap<>();
+            Map<NodeName, NodeRoutes> traefik, Map<NodeName, List<PublishedPortService>> containers) {
+        List<RouteClaim> all = new ArrayList<>();
+        Map<RouteClaim, NodeRoute> routes = new LinkedHashMap<>();
         traefik.forEach((node, offers) -> {
-            for (AdvertisedRoute route : offers.routes()) {
+            for (NodeRoute route : offers.routes()) {
                 all.add(ofRoute(node, route));
                 routes.putIfAbsent(all.getLast(), route);
             }
@@ -56,7 +56,7 @@ public record FleetRouteClaims(List<HostOrPortClaim> all, Map<HostOrPortClaim, A
 
     /** Returns the claims of one node. */
     public static FleetRouteClaims of(
-            NodeName node, Optional<NodeRouteAdvertisement> traefik, List<PublishedPortService> containers) {
+            NodeName node, Optional<NodeRoutes> traefik, List<PublishedPortService> containers) {
         return of(traefik.map(offers -> Map.of(node, offers)).orElse(Map.of()), Map.of(node, containers));
     }
 
@@ -69,16 +69,16 @@ public record FleetRouteClaims(List<HostOrPortClaim> all, Map<HostOrPortClaim, A
                 .count();
     }
 
-    public Optional<AdvertisedRoute> route(HostOrPortClaim claim) {
+    public Optional<NodeRoute> route(RouteClaim claim) {
         return Optional.ofNullable(routes.get(claim));
     }
 
-    private static HostOrPortClaim ofRoute(NodeName node, AdvertisedRoute route) {
+    private static RouteClaim ofRoute(NodeName node, NodeRoute route) {
         Map<EntryPointScheme, Integer> priorities = new EnumMap<>(EntryPointScheme.class);
         route.variants().forEach((scheme, variant) -> priorities.put(scheme, variant.priority()));
         String host = route.host().text();
         boolean all = route.whole() || Rule.asWritten(route.rule()).reach(host) == RuleHostCoverage.ALL;
-        return new HostOrPortClaim(
+        return new RouteClaim(
                 route.host(),
                 0,
                 node,
@@ -92,9 +92,9 @@ public record FleetRouteClaims(List<HostOrPortClaim> all, Map<HostOrPortClaim, A
                 route.gone());
     }
 
-    private static HostOrPortClaim ofLabel(NodeName node, PublishedPortService container) {
-        return new HostOrPortClaim(
-                new HostNameOrWildcard(container.place().host()),
+    private static RouteClaim ofLabel(NodeName node, PublishedPortService container) {
+        return new RouteClaim(
+                new ClaimedHost(container.place().host()),
                 container.port(),
                 node,
                 container.key(),
@@ -107,39 +107,39 @@ public record FleetRouteClaims(List<HostOrPortClaim> all, Map<HostOrPortClaim, A
                 container.gone());
     }
 
-    private static HostOrPortClaim ofPassed(NodeName node, AdvertisedSniRoute name) {
-        Sharing unshared = name.standing() == AdvertisedSniRoute.Standing.OWN ? Sharing.LOCAL_ONLY : Sharing.CLOSED;
+    private static RouteClaim ofPassed(NodeName node, PassthroughRoute name) {
+        Sharing unshared = name.standing() == PassthroughRoute.Standing.OWN ? Sharing.LOCAL_ONLY : Sharing.CLOSED;
         Guard guard = name.isGuarded() ? Guard.OF_CONNECTIONS : Guard.NONE;
         return new Passed(node, name.name(), name.kind(), name.router(), name.priority())
                 .claim(guard, name.copies(), name.isShared() ? Sharing.SHARED : unshared, name.since(), null);
     }
 
-    private static HostOrPortClaim ofStopped(NodeName node, SniNameReservation name) {
+    private static RouteClaim ofStopped(NodeName node, PassthroughReservation name) {
         return new Passed(node, name.name(), name.kind(), "", name.priority())
-                .claim(Guard.OF_CONNECTIONS, ReplicaTrafficPolicy.UNSAID, Sharing.CLOSED, name.since(), name.gone());
+                .claim(Guard.OF_CONNECTIONS, CopyPolicy.UNSAID, Sharing.CLOSED, name.since(), name.gone());
     }
 
     /** Returns the claim of a passed name whose router has gone. It has left its node's offers, and only the ledger has it. */
-    public HostOrPortClaim ofMissing(NodeName node, MissingServiceNotice missing) {
-        StoredRouteClaimKey name = missing.name();
+    public RouteClaim ofMissing(NodeName node, GoneNote missing) {
+        RouteClaimKey name = missing.name();
         String id = name.id();
         Instant since = all.stream()
                 .filter(one ->
                         !one.runs() && one.node().equals(node) && one.id().equals(id))
-                .map(HostOrPortClaim::since)
+                .map(RouteClaim::since)
                 .findFirst()
                 .orElse(missing.since());
-        return new Passed(node, new SniName(name.host(), name.port()), AdvertisedSniRoute.Kind.TCP, name.asker(), 0)
-                .claim(Guard.NONE, ReplicaTrafficPolicy.UNSAID, Sharing.SHARED, since, missing.since());
+        return new Passed(node, new PassthroughName(name.host(), name.port()), PassthroughRoute.Kind.TCP, name.asker(), 0)
+                .claim(Guard.NONE, CopyPolicy.UNSAID, Sharing.SHARED, since, missing.since());
     }
 
-    private record Passed(NodeName node, SniName name, AdvertisedSniRoute.Kind kind, String router, int priority) {
+    private record Passed(NodeName node, PassthroughName name, PassthroughRoute.Kind kind, String router, int priority) {
 
-        HostOrPortClaim claim(
-                Guard guard, ReplicaTrafficPolicy copies, Sharing sharing, Instant since, @Nullable Instant gone) {
-            Source source = kind == AdvertisedSniRoute.Kind.TCP ? Source.TCP_ROUTER : Source.CLIENT_CERTIFICATE;
-            return new HostOrPortClaim(
-                    new HostNameOrWildcard(name.host()),
+        RouteClaim claim(
+                Guard guard, CopyPolicy copies, Sharing sharing, Instant since, @Nullable Instant gone) {
+            Source source = kind == PassthroughRoute.Kind.TCP ? Source.TCP_ROUTER : Source.CLIENT_CERTIFICATE;
+            return new RouteClaim(
+                    new ClaimedHost(name.host()),
                     name.port(),
                     node,
                     name.toString(),

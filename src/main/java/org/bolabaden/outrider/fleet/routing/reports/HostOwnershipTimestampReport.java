@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.advertised.HostNameOwnershipTimestamp;
-import org.bolabaden.outrider.fleet.election.HostClaimPrecedence;
+import org.bolabaden.outrider.fleet.discovery.routes.HostNameOwnershipTimestamp;
+import org.bolabaden.outrider.fleet.holders.ClaimRank;
 
 /**
- * The part of a node's report by which a release without {@link HostClaimPrecedence}s keeps the order of rivals when a node loses its state.
+ * The part of a node's report by which a release without {@link ClaimRank}s keeps the order of rivals when a node loses its state.
  *
  * @param begun when the node began without state; it says so for ten minutes
  * @param remembered the ages that it remembers for its peers
@@ -25,7 +25,7 @@ public record HostOwnershipTimestampReport(Optional<Instant> begun, List<HostNam
     }
 
     public static HostOwnershipTimestampReport of(
-            Optional<Instant> begun, List<HostClaimPrecedence> ranks, NodeName self) {
+            Optional<Instant> begun, List<ClaimRank> ranks, NodeName self) {
         return new HostOwnershipTimestampReport(
                 begun,
                 ranks.stream()
@@ -35,9 +35,9 @@ public record HostOwnershipTimestampReport(Optional<Instant> begun, List<HostNam
                         .toList());
     }
 
-    public Stream<HostClaimPrecedence> ranksOf(NodeName node) {
+    public Stream<ClaimRank> ranksOf(NodeName node) {
         return remembered.stream()
                 .filter(age -> age.node().equals(node))
-                .map(age -> HostClaimPrecedence.first(new HostClaimPrecedence.Of(node, age.claim()), age.since()));
+                .map(age -> ClaimRank.first(new ClaimRank.Of(node, age.claim()), age.since()));
     }
 }

@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.advertised.HostNameOwnershipTimestamp;
+import org.bolabaden.outrider.fleet.discovery.routes.HostNameOwnershipTimestamp;
 import org.bolabaden.outrider.support.names.HostName;
 
 /** Writes and reads a {@link HostOwnershipTimestampReport} as JSON. An invalid entry is left out, and the others hold. */

@@ -5,10 +5,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
-import org.bolabaden.outrider.fleet.election.PeerElectionReports;
-import org.bolabaden.outrider.fleet.missing.MissingServicesReport;
+import org.bolabaden.outrider.fleet.holders.PeerHolderReports;
+import org.bolabaden.outrider.fleet.gone.GoneReport;
 
 /**
  * The last reports of the peers that were heard since this process began.
@@ -23,14 +23,14 @@ import org.bolabaden.outrider.fleet.missing.MissingServicesReport;
  * @param holders what each says about holders
  */
 public record LatestPeerReports(
-        Map<NodeName, Optional<NodeRouteAdvertisement>> offers,
+        Map<NodeName, Optional<NodeRoutes>> offers,
         Map<NodeName, List<PublishedPortService>> containers,
         Map<NodeName, HostOwnershipTimestampReport> ages,
-        Map<NodeName, MissingServicesReport> gone,
+        Map<NodeName, GoneReport> gone,
         Set<NodeName> unanswered,
         boolean removed,
         Set<String> formerNodes,
-        PeerElectionReports holders) {
+        PeerHolderReports holders) {
 
     /** The facts before any peer has answered. */
     public static final LatestPeerReports NONE =
@@ -38,12 +38,12 @@ public record LatestPeerReports(
 
     /** Creates the facts of a fleet that has removed no node. */
     public LatestPeerReports(
-            Map<NodeName, Optional<NodeRouteAdvertisement>> offers,
+            Map<NodeName, Optional<NodeRoutes>> offers,
             Map<NodeName, List<PublishedPortService>> containers,
             Map<NodeName, HostOwnershipTimestampReport> ages,
-            Map<NodeName, MissingServicesReport> gone,
+            Map<NodeName, GoneReport> gone,
             Set<NodeName> unanswered) {
-        this(offers, containers, ages, gone, unanswered, false, Set.of(), PeerElectionReports.NONE);
+        this(offers, containers, ages, gone, unanswered, false, Set.of(), PeerHolderReports.NONE);
     }
 
     /** Returns these facts with what is known of removals. */
@@ -52,7 +52,7 @@ public record LatestPeerReports(
     }
 
     /** Returns these facts with what the peers say about holders. */
-    public LatestPeerReports with(PeerElectionReports heard) {
+    public LatestPeerReports with(PeerHolderReports heard) {
         return new LatestPeerReports(offers, containers, ages, gone, unanswered, removed, formerNodes, heard);
     }
 }

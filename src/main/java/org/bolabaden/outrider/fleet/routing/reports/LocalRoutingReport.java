@@ -2,10 +2,10 @@ package org.bolabaden.outrider.fleet.routing.reports;
 
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
-import org.bolabaden.outrider.fleet.election.RouteHolderElectionReport;
-import org.bolabaden.outrider.fleet.missing.MissingServicesReport;
+import org.bolabaden.outrider.fleet.holders.HolderReport;
+import org.bolabaden.outrider.fleet.gone.GoneReport;
 
 /**
  * What this node tells its peers about the names that it has.
@@ -14,20 +14,20 @@ import org.bolabaden.outrider.fleet.missing.MissingServicesReport;
  * @param containers its containers with Outrider's own labels
  */
 public record LocalRoutingReport(
-        Optional<NodeRouteAdvertisement> offers,
+        Optional<NodeRoutes> offers,
         List<PublishedPortService> containers,
         HostOwnershipTimestampReport ages,
-        MissingServicesReport gone,
-        RouteHolderElectionReport holders) {
+        GoneReport gone,
+        HolderReport holders) {
 
     public static final LocalRoutingReport NONE =
             new LocalRoutingReport(Optional.empty(), List.of(), HostOwnershipTimestampReport.NONE);
 
     /** Creates the report of a node that knows of no gone name. */
     public LocalRoutingReport(
-            Optional<NodeRouteAdvertisement> offers,
+            Optional<NodeRoutes> offers,
             List<PublishedPortService> containers,
             HostOwnershipTimestampReport ages) {
-        this(offers, containers, ages, MissingServicesReport.NONE, RouteHolderElectionReport.EMPTY);
+        this(offers, containers, ages, GoneReport.NONE, HolderReport.EMPTY);
     }
 }

@@ -10,23 +10,23 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
+import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.election.ActiveCopyEligibility;
-import org.bolabaden.outrider.fleet.election.ApplicationCopyId;
-import org.bolabaden.outrider.fleet.election.ApplicationId;
-import org.bolabaden.outrider.fleet.election.CandidateContainerStatus;
-import org.bolabaden.outrider.fleet.election.HostClaimPrecedence;
-import org.bolabaden.outrider.fleet.election.RouteHolderElectionReport;
-import org.bolabaden.outrider.fleet.election.RouteHolderRecord;
-import org.bolabaden.outrider.fleet.ownership.PortOrHostName;
+import org.bolabaden.outrider.fleet.holders.TurnEligibility;
+import org.bolabaden.outrider.fleet.holders.ApplicationCopyId;
+import org.bolabaden.outrider.fleet.holders.ApplicationId;
+import org.bolabaden.outrider.fleet.holders.CandidateContainerStatus;
+import org.bolabaden.outrider.fleet.holders.ClaimRank;
+import org.bolabaden.outrider.fleet.holders.HolderReport;
+import org.bolabaden.outrider.fleet.holders.HolderRecord;
+import org.bolabaden.outrider.fleet.ownership.ClaimedPlace;
 import org.bolabaden.outrider.support.json.JsonRecord;
 import org.bolabaden.outrider.support.json.SkipIfInvalidRecord;
 import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 import org.bolabaden.outrider.support.observe.PrintableText;
 
-/** A {@link RouteHolderElectionReport} as JSON. An invalid entry is left out, and the others hold. Equal reports give equal text. */
+/** A {@link HolderReport} as JSON. An invalid entry is left out, and the others hold. Equal reports give equal text. */
 @RegisterForReflection(ignoreNested = false)
 public record RouteHolderElectionReportJson(
         List<HeldPlace> places,
@@ -42,13 +42,13 @@ public record RouteHolderElectionReportJson(
     private static final long HIGHEST_COUNT = 1L << 52;
 
     record PlaceJson(String kind, String host, String detail) {
-        static PlaceJson of(PortOrHostName place) {
+        static PlaceJson of(ClaimedPlace place) {
             return new PlaceJson(place.kind().word(), place.host(), place.detail());
         }
 
-        Stream<PortOrHostName> read() {
-            return LowerCaseEnum.of(PortOrHostName.Kind.values(), kind).stream()
-                    .map(known -> new PortOrHostName(known, line(host), line(detail)));
+        Stream<ClaimedPlace> read() {
+            return LowerCaseEnum.of(ClaimedPlace.Kind.values(), kind).stream()
+                    .map(known -> new ClaimedPlace(known, line(host), line(detail)));
         }
     }
 
@@ -78,7 +78,7 @@ public record RouteHolderElectionReportJson(
             String turn,
             long turns)
             implements SkipIfInvalidRecord {
-        static HeldPlace of(RouteHolderRecord one) {
+        static HeldPlace of(HolderRecord one) {
             return new HeldPlace(
                     PlaceJson.of(one.place()),
                     one.term(),
@@ -93,7 +93,7 @@ public record RouteHolderElectionReportJson(
                     one.turn().count());
         }
 
-        Stream<RouteHolderRecord> read() {
+        Stream<HolderRecord> read() {
             boolean valid = Stream.concat(
                                     Stream.of(holder.node(), turn),
                                     waiting.stream().map(CopyIdJson::node))
@@ -102,33 +102,33 @@ public record RouteHolderElectionReportJson(
             return !valid
                     ? Stream.empty()
                     : place.read()
-                            .map(known -> new RouteHolderRecord(
+                            .map(known -> new HolderRecord(
                                     known,
                                     term,
                                     revision,
                                     holder.read(),
-                                    ReplicaTrafficPolicy.reported(copies),
-                                    LowerCaseEnum.of(RouteHolderRecord.Standing.values(), standing)
-                                            .orElse(RouteHolderRecord.Standing.HOLDS),
+                                    CopyPolicy.reported(copies),
+                                    LowerCaseEnum.of(HolderRecord.Standing.values(), standing)
+                                            .orElse(HolderRecord.Standing.HOLDS),
                                     waiting.stream().map(CopyIdJson::read).collect(Collectors.toSet()),
-                                    new RouteHolderRecord.Names(line(service), line(container)),
-                                    new RouteHolderRecord.InTurn(new NodeName(turn), turns)));
+                                    new HolderRecord.Names(line(service), line(container)),
+                                    new HolderRecord.InTurn(new NodeName(turn), turns)));
         }
     }
 
     record RankJson(String node, String claim, long term, Instant since, boolean ended) implements SkipIfInvalidRecord {
-        static RankJson of(HostClaimPrecedence rank) {
+        static RankJson of(ClaimRank rank) {
             return new RankJson(
                     rank.claim().node().value(), rank.claim().id(), rank.term(), rank.since(), rank.ended());
         }
 
-        Stream<HostClaimPrecedence> read() {
+        Stream<ClaimRank> read() {
             return HostName.isValid(node)
                             && term >= 0
                             && term < HIGHEST_COUNT
                             && Math.abs(since.getEpochSecond()) < HIGHEST_COUNT
-                    ? Stream.of(new HostClaimPrecedence(
-                            new HostClaimPrecedence.Of(new NodeName(node), claim), term, since, ended))
+                    ? Stream.of(new ClaimRank(
+                            new ClaimRank.Of(new NodeName(node), claim), term, since, ended))
                     : Stream.empty();
         }
     }
@@ -152,7 +152,7 @@ public record RouteHolderElectionReportJson(
         return PrintableText.line(text, LONGEST_TEXT);
     }
 
-    public static RouteHolderElectionReportJson of(RouteHolderElectionReport report) {
+    public static RouteHolderElectionReportJson of(HolderReport report) {
         Map<String, String> addresses = new TreeMap<>();
         report.addresses().forEach((node, address) -> addresses.put(node.value(), address));
         return new RouteHolderElectionReportJson(
@@ -160,8 +160,8 @@ public record RouteHolderElectionReportJson(
                 report.ranks().stream().map(RankJson::of).toList(),
                 addresses,
                 report.states().entrySet().stream()
-                        .sorted(Map.Entry.comparingByKey(Comparator.comparing(ActiveCopyEligibility.Of::place)
-                                .thenComparing(ActiveCopyEligibility.Of::node)))
+                        .sorted(Map.Entry.comparingByKey(Comparator.comparing(TurnEligibility.Of::place)
+                                .thenComparing(TurnEligibility.Of::node)))
                         .map(one -> new CheckedCopy(
                                 PlaceJson.of(one.getKey().place()),
                                 one.getKey().node().value(),
@@ -171,24 +171,24 @@ public record RouteHolderElectionReportJson(
                 Optional.of(true).filter(_ -> report.unsure()));
     }
 
-    public RouteHolderElectionReport toReport() {
+    public HolderReport toReport() {
         Map<NodeName, String> nodes = new HashMap<>();
         addresses.forEach((node, address) -> {
             if (HostName.isValid(node)) {
                 nodes.put(new NodeName(node), address);
             }
         });
-        Map<ActiveCopyEligibility.Of, ActiveCopyEligibility> checked = new HashMap<>();
+        Map<TurnEligibility.Of, TurnEligibility> checked = new HashMap<>();
         states.stream()
                 .limit(MAX)
                 .filter(one -> HostName.isValid(one.node()))
                 .forEach(one -> one.place()
                         .read()
                         .forEach(place -> checked.put(
-                                new ActiveCopyEligibility.Of(place, new NodeName(one.node())),
-                                LowerCaseEnum.of(ActiveCopyEligibility.values(), one.state())
-                                        .orElse(ActiveCopyEligibility.DOWN))));
-        return new RouteHolderElectionReport(
+                                new TurnEligibility.Of(place, new NodeName(one.node())),
+                                LowerCaseEnum.of(TurnEligibility.values(), one.state())
+                                        .orElse(TurnEligibility.DOWN))));
+        return new HolderReport(
                 places.stream().limit(MAX).flatMap(HeldPlace::read).toList(),
                 ranks.stream().limit(MAX).flatMap(RankJson::read).toList(),
                 nodes,

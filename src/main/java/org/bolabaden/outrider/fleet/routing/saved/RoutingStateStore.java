@@ -5,13 +5,13 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.DeadNodesAndPoolsStateFile;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoutesFile;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.OwnersFile;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutesFile;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.fleet.docker.services.SavedContainersFile;
-import org.bolabaden.outrider.fleet.election.StoredRouteHolders;
-import org.bolabaden.outrider.fleet.missing.FleetMissingServiceNotices;
-import org.bolabaden.outrider.fleet.missing.MissingServicesFile;
+import org.bolabaden.outrider.fleet.holders.StoredHolders;
+import org.bolabaden.outrider.fleet.gone.GoneNotes;
+import org.bolabaden.outrider.fleet.gone.GoneFile;
 import org.bolabaden.outrider.support.files.FailureReportingStateWriter;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
@@ -27,7 +27,7 @@ public final class RoutingStateStore {
     private final FailureReportingStateWriter labels;
     private final FailureReportingStateWriter holders;
     private SavedRouting written;
-    private StoredRouteHolders writtenHolders;
+    private StoredHolders writtenHolders;
 
     /** Reads what an earlier process saved. A file that cannot be read is reported, and counts as empty. */
     public RoutingStateStore(Path stateDirectory, EventSink events) {
@@ -45,11 +45,11 @@ public final class RoutingStateStore {
         this.holders = new FailureReportingStateWriter(
                 events,
                 "after a restart, clients could reach a standby copy in place of the active one, until another node answers");
-        this.writtenHolders = RouteHoldersFile.read(stateDirectory, events);
+        this.writtenHolders = HoldersFile.read(stateDirectory, events);
         this.labels = new FailureReportingStateWriter(
                 events, "after a restart, Outrider's labels would not be known until Docker answers");
-        Map<NodeName, NodeRouteAdvertisement> lastRoutes = readRoutes(stateDirectory, events);
-        DeadNodesAndPoolsStateFile lastOwners = DeadNodesAndPoolsStateFile.read(stateDirectory);
+        Map<NodeName, NodeRoutes> lastRoutes = readRoutes(stateDirectory, events);
+        OwnersFile lastOwners = OwnersFile.read(stateDirectory);
         this.written = new SavedRouting(
                 lastRoutes,
                 readContainers(stateDirectory, events),
@@ -59,20 +59,20 @@ public final class RoutingStateStore {
                 writtenHolders);
     }
 
-    private static FleetMissingServiceNotices readGone(Path stateDirectory, EventSink events) {
+    private static GoneNotes readGone(Path stateDirectory, EventSink events) {
         try {
-            return MissingServicesFile.read(stateDirectory);
+            return GoneFile.read(stateDirectory);
         } catch (IOException unreadable) {
             events.emit(Event.warn("state_unreadable")
                     .reason(unreadable.getMessage()
                             + "; containers of this node that stopped over ten minutes ago are forgotten"));
-            return FleetMissingServiceNotices.EMPTY;
+            return GoneNotes.EMPTY;
         }
     }
 
-    private static Map<NodeName, NodeRouteAdvertisement> readRoutes(Path stateDirectory, EventSink events) {
+    private static Map<NodeName, NodeRoutes> readRoutes(Path stateDirectory, EventSink events) {
         try {
-            return AdvertisedRoutesFile.in(stateDirectory).read();
+            return NodeRoutesFile.in(stateDirectory).read();
         } catch (IOException unreadable) {
             events.emit(Event.warn("state_unreadable")
                     .reason(unreadable.getMessage() + "; services from labels are unknown until the nodes answer"));
@@ -96,9 +96,9 @@ public final class RoutingStateStore {
     }
 
     /** Writes the holders alone, if they have changed. */
-    public void save(StoredRouteHolders next) {
+    public void save(StoredHolders next) {
         if (!next.equals(writtenHolders) || holders.isBehind()) {
-            holders.write(() -> RouteHoldersFile.write(stateDirectory, next));
+            holders.write(() -> HoldersFile.write(stateDirectory, next));
         }
         writtenHolders = next;
     }
@@ -110,7 +110,7 @@ public final class RoutingStateStore {
             labels.write(() -> SavedContainerLabelsFile.write(stateDirectory, next.labels()));
         }
         if (!Objects.equals(next.routes(), written.routes()) || routes.isBehind()) {
-            routes.write(() -> AdvertisedRoutesFile.in(stateDirectory).write(next.routes()));
+            routes.write(() -> NodeRoutesFile.in(stateDirectory).write(next.routes()));
         }
         if (!Objects.equals(next.containers(), written.containers()) || containers.isBehind()) {
             containers.write(() -> next.containers().write(stateDirectory));
@@ -119,7 +119,7 @@ public final class RoutingStateStore {
             owners.write(() -> next.owners().write(stateDirectory));
         }
         if (!Objects.equals(next.gone(), written.gone()) || gone.isBehind()) {
-            gone.write(() -> MissingServicesFile.write(stateDirectory, next.gone()));
+            gone.write(() -> GoneFile.write(stateDirectory, next.gone()));
         }
         written = next;
     }

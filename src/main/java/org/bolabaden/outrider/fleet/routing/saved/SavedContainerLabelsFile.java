@@ -8,10 +8,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
-import org.bolabaden.outrider.fleet.discovery.passthrough.AdvertisedSniRoute;
-import org.bolabaden.outrider.fleet.discovery.passthrough.SniName;
+import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRoute;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughName;
 import org.bolabaden.outrider.support.files.StateFile;
 import org.bolabaden.outrider.support.json.JsonRecord;
 
@@ -25,12 +25,12 @@ final class SavedContainerLabelsFile {
 
     @RegisterForReflection
     private record Stored(Map<String, String> copies) implements JsonRecord {
-        Map<String, ReplicaTrafficPolicy> settings() {
+        Map<String, CopyPolicy> settings() {
             return copies.entrySet().stream()
                     .collect(Collectors.toMap(
                             Map.Entry::getKey,
-                            one -> ReplicaTrafficPolicy.of(one.getValue())
-                                    .orElse(ReplicaTrafficPolicy.THIS_NODE_ONLY)));
+                            one -> CopyPolicy.of(one.getValue())
+                                    .orElse(CopyPolicy.THIS_NODE_ONLY)));
         }
     }
 
@@ -40,26 +40,26 @@ final class SavedContainerLabelsFile {
      * Reads the settings. Without an intact file, as after an upgrade, each host stays at home that this node's last offers kept there
      * as a whole.
      */
-    static Map<String, ReplicaTrafficPolicy> read(Path stateDirectory, Optional<NodeRouteAdvertisement> lastOffers) {
+    static Map<String, CopyPolicy> read(Path stateDirectory, Optional<NodeRoutes> lastOffers) {
         return FILE.readIfIntact(stateDirectory.resolve(NAME), Stored::settings)
                 .orElseGet(() -> lastOffers.stream()
                         .flatMap(SavedContainerLabelsFile::keptHosts)
                         .distinct()
-                        .collect(Collectors.toMap(host -> host, _ -> ReplicaTrafficPolicy.THIS_NODE_ONLY)));
+                        .collect(Collectors.toMap(host -> host, _ -> CopyPolicy.THIS_NODE_ONLY)));
     }
 
-    private static Stream<String> keptHosts(NodeRouteAdvertisement offers) {
+    private static Stream<String> keptHosts(NodeRoutes offers) {
         return Stream.concat(
                 offers.home().stream()
                         .filter(router -> router.rule().isEmpty())
                         .map(router -> router.host().text()),
                 offers.passed().claims().stream()
-                        .filter(claim -> claim.standing() == AdvertisedSniRoute.Standing.OWN
-                                && claim.name().port() == SniName.VISITORS)
+                        .filter(claim -> claim.standing() == PassthroughRoute.Standing.OWN
+                                && claim.name().port() == PassthroughName.VISITORS)
                         .map(claim -> claim.name().host()));
     }
 
-    static void write(Path stateDirectory, Map<String, ReplicaTrafficPolicy> settings) throws IOException {
+    static void write(Path stateDirectory, Map<String, CopyPolicy> settings) throws IOException {
         Map<String, String> words = new TreeMap<>();
         settings.forEach((name, setting) -> words.put(name, setting.word()));
         FILE.write(stateDirectory.resolve(NAME), new Stored(words));

@@ -4,14 +4,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.bolabaden.outrider.config.registry.Configuration;
-import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
+import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.DeadNodesAndPoolsStateFile;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.OwnersFile;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
 import org.bolabaden.outrider.fleet.docker.services.SavedContainersFile;
-import org.bolabaden.outrider.fleet.election.StoredRouteHolders;
-import org.bolabaden.outrider.fleet.missing.FleetMissingServiceNotices;
+import org.bolabaden.outrider.fleet.holders.StoredHolders;
+import org.bolabaden.outrider.fleet.gone.GoneNotes;
 import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
 
 /**
@@ -26,25 +26,25 @@ import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
  * @param holders who holds the ports, and the names whose copies are no pool
  */
 public record SavedRouting(
-        Map<NodeName, NodeRouteAdvertisement> routes,
+        Map<NodeName, NodeRoutes> routes,
         SavedContainersFile containers,
-        DeadNodesAndPoolsStateFile owners,
-        FleetMissingServiceNotices gone,
-        Map<String, ReplicaTrafficPolicy> labels,
-        StoredRouteHolders holders) {
+        OwnersFile owners,
+        GoneNotes gone,
+        Map<String, CopyPolicy> labels,
+        StoredHolders holders) {
 
     /** The state of a node that has saved nothing. */
     public static final SavedRouting NONE = new SavedRouting(
             Map.of(),
             SavedContainersFile.NONE,
-            new DeadNodesAndPoolsStateFile(Optional.empty(), Map.of(), Map.of()),
-            FleetMissingServiceNotices.EMPTY,
+            new OwnersFile(Optional.empty(), Map.of(), Map.of()),
+            GoneNotes.EMPTY,
             Map.of(),
-            StoredRouteHolders.UNSAVED);
+            StoredHolders.UNSAVED);
 
     /** Returns the routes with this node's entry under its present name, so that they keep their age when it is renamed. */
-    public Map<NodeName, NodeRouteAdvertisement> routesFor(NodeName self) {
-        Map<NodeName, NodeRouteAdvertisement> all = new TreeMap<>(routes);
+    public Map<NodeName, NodeRoutes> routesFor(NodeName self) {
+        Map<NodeName, NodeRoutes> all = new TreeMap<>(routes);
         owners.self().map(all::remove).ifPresent(own -> all.put(self, own));
         return all;
     }
@@ -53,7 +53,7 @@ public record SavedRouting(
     public NodeLinkReport links(Configuration files) {
         NodeName self = ConfiguredNodes.of(files).self();
         return Optional.ofNullable(routesFor(self).get(self))
-                .map(NodeRouteAdvertisement::links)
+                .map(NodeRoutes::links)
                 .orElse(NodeLinkReport.WHOLE);
     }
 }

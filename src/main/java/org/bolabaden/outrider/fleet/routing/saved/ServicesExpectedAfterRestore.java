@@ -9,12 +9,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
-import org.bolabaden.outrider.fleet.missing.FleetMissingServiceNotices;
-import org.bolabaden.outrider.fleet.missing.MissingServiceNotice;
-import org.bolabaden.outrider.fleet.missing.MissingServicesFile;
-import org.bolabaden.outrider.fleet.missing.StoredRouteClaimKey;
-import org.bolabaden.outrider.fleet.ownership.HostOrPortClaim;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
+import org.bolabaden.outrider.fleet.gone.GoneNotes;
+import org.bolabaden.outrider.fleet.gone.GoneNote;
+import org.bolabaden.outrider.fleet.gone.GoneFile;
+import org.bolabaden.outrider.fleet.gone.RouteClaimKey;
+import org.bolabaden.outrider.fleet.ownership.RouteClaim;
 import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
 import org.bolabaden.outrider.support.files.FailureReportingStateWriter;
 import org.bolabaden.outrider.support.files.StateFile;
@@ -45,14 +45,14 @@ public final class ServicesExpectedAfterRestore {
             SavedRouting backup = new RoutingStateStore(stateDirectory.resolve(OF_THE_BACKUP), _ -> {}).last();
             SavedRouting peer = new RoutingStateStore(stateDirectory.resolve(OF_A_PEER), _ -> {}).last();
             SavedRouting newest = knows(peer, self) ? peer : backup;
-            List<MissingServiceNotice> names =
+            List<GoneNote> names =
                     List.copyOf(namesOf(self, newest, now).values());
             new FailureReportingStateWriter(
                             events, "sites that are still missing after the restore will not be reported as" + " down")
                     .write(() -> {
-                        MissingServicesFile.write(
+                        GoneFile.write(
                                 stateDirectory,
-                                new FleetMissingServiceNotices(
+                                new GoneNotes(
                                         Map.of(self, names), newest.gone().forgotten()));
                         FILE.write(mark, new Mark(false));
                     });
@@ -63,21 +63,21 @@ public final class ServicesExpectedAfterRestore {
         return saved.routes().containsKey(node) || saved.containers().services().containsKey(node);
     }
 
-    private static Map<String, MissingServiceNotice> namesOf(NodeName self, SavedRouting saved, Instant now) {
-        Optional<NodeRouteAdvertisement> own =
+    private static Map<String, GoneNote> namesOf(NodeName self, SavedRouting saved, Instant now) {
+        Optional<NodeRoutes> own =
                 Optional.ofNullable(saved.routes().get(self));
         Set<String> stopped = saved.gone().waiting(self);
-        Map<String, MissingServiceNotice> names = new TreeMap<>();
+        Map<String, GoneNote> names = new TreeMap<>();
         saved.gone()
                 .of(self)
                 .forEach(one -> names.put(
                         one.name().id(),
-                        stopped.contains(one.name().id()) ? MissingServiceNotice.notRestored(one.name(), now) : one));
+                        stopped.contains(one.name().id()) ? GoneNote.notRestored(one.name(), now) : one));
         FleetRouteClaims.of(self, own, saved.containers().services().getOrDefault(self, List.of())).all().stream()
-                .filter(HostOrPortClaim::isShared)
-                .map(StoredRouteClaimKey::of)
-                .filter(StoredRouteClaimKey::isOfDocker)
-                .forEach(name -> names.putIfAbsent(name.id(), MissingServiceNotice.notRestored(name, now)));
+                .filter(RouteClaim::isShared)
+                .map(RouteClaimKey::of)
+                .filter(RouteClaimKey::isOfDocker)
+                .forEach(name -> names.putIfAbsent(name.id(), GoneNote.notRestored(name, now)));
         // The peers end the note of a forgotten name as soon as the new host's proxy answers.
         names.values().removeIf(one -> saved.gone().hasForgotten(self, one.name()));
         return names;

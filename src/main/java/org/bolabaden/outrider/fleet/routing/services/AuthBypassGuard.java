@@ -9,13 +9,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.passthrough.SniName;
-import org.bolabaden.outrider.fleet.discovery.passthrough.UnavailablePassthroughReplicas;
-import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughName;
+import org.bolabaden.outrider.fleet.discovery.passthrough.UnavailablePassthroughCopies;
+import org.bolabaden.outrider.fleet.ownership.AbsentNodes;
 import org.bolabaden.outrider.fleet.ownership.HostNameOwnershipRules;
-import org.bolabaden.outrider.fleet.ownership.HostOrPortClaim;
+import org.bolabaden.outrider.fleet.ownership.RouteClaim;
 import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim;
-import org.bolabaden.outrider.support.names.HostNameOrWildcard;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
  * Keeps a guarded name from an open rival of another kind of label, and from one that is passed through. Among HTTP routers
@@ -28,26 +28,26 @@ import org.bolabaden.outrider.support.names.HostNameOrWildcard;
  *
  * @param holds the guarded owners of each name
  */
-record AuthBypassGuard(Map<SniName, List<HostOrPortClaim>> holds, DeadAndRenamedNodes nodes) {
+record AuthBypassGuard(Map<PassthroughName, List<RouteClaim>> holds, AbsentNodes nodes) {
 
     /**
      * Finds the guarded owners: the passed names, and the HTTPS routers that have stopped.
      *
      * @param owners tells which nodes services.yaml forbids a host, and which are dead
      */
-    static AuthBypassGuard of(Stream<HostOrPortClaim> claims, HostNameOwnershipRules owners) {
+    static AuthBypassGuard of(Stream<RouteClaim> claims, HostNameOwnershipRules owners) {
         return new AuthBypassGuard(
-                claims.filter(claim -> claim.isGuarded() && claim.sharing() != HostOrPortClaim.Sharing.LOCAL_ONLY)
+                claims.filter(claim -> claim.isGuarded() && claim.sharing() != RouteClaim.Sharing.LOCAL_ONLY)
                         .filter(claim -> claim.isPassed() || (!claim.runs() && claim.serves(EntryPointScheme.HTTPS)))
                         .filter(claim ->
                                 owners.whyNot(claim.host().text(), claim.node()).isEmpty())
-                        .collect(Collectors.groupingBy(SniName::ofClaim)),
+                        .collect(Collectors.groupingBy(PassthroughName::ofClaim)),
                 owners.nodes());
     }
 
     /** An owner holds nothing against a container of its own node, or against one that has started as its replacement. */
-    private Stream<HostOrPortClaim> holdsAgainst(HostOrPortClaim rival) {
-        return holds.getOrDefault(SniName.ofClaim(rival), List.of()).stream()
+    private Stream<RouteClaim> holdsAgainst(RouteClaim rival) {
+        return holds.getOrDefault(PassthroughName.ofClaim(rival), List.of()).stream()
                 .filter(hold -> !hold.node().equals(rival.node()))
                 .filter(hold -> hold.gone()
                         .or(() -> Optional.ofNullable(nodes.dead().get(hold.node())))
@@ -59,14 +59,14 @@ record AuthBypassGuard(Map<SniName, List<HostOrPortClaim>> holds, DeadAndRenamed
      * Returns the refusal of an open claim to a host, if a passed name holds it. An HTTP router loses only to client certificates,
      * whatever its age. It goes before a TCP router, as in one Traefik.
      */
-    Optional<RejectedHostNameClaim> refusal(HostOrPortClaim claim) {
+    Optional<RejectedHostNameClaim> refusal(RouteClaim claim) {
         if (claim.isGuarded()) {
             return Optional.empty();
         }
         return holdsAgainst(claim)
-                .filter(hold -> claim.source() == HostOrPortClaim.Source.OUTRIDER
+                .filter(hold -> claim.source() == RouteClaim.Source.OUTRIDER
                         ? hold.isPassed() && hold.since().isBefore(claim.since())
-                        : hold.source() == HostOrPortClaim.Source.CLIENT_CERTIFICATE)
+                        : hold.source() == RouteClaim.Source.CLIENT_CERTIFICATE)
                 .findFirst()
                 .map(hold -> RejectedHostNameClaim.guarded(claim, hold.node()));
     }
@@ -75,9 +75,9 @@ record AuthBypassGuard(Map<SniName, List<HostOrPortClaim>> holds, DeadAndRenamed
      * Leaves out a stopped container's claim if its node runs a container that this guard has refused for the same host. The requests
      * for the stopped one would reach that container.
      */
-    static List<List<HostOrPortClaim>> withoutDetours(
-            List<List<HostOrPortClaim>> served, List<RejectedHostNameClaim> refused) {
-        Set<Map.Entry<NodeName, HostNameOrWildcard>> open = refused.stream()
+    static List<List<RouteClaim>> withoutDetours(
+            List<List<RouteClaim>> served, List<RejectedHostNameClaim> refused) {
+        Set<Map.Entry<NodeName, ClaimedHost>> open = refused.stream()
                 .filter(refusal -> refusal.kind() == RejectedHostNameClaim.Kind.GUARDED)
                 .map(refusal ->
                         Map.entry(refusal.claim().node(), refusal.claim().host()))
@@ -91,27 +91,27 @@ record AuthBypassGuard(Map<SniName, List<HostOrPortClaim>> holds, DeadAndRenamed
     }
 
     /** Returns the open passed names that wait for a stopped owner, each with that owner's node. A running one is chosen anyway. */
-    Map<UnavailablePassthroughReplicas.Copy, NodeName> waiting(List<HostOrPortClaim> claims) {
-        Map<UnavailablePassthroughReplicas.Copy, NodeName> waiting = new HashMap<>();
+    Map<UnavailablePassthroughCopies.Copy, NodeName> waiting(List<RouteClaim> claims) {
+        Map<UnavailablePassthroughCopies.Copy, NodeName> waiting = new HashMap<>();
         claims.stream()
                 .filter(claim -> claim.isPassed() && !claim.isGuarded())
                 .forEach(claim -> holdsAgainst(claim)
                         .filter(hold -> !hold.runs() && outranks(hold, claim))
                         .findFirst()
                         .ifPresent(hold -> waiting.put(
-                                new UnavailablePassthroughReplicas.Copy(claim.node(), SniName.ofClaim(claim)),
+                                new UnavailablePassthroughCopies.Copy(claim.node(), PassthroughName.ofClaim(claim)),
                                 hold.node())));
         return waiting;
     }
 
     /** Returns true if the owner had the connections, and not that TCP router. */
-    private static boolean outranks(HostOrPortClaim owner, HostOrPortClaim tcp) {
-        return owner.source() != HostOrPortClaim.Source.TCP_ROUTER
+    private static boolean outranks(RouteClaim owner, RouteClaim tcp) {
+        return owner.source() != RouteClaim.Source.TCP_ROUTER
                 || priority(owner) > priority(tcp)
                 || (priority(owner) == priority(tcp) && owner.since().isBefore(tcp.since()));
     }
 
-    private static int priority(HostOrPortClaim passed) {
+    private static int priority(RouteClaim passed) {
         return passed.requests().priorities().getOrDefault(EntryPointScheme.HTTPS, 0);
     }
 }

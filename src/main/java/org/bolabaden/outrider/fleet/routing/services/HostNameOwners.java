@@ -12,19 +12,19 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
-import org.bolabaden.outrider.fleet.discovery.passthrough.UnavailablePassthroughReplicas;
-import org.bolabaden.outrider.fleet.election.ApplicationCopyId;
-import org.bolabaden.outrider.fleet.election.ApplicationId;
-import org.bolabaden.outrider.fleet.election.ElectionOutcome;
-import org.bolabaden.outrider.fleet.election.HostClaimPrecedence;
-import org.bolabaden.outrider.fleet.missing.FleetMissingServiceNotices;
-import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
+import org.bolabaden.outrider.fleet.discovery.passthrough.UnavailablePassthroughCopies;
+import org.bolabaden.outrider.fleet.holders.ApplicationCopyId;
+import org.bolabaden.outrider.fleet.holders.ApplicationId;
+import org.bolabaden.outrider.fleet.holders.HolderOutcome;
+import org.bolabaden.outrider.fleet.holders.ClaimRank;
+import org.bolabaden.outrider.fleet.gone.GoneNotes;
+import org.bolabaden.outrider.fleet.ownership.AbsentNodes;
 import org.bolabaden.outrider.fleet.ownership.HostNameOwnership;
 import org.bolabaden.outrider.fleet.ownership.HostNameOwnershipRules;
-import org.bolabaden.outrider.fleet.ownership.HostOrPortClaim;
-import org.bolabaden.outrider.fleet.ownership.PortOrHostName;
+import org.bolabaden.outrider.fleet.ownership.RouteClaim;
+import org.bolabaden.outrider.fleet.ownership.ClaimedPlace;
 import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim;
 import org.bolabaden.outrider.fleet.ownership.StoppedContainerClaimRetention;
 import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
@@ -37,9 +37,9 @@ import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
  * @param waiting the open passed names that wait for a stopped owner with a guard, each with that owner's node
  */
 public record HostNameOwners(
-        Map<HostOrPortClaim, AdvertisedRoute> routes,
+        Map<RouteClaim, NodeRoute> routes,
         HostNameOwnership ownership,
-        Map<UnavailablePassthroughReplicas.Copy, NodeName> waiting) {
+        Map<UnavailablePassthroughCopies.Copy, NodeName> waiting) {
 
     /**
      * Lets the claims of both kinds compete. A router takes no part if it was removed over ten minutes ago and the ledger does not
@@ -49,14 +49,14 @@ public record HostNameOwners(
      */
     public static HostNameOwners of(
             Registry files,
-            Map<NodeName, NodeRouteAdvertisement> offers,
+            Map<NodeName, NodeRoutes> offers,
             FleetRouteClaims claims,
-            DeadAndRenamedNodes nodes,
-            FleetMissingServiceNotices gone,
-            ElectionOutcome holdings,
+            AbsentNodes nodes,
+            GoneNotes gone,
+            HolderOutcome holdings,
             Instant now) {
         BiPredicate<NodeName, String> awaited = gone.waitingHosts();
-        Predicate<HostOrPortClaim> counts = claim -> claim.gone()
+        Predicate<RouteClaim> counts = claim -> claim.gone()
                 .filter(since -> StoppedContainerClaimRetention.isOver(since, now)
                         && !awaited.test(claim.node(), claim.host().text()))
                 .isEmpty();
@@ -64,37 +64,37 @@ public record HostNameOwners(
                 offers.values().stream().flatMap(one -> one.closed().stream()).collect(Collectors.toSet());
         HostNameOwnershipRules owners = new HostNameOwnershipRules(files, nodes);
         AuthBypassGuard guarded = AuthBypassGuard.of(claims.all().stream().filter(counts), owners);
-        List<HostOrPortClaim> competing = new ArrayList<>();
+        List<RouteClaim> competing = new ArrayList<>();
         List<RejectedHostNameClaim> refused = new ArrayList<>();
         Stream.concat(
                         claims.routes().keySet().stream()
                                 .filter(claim -> !closed.contains(claim.host().text()) && counts.test(claim)),
                         claims.all().stream()
-                                .filter(claim -> claim.source() == HostOrPortClaim.Source.OUTRIDER && claim.hasHost()))
+                                .filter(claim -> claim.source() == RouteClaim.Source.OUTRIDER && claim.hasHost()))
                 .forEach(claim -> secondCopy(claim, holdings, nodes)
                         .or(() -> guarded.refusal(claim))
                         .ifPresentOrElse(refused::add, () -> competing.add(claim)));
         HostNameOwnership decided = owners.of(competing);
         refused.removeIf(refusal -> !refusal.claim().runs());
-        List<List<HostOrPortClaim>> served = AuthBypassGuard.withoutDetours(decided.served(), refused);
+        List<List<RouteClaim>> served = AuthBypassGuard.withoutDetours(decided.served(), refused);
         refused.addAll(decided.refused());
         return new HostNameOwners(
                 claims.routes(), new HostNameOwnership(served, refused), guarded.waiting(claims.all()));
     }
 
     private static Optional<RejectedHostNameClaim> secondCopy(
-            HostOrPortClaim claim, ElectionOutcome holdings, DeadAndRenamedNodes nodes) {
-        PortOrHostName place = claim.place();
+            RouteClaim claim, HolderOutcome holdings, AbsentNodes nodes) {
+        ClaimedPlace place = claim.place();
         String name = place.isByOwnLabel() ? place.host() : claim.asker().name();
         return holdings.refusal(place, new ApplicationCopyId(nodes.present(claim.node()), ApplicationId.of(name)))
                 .map(why -> RejectedHostNameClaim.of(claim, RejectedHostNameClaim.Kind.SECOND_COPY, why.reason()));
     }
 
     /** Returns the ranks that a node's routes inherit from a guarded owner. */
-    public Map<HostClaimPrecedence.Of, Instant> inheritedRanks(NodeName node) {
+    public Map<ClaimRank.Of, Instant> inheritedRanks(NodeName node) {
         return ownership.inheritedAges(node).entrySet().stream()
                 .filter(heir -> routes.containsKey(heir.getKey()))
                 .collect(Collectors.toMap(
-                        heir -> new HostClaimPrecedence.Of(heir.getKey()), Map.Entry::getValue, (_, last) -> last));
+                        heir -> new ClaimRank.Of(heir.getKey()), Map.Entry::getValue, (_, last) -> last));
     }
 }

@@ -9,14 +9,14 @@ import java.util.OptionalInt;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
-import org.bolabaden.outrider.config.registry.UpstreamTls;
+import org.bolabaden.outrider.config.registry.RegistrySection;
+import org.bolabaden.outrider.config.registry.BackendTls;
 import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.values.Weight;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughReplicas;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughCopies;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -27,14 +27,14 @@ import org.bolabaden.outrider.support.names.Endpoint;
  *
  * @param service has one backend for each copy, in the same order
  */
-public record PassthroughService(Service service, PassthroughReplicas copies) {
+public record PassthroughService(Service service, PassthroughCopies copies) {
 
     /**
      * Names the passed names.
      *
      * @param running the other services, whose names are taken
      */
-    public static List<PassthroughService> all(List<PassthroughReplicas> names, Registry running, NodeName self) {
+    public static List<PassthroughService> all(List<PassthroughCopies> names, Registry running, NodeName self) {
         return names.stream()
                 .flatMap(copies -> copies.name().serviceNames().stream()
                         .filter(name -> running.service(name).isEmpty())
@@ -44,7 +44,7 @@ public record PassthroughService(Service service, PassthroughReplicas copies) {
     }
 
     private static PassthroughService of(
-            ServiceName name, PassthroughReplicas copies, NodeName self, HealthCheckDefinition.Schedule schedule) {
+            ServiceName name, PassthroughCopies copies, NodeName self, HealthCheckDefinition.Schedule schedule) {
         int port = copies.name().port();
         List<Backend> backends = copies.all().stream()
                 .map(copy -> {
@@ -56,18 +56,18 @@ public record PassthroughService(Service service, PassthroughReplicas copies) {
                             copy.node().equals(self),
                             Weight.DEFAULT,
                             Optional.empty(),
-                            UpstreamTls.DEFAULT,
+                            BackendTls.DEFAULT,
                             new HealthCheckDefinition.Tcp(schedule));
                 })
                 .toList();
         return new PassthroughService(
-                Service.ofContainers(name, ServicesYamlSection.TCP, OptionalInt.of(port), backends, copies.setting()),
+                Service.ofContainers(name, RegistrySection.TCP, OptionalInt.of(port), backends, copies.setting()),
                 copies);
     }
 
     /** Returns each backend with the state of its copy. */
-    public Map<Backend, PassthroughReplicas.Copy> byBackend() {
-        Map<Backend, PassthroughReplicas.Copy> states = new LinkedHashMap<>();
+    public Map<Backend, PassthroughCopies.Copy> byBackend() {
+        Map<Backend, PassthroughCopies.Copy> states = new LinkedHashMap<>();
         for (int at = 0; at < copies.all().size(); at++) {
             states.put(service.backends().get(at), copies.all().get(at));
         }

@@ -13,15 +13,15 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.ConfigWithDiscoveredServices;
-import org.bolabaden.outrider.fleet.discovery.passthrough.SniName;
-import org.bolabaden.outrider.fleet.discovery.passthrough.UnavailablePassthroughReplicas;
-import org.bolabaden.outrider.fleet.election.ApplicationCopyId;
-import org.bolabaden.outrider.fleet.election.ApplicationId;
-import org.bolabaden.outrider.fleet.election.ElectionOutcome;
-import org.bolabaden.outrider.fleet.missing.MissingServiceOutageDetector;
-import org.bolabaden.outrider.fleet.missing.RouteClaimOutcome;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughName;
+import org.bolabaden.outrider.fleet.discovery.passthrough.UnavailablePassthroughCopies;
+import org.bolabaden.outrider.fleet.holders.ApplicationCopyId;
+import org.bolabaden.outrider.fleet.holders.ApplicationId;
+import org.bolabaden.outrider.fleet.holders.HolderOutcome;
+import org.bolabaden.outrider.fleet.gone.GoneServicesResult;
+import org.bolabaden.outrider.fleet.gone.RouteClaimOutcome;
 import org.bolabaden.outrider.fleet.ownership.HostNameOwnershipRules;
-import org.bolabaden.outrider.fleet.ownership.HostOrPortClaim;
+import org.bolabaden.outrider.fleet.ownership.RouteClaim;
 import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim;
 import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
 import org.bolabaden.outrider.health.drain.Drain;
@@ -33,18 +33,18 @@ public final class RouteClaimOutcomes {
     private final ConfigWithDiscoveredServices state;
     private final HostNameOwners owners;
     private final ServicesFromOutriderLabels labelled;
-    private final ElectionOutcome holdings;
+    private final HolderOutcome holdings;
     private final Set<String> refused;
     private final Map<String, ServiceName> routes = new HashMap<>();
     private final Map<Integer, Service> ports = new HashMap<>();
-    private final Map<SniName, ServiceName> passed = new HashMap<>();
+    private final Map<PassthroughName, ServiceName> passed = new HashMap<>();
 
     public RouteClaimOutcomes(
             ConfigWithDiscoveredServices state,
             HostNameOwners owners,
             ServicesFromOutriderLabels labelled,
             List<PassthroughService> names,
-            ElectionOutcome holdings) {
+            HolderOutcome holdings) {
         this.holdings = holdings;
         this.state = state;
         this.owners = owners;
@@ -68,11 +68,11 @@ public final class RouteClaimOutcomes {
         names.forEach(name -> passed.put(name.copies().name(), name.service().name()));
     }
 
-    private static Set<String> requests(Stream<HostOrPortClaim> claims) {
+    private static Set<String> requests(Stream<RouteClaim> claims) {
         return claims.map(RouteClaimOutcomes::request).collect(Collectors.toCollection(HashSet::new));
     }
 
-    private static String request(HostOrPortClaim claim) {
+    private static String request(RouteClaim claim) {
         return claim.node() + " " + claim.host() + " " + claim.requests().rule();
     }
 
@@ -81,17 +81,17 @@ public final class RouteClaimOutcomes {
      *
      * @param files the registry of services.yaml
      */
-    public MissingServiceOutageDetector.Input input(
+    public GoneServicesResult.Input input(
             FleetRouteClaims claims, Registry files, Drains drains, Set<NodeName> unanswered) {
         HostNameOwnershipRules rules =
                 new HostNameOwnershipRules(files, state.known().nodes());
         Set<ServiceName> taken =
                 new HashSet<>(state.running().registry().services().keySet());
         taken.addAll(passed.values());
-        return new MissingServiceOutageDetector.Input(
+        return new GoneServicesResult.Input(
                 state.choices().self(),
                 claims.all().stream()
-                        .filter(HostOrPortClaim::isShared)
+                        .filter(RouteClaim::isShared)
                         .map(claim -> new RouteClaimOutcome(claim, isRefused(claim), service(claim)))
                         .toList(),
                 state.known().nodes().dead(),
@@ -101,10 +101,10 @@ public final class RouteClaimOutcomes {
                 drains.all().stream().map(Drain::target).collect(Collectors.toSet()));
     }
 
-    private boolean isRefused(HostOrPortClaim claim) {
+    private boolean isRefused(RouteClaim claim) {
         if (claim.isPassed()) {
             return owners.waiting()
-                            .containsKey(new UnavailablePassthroughReplicas.Copy(claim.node(), SniName.ofClaim(claim)))
+                            .containsKey(new UnavailablePassthroughCopies.Copy(claim.node(), PassthroughName.ofClaim(claim)))
                     || holdings.refusal(claim.place(), new ApplicationCopyId(claim.node(), ApplicationId.of(claim)))
                             .isPresent();
         }
@@ -113,7 +113,7 @@ public final class RouteClaimOutcomes {
                 : labelled.withoutPort().containsKey(claim.node() + " " + claim.id());
     }
 
-    private Optional<ServiceName> service(HostOrPortClaim claim) {
+    private Optional<ServiceName> service(RouteClaim claim) {
         String host = claim.host().text();
         return switch (claim.source()) {
             case TRAEFIK ->
@@ -127,7 +127,7 @@ public final class RouteClaimOutcomes {
                                 .service(new ServiceName(host))
                                 .map(Service::name)
                         : Optional.ofNullable(ports.get(claim.port())).map(Service::name);
-            case TCP_ROUTER, CLIENT_CERTIFICATE -> Optional.ofNullable(passed.get(SniName.ofClaim(claim)));
+            case TCP_ROUTER, CLIENT_CERTIFICATE -> Optional.ofNullable(passed.get(PassthroughName.ofClaim(claim)));
         };
     }
 }

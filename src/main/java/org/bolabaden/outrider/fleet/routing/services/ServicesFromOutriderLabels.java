@@ -9,18 +9,18 @@ import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.ConfigWithDiscoveredServices;
-import org.bolabaden.outrider.fleet.discovery.services.UndeclaredReplicaPoolNotices;
+import org.bolabaden.outrider.fleet.discovery.services.UndeclaredPoolWarnings;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices.NotReached;
 import org.bolabaden.outrider.fleet.docker.services.ContainerConflictResolver;
 import org.bolabaden.outrider.fleet.docker.services.ContainerServiceRegistrar;
 import org.bolabaden.outrider.fleet.docker.services.HostNameLabelConflicts;
 import org.bolabaden.outrider.fleet.docker.services.SavedContainersFile;
 import org.bolabaden.outrider.fleet.docker.services.TcpLabelConflict;
-import org.bolabaden.outrider.fleet.election.ElectionOutcome;
-import org.bolabaden.outrider.fleet.missing.FleetMissingServiceNotices;
+import org.bolabaden.outrider.fleet.holders.HolderOutcome;
+import org.bolabaden.outrider.fleet.gone.GoneNotes;
 import org.bolabaden.outrider.fleet.ownership.HostNameOwnership;
-import org.bolabaden.outrider.fleet.ownership.HostOrPortClaim;
-import org.bolabaden.outrider.fleet.ownership.UndeclaredReplicaPool;
+import org.bolabaden.outrider.fleet.ownership.RouteClaim;
+import org.bolabaden.outrider.fleet.ownership.UndeclaredPool;
 import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
 
 /**
@@ -43,14 +43,14 @@ public record ServicesFromOutriderLabels(
         Map<String, String> withoutPort,
         List<TcpLabelConflict> taken,
         Set<String> names,
-        List<UndeclaredReplicaPool> pools) {
+        List<UndeclaredPool> pools) {
 
     public static ServicesFromOutriderLabels of(
             Configuration files,
             NodeName self,
             SavedContainersFile known,
             HostNameOwnership ownership,
-            ElectionOutcome holdings,
+            HolderOutcome holdings,
             Set<String> stopping) {
         ContainerConflictResolver contest =
                 ContainerConflictResolver.of(files.registry(), known.services(), ownership, holdings);
@@ -68,7 +68,7 @@ public record ServicesFromOutriderLabels(
                 contest.unaskedPools());
     }
 
-    public Optional<String> whyNotAtItsPort(HostOrPortClaim claim) {
+    public Optional<String> whyNotAtItsPort(RouteClaim claim) {
         if (!known.ports().contains(claim.port())) {
             return Optional.of(SavedContainersFile.PORT_TAKEN);
         }
@@ -76,9 +76,9 @@ public record ServicesFromOutriderLabels(
     }
 
     /** Returns these services together with the routes of Traefik's labels, to find new pools in. */
-    public UndeclaredReplicaPoolNotices.Present beside(
-            ConfigWithDiscoveredServices state, FleetMissingServiceNotices gone) {
-        return UndeclaredReplicaPoolNotices.Present.of(
+    public UndeclaredPoolWarnings.Present beside(
+            ConfigWithDiscoveredServices state, GoneNotes gone) {
+        return UndeclaredPoolWarnings.Present.of(
                 state.shared().routes(), (node, route) -> gone.lacks(node, route.key()), names, pools);
     }
 

@@ -7,7 +7,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.support.names.HostName;
-import org.bolabaden.outrider.support.names.HostNameOrWildcard;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
  * The literal domain at the end of a {@code HostRegexp} or of a wildcard in {@code Host}. Pure.
@@ -17,7 +17,7 @@ import org.bolabaden.outrider.support.names.HostNameOrWildcard;
  *
  * @param names host names that the matcher probably takes, the most usual first
  */
-record HostPatternDomainSuffix(HostNameOrWildcard pattern, List<String> names) {
+record HostPatternDomainSuffix(ClaimedHost pattern, List<String> names) {
 
     private static final int LONGEST = 500;
     private static final String DOT = "\\.";
@@ -60,8 +60,8 @@ record HostPatternDomainSuffix(HostNameOrWildcard pattern, List<String> names) {
     }
 
     private static Optional<HostPatternDomainSuffix> of(String domain, List<String> examples) {
-        return Optional.of(HostNameOrWildcard.below(domain.toLowerCase(Locale.ROOT)))
-                .filter(HostNameOrWildcard::isFull)
+        return Optional.of(ClaimedHost.below(domain.toLowerCase(Locale.ROOT)))
+                .filter(ClaimedHost::isFull)
                 .map(pattern -> new HostPatternDomainSuffix(
                         pattern,
                         Stream.concat(Stream.of(pattern.sample()), examples.stream())

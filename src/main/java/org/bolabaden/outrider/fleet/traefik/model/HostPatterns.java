@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.support.names.HostName;
-import org.bolabaden.outrider.support.names.HostNameOrWildcard;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /** Finds the patterns of hosts in a rule, and narrows a rule to one of them. Pure. */
 public final class HostPatterns {
@@ -16,8 +16,8 @@ public final class HostPatterns {
     private HostPatterns() {}
 
     /** Returns the patterns below which the rule takes names, sorted. A catch-all has none. */
-    public static List<HostNameOrWildcard> in(Rule rule) {
-        List<HostNameOrWildcard> found = domains(rule)
+    public static List<ClaimedHost> in(Rule rule) {
+        List<ClaimedHost> found = domains(rule)
                 .map(HostPatternDomainSuffix::pattern)
                 .distinct()
                 .sorted()
@@ -30,12 +30,12 @@ public final class HostPatterns {
     }
 
     /** Returns the domains of those patterns that the rule takes as names too, as {@code ^(.+\.)?example\.org$} does. */
-    public static Stream<String> apexes(Rule rule, List<HostNameOrWildcard> patterns) {
-        return patterns.stream().map(HostNameOrWildcard::domain).filter(rule::mayTake);
+    public static Stream<String> apexes(Rule rule, List<ClaimedHost> patterns) {
+        return patterns.stream().map(ClaimedHost::domain).filter(rule::mayTake);
     }
 
     /** Returns a name of that host for which the rule may take a request. */
-    public static Optional<String> example(Rule rule, HostNameOrWildcard host) {
+    public static Optional<String> example(Rule rule, ClaimedHost host) {
         return Stream.concat(Stream.of(host.sample()), domains(rule).flatMap(one -> one.names().stream()))
                 .filter(name -> host.covers(name) && rule.mayTake(name))
                 .findFirst();
@@ -51,11 +51,11 @@ public final class HostPatterns {
     }
 
     /** Returns the matcher for that name, or for all names below that pattern. */
-    public static Rule matcher(HostNameOrWildcard host) {
+    public static Rule matcher(ClaimedHost host) {
         return host.isPattern() ? regex(".+", host) : Rule.Matcher.of("host", List.of(host.text()));
     }
 
-    private static Rule regex(String start, HostNameOrWildcard below) {
+    private static Rule regex(String start, ClaimedHost below) {
         return regex(start + "[.]" + below.domain().replace(".", "[.]"));
     }
 
@@ -64,7 +64,7 @@ public final class HostPatterns {
     }
 
     /** Returns a rule that takes the same requests for that host, and none for others; empty if there are none. */
-    public static Optional<Rule> restricted(Rule rule, HostNameOrWildcard host) {
+    public static Optional<Rule> restricted(Rule rule, ClaimedHost host) {
         if (!host.isPattern()) {
             return Optional.of(rule).filter(one -> one.mayTake(host.text())).map(one -> one.restrictedTo(host.text()));
         }
@@ -73,7 +73,7 @@ public final class HostPatterns {
     }
 
     /** Returns true if the rule has the form that {@link #restricted} returns. */
-    public static boolean isRestricted(Rule rule, HostNameOrWildcard host) {
+    public static boolean isRestricted(Rule rule, ClaimedHost host) {
         return matcher(host).equals(rule instanceof Rule.All all ? all.parts().getFirst() : rule);
     }
 
@@ -81,11 +81,11 @@ public final class HostPatterns {
      * Returns what the rule asks of the requests below a pattern; empty if it takes none. The result has no {@code Host}, which would
      * bear on that host's TLS, and whose wildcard an older Traefik does not know.
      */
-    public static Optional<Rule> within(Rule rule, HostNameOrWildcard pattern) {
+    public static Optional<Rule> within(Rule rule, ClaimedHost pattern) {
         return Optional.of(remainder(rule, pattern)).filter(rest -> !rest.equals(NEVER));
     }
 
-    private static Rule remainder(Rule rule, HostNameOrWildcard pattern) {
+    private static Rule remainder(Rule rule, ClaimedHost pattern) {
         return switch (rule) {
             case Rule.All all -> joined(all.parts(), pattern, ALWAYS, NEVER, Rule.All::new);
             case Rule.Any any -> joined(any.parts(), pattern, NEVER, ALWAYS, Rule.Any::new);
@@ -100,7 +100,7 @@ public final class HostPatterns {
 
     private static Rule joined(
             List<Rule> parts,
-            HostNameOrWildcard pattern,
+            ClaimedHost pattern,
             Rule neutral,
             Rule deciding,
             Function<List<Rule>, Rule> join) {
@@ -114,7 +114,7 @@ public final class HostPatterns {
         return left.size() == 1 ? left.getFirst() : join.apply(left);
     }
 
-    private static Rule ofMatcher(Rule.Matcher matcher, HostNameOrWildcard pattern) {
+    private static Rule ofMatcher(Rule.Matcher matcher, ClaimedHost pattern) {
         Optional<String> named = RuleMatcherEvaluator.namedHost(matcher);
         if (named.isPresent()) {
             return pattern.covers(named.get()) && HostName.isValid(named.get())
@@ -123,11 +123,11 @@ public final class HostPatterns {
         }
         if (matcher.name().equals("host") && RuleMatcherEvaluator.isOfAnyDepth(matcher)) {
             return ofAnyDepth(
-                    new HostNameOrWildcard(
+                    new ClaimedHost(
                             RuleMatcherEvaluator.canonical(matcher.argument().substring(1))),
                     pattern);
         }
-        Optional<HostNameOrWildcard> own = HostPatternDomainSuffix.of(matcher).map(HostPatternDomainSuffix::pattern);
+        Optional<ClaimedHost> own = HostPatternDomainSuffix.of(matcher).map(HostPatternDomainSuffix::pattern);
         if (matcher.name().equals("host")) {
             return own.filter(one -> pattern.covers(one.text()))
                     .map(one -> regex("[^.]+", one))
@@ -138,7 +138,7 @@ public final class HostPatterns {
         return apart ? NEVER : matcher;
     }
 
-    private static Rule ofAnyDepth(HostNameOrWildcard own, HostNameOrWildcard pattern) {
+    private static Rule ofAnyDepth(ClaimedHost own, ClaimedHost pattern) {
         if (own.covers(pattern.text())) {
             return ALWAYS;
         }
@@ -157,7 +157,7 @@ public final class HostPatterns {
     }
 
     /** Returns true if a restricted rule asks for nothing but its host, and takes the usual names if that is a pattern. */
-    public static boolean takesAll(Rule rule, HostNameOrWildcard host) {
+    public static boolean takesAll(Rule rule, ClaimedHost host) {
         return host.isPattern()
                 ? rule.matchers().allMatch(RuleMatcherEvaluator::isOfHost) && rule.mayTake(host.sample())
                 : rule.equals(matcher(host));

@@ -9,7 +9,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.support.names.HostNameOrWildcard;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
  * Rewrites a rule so that it takes the same requests without naming their hosts, and reads such a rule back. Pure.
@@ -95,7 +95,7 @@ public final class HostToRegexpRewriter {
     public static boolean hasRuleFor(String host, String text) {
         String spelt = host.replace(".", "[.]");
         return Stream.of(
-                        HostPatterns.matcher(new HostNameOrWildcard(host)).text(),
+                        HostPatterns.matcher(new ClaimedHost(host)).text(),
                         dotted(host),
                         pattern(host),
                         "(?:" + spelt + "|",

@@ -6,8 +6,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.fleet.traefik.model.RouterMiddlewareServiceChain.Source;
-import org.bolabaden.outrider.fleet.traefik.model.RouterMiddlewareServiceChain.Step;
+import org.bolabaden.outrider.fleet.traefik.model.RouterChain.Source;
+import org.bolabaden.outrider.fleet.traefik.model.RouterChain.Step;
 
 /**
  * Follows a request from an entry point through routers, their children, chains of middlewares and services.
@@ -40,7 +40,7 @@ public final class RouterChainResolver {
      *
      * @param entryPoint its name; one that the configuration does not have adds no middlewares
      */
-    public List<RouterMiddlewareServiceChain> passages(Router root, String entryPoint) {
+    public List<RouterChain> passages(Router root, String entryPoint) {
         EntryPoint known = config.entryPoints().get(entryPoint);
         List<String> defaults = known != null && root.protocol() == Protocol.HTTP
                 ? known.middlewares().stream().map(root::qualify).toList()
@@ -48,19 +48,19 @@ public final class RouterChainResolver {
         List<String> listed = root.middlewares();
         // The API has put the entry point's middlewares in front of the router's own.
         boolean included = Collections.indexOfSubList(listed, defaults) == 0;
-        RouterMiddlewareServiceChain start = new RouterMiddlewareServiceChain(
+        RouterChain start = new RouterChain(
                 List.of(), steps(root.protocol(), defaults, Source.ENTRY_POINT, entryPoint), List.of());
-        List<RouterMiddlewareServiceChain> found = new ArrayList<>();
+        List<RouterChain> found = new ArrayList<>();
         follow(start, root, included ? listed.subList(defaults.size(), listed.size()) : listed, found);
         return List.copyOf(found);
     }
 
     private void follow(
-            RouterMiddlewareServiceChain before,
+            RouterChain before,
             Router router,
             List<String> middlewares,
-            List<RouterMiddlewareServiceChain> found) {
-        RouterMiddlewareServiceChain passage =
+            List<RouterChain> found) {
+        RouterChain passage =
                 before.with(router).with(steps(router.protocol(), middlewares, Source.ROUTER, router.name()));
         List<Router> next =
                 router.protocol() == Protocol.HTTP ? children.getOrDefault(router.name(), List.of()) : List.of();
@@ -80,10 +80,10 @@ public final class RouterChainResolver {
     }
 
     private void follow(
-            RouterMiddlewareServiceChain before,
+            RouterChain before,
             Protocol protocol,
             String name,
-            List<RouterMiddlewareServiceChain> found) {
+            List<RouterChain> found) {
         TraefikService service = config.of(protocol).services().get(name);
         if (service == null) {
             found.add(before.with(TraefikService.unknown(protocol, name)));
@@ -96,7 +96,7 @@ public final class RouterChainResolver {
                     .with(List.of(new Step(Middleware.unknown(protocol, name), Source.SERVICE, name, name))));
             return;
         }
-        RouterMiddlewareServiceChain passage =
+        RouterChain passage =
                 before.with(service).with(steps(protocol, service.middlewares(), Source.SERVICE, name));
         List<String> next = service.children();
         if (next.isEmpty()) {

@@ -47,7 +47,7 @@ final class ProbeLoop implements Runnable {
     private final ForbiddenBackendAddressDetector proxied;
 
     private final ProbeCounters counters;
-    private final ProblemLogThrottle bugs;
+    private final FaultLogThrottle bugs;
     private final CheckScheduler checks;
     final TlsContexts tls;
 
@@ -76,7 +76,7 @@ final class ProbeLoop implements Runnable {
                         (host, addresses) -> {}),
                 rule);
         this.counters = counters;
-        this.bugs = new ProblemLogThrottle(events);
+        this.bugs = new FaultLogThrottle(events);
         this.sockets = CheckSocketSelector.open();
 
         ResultDispatcher dispatcher = new ResultDispatcher(listener, events);

@@ -20,11 +20,11 @@ final class ResultDispatcher {
     private static final long MIN_DELAY = TimeUnit.MILLISECONDS.toNanos(10);
 
     private final ProbeListener listener;
-    private final ProblemLogThrottle broken;
+    private final FaultLogThrottle broken;
 
     ResultDispatcher(ProbeListener listener, EventSink events) {
         this.listener = listener;
-        this.broken = new ProblemLogThrottle(events);
+        this.broken = new FaultLogThrottle(events);
     }
 
     void started(ScheduledCheck target, long lateNanos) {

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingHeaders;
+import org.bolabaden.outrider.config.registry.routes.HopHeaders;
 import org.bolabaden.outrider.health.probe.FailureReason.Kind;
 import org.bolabaden.outrider.health.probe.ProbeResultDetails;
 import org.jspecify.annotations.Nullable;
@@ -157,7 +157,7 @@ public final class HttpProber implements Prober {
         if (other != NextProberAction.PASSED) {
             return other;
         }
-        if (source.request.countsHops() && status == NodeForwardingHeaders.ABSENT) {
+        if (source.request.countsHops() && status == HopHeaders.ABSENT) {
             return new NextProberAction.Failed(Kind.ABSENT);
         }
         if (!wanted.expectation.status().contains(status)) {

@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingHeaders;
+import org.bolabaden.outrider.config.registry.routes.HopHeaders;
 
 /**
  * A request over HTTP/1.x, without a body.
@@ -50,7 +50,7 @@ public record HttpRequest(
 
     /** Returns true if the request has the hop header, so that the node answers itself and forwards to no other. */
     boolean countsHops() {
-        return headers.containsKey(NodeForwardingHeaders.HEADER);
+        return headers.containsKey(HopHeaders.HEADER);
     }
 
     /** Encodes the request as it is sent. */

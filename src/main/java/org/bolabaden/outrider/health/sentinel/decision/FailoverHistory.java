@@ -51,7 +51,7 @@ public record FailoverHistory(List<Failover> past, Optional<Failover> current) {
                 .isPresent();
     }
 
-    FailoverHistory after(SentinelObservation signal, PrimaryTrackingConfig followed, LastPrimaryDecision primary) {
+    FailoverHistory after(SentinelObservation signal, TrackedService followed, LastPrimaryDecision primary) {
         return switch (signal) {
             case SentinelObservation.Heard heard ->
                 heard.event() instanceof SentinelEvent.OfMaster event
@@ -68,7 +68,7 @@ public record FailoverHistory(List<Failover> past, Optional<Failover> current) {
     private FailoverHistory heard(
             SentinelObservation.Heard heard,
             SentinelEvent.OfMaster event,
-            PrimaryTrackingConfig followed,
+            TrackedService followed,
             LastPrimaryDecision primary) {
         String by = heard.sentinel().toString();
         Instant at = heard.at();
@@ -116,7 +116,7 @@ public record FailoverHistory(List<Failover> past, Optional<Failover> current) {
     }
 
     FailoverHistory ruled(
-            FailoverDecision decision, LastPrimaryDecision before, PrimaryTrackingConfig followed, Instant now) {
+            FailoverDecision decision, LastPrimaryDecision before, TrackedService followed, Instant now) {
         return switch (decision) {
             case FailoverDecision.Offer offer ->
                 begun(now, followed, before, offer.primary())
@@ -140,18 +140,18 @@ public record FailoverHistory(List<Failover> past, Optional<Failover> current) {
      * once.
      */
     private FailoverHistory begun(
-            Instant now, PrimaryTrackingConfig followed, LastPrimaryDecision primary, Endpoint to) {
+            Instant now, TrackedService followed, LastPrimaryDecision primary, Endpoint to) {
         boolean another = current.filter(one -> one.at(Kind.OFFERED).isPresent()
                         && one.to().filter(to::equals).isEmpty())
                 .isPresent();
         return another ? beginning(followed, primary) : begun(now, followed, primary);
     }
 
-    private FailoverHistory begun(Instant now, PrimaryTrackingConfig followed, LastPrimaryDecision primary) {
+    private FailoverHistory begun(Instant now, TrackedService followed, LastPrimaryDecision primary) {
         return current.isPresent() && !over(current.get(), now) ? this : beginning(followed, primary);
     }
 
-    private FailoverHistory beginning(PrimaryTrackingConfig followed, LastPrimaryDecision primary) {
+    private FailoverHistory beginning(TrackedService followed, LastPrimaryDecision primary) {
         return new FailoverHistory(
                 recent(),
                 Optional.of(new Failover(

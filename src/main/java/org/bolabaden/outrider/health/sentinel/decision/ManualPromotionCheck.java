@@ -39,7 +39,7 @@ record ManualPromotionCheck(FailoverInput situation, Named named) {
     }
 
     private boolean hasGivenWay(Endpoint present) {
-        return situation.roles().silent(present, RoleCommandPrimaryDetector.SILENT)
+        return situation.roles().silent(present, RolePrimaryState.SILENT)
                 || situation.roles().fresh(present).orElse(null) instanceof RedisRole.Replica;
     }
 

@@ -18,7 +18,7 @@ public record SavedPrimary(ServiceName service, String source, LastPrimaryDecisi
         failovers = List.copyOf(failovers);
     }
 
-    public static SavedPrimary of(PrimaryDetector detector) {
+    public static SavedPrimary of(PrimaryState detector) {
         return new SavedPrimary(
                 detector.followed().service(),
                 source(detector),
@@ -34,12 +34,12 @@ public record SavedPrimary(ServiceName service, String source, LastPrimaryDecisi
         return new FailoverHistory(failovers, Optional.empty());
     }
 
-    static String source(PrimaryDetector detector) {
+    static String source(PrimaryState detector) {
         return switch (detector) {
-            case SentinelPrimaryDetector tracker ->
+            case SentinelPrimaryState tracker ->
                 bySentinels(tracker.followed().master());
-            case RoleCommandPrimaryDetector _ -> BY_ROLE;
-            case StaticPrimaryDetector _ -> "by hand";
+            case RolePrimaryState _ -> BY_ROLE;
+            case StaticPrimaryState _ -> "by hand";
         };
     }
 }

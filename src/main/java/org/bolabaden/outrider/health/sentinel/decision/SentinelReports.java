@@ -27,7 +27,7 @@ public record SentinelReports(
         places = Map.copyOf(places);
     }
 
-    static SentinelReports none(PrimaryTrackingConfig followed, Instant now) {
+    static SentinelReports none(TrackedService followed, Instant now) {
         return new SentinelReports(
                 Map.of(),
                 Map.of(),
@@ -36,7 +36,7 @@ public record SentinelReports(
     }
 
     /** Returns a copy with the quorum recomputed. */
-    SentinelReports counted(PrimaryTrackingConfig followed) {
+    SentinelReports counted(TrackedService followed) {
         return new SentinelReports(
                 sentinels, places, roles, SentinelQuorum.of(followed.sentinels(), sentinels, places, roster));
     }
@@ -47,7 +47,7 @@ public record SentinelReports(
     }
 
     /** Returns the reports after one more signal. */
-    SentinelReports after(SentinelObservation signal, PrimaryTrackingConfig followed) {
+    SentinelReports after(SentinelObservation signal, TrackedService followed) {
         SentinelReports inTime = shifted(roles.step(signal), roles.after(signal));
         return switch (signal) {
             case SentinelObservation.Viewed seen -> inTime.viewed(seen, followed);
@@ -73,7 +73,7 @@ public record SentinelReports(
         return new SentinelReports(next, places, roles, roster);
     }
 
-    private SentinelReports viewed(SentinelObservation.Viewed seen, PrimaryTrackingConfig followed) {
+    private SentinelReports viewed(SentinelObservation.Viewed seen, TrackedService followed) {
         SentinelReports met = followed.sentinels().contains(seen.address()) ? meeting(seen, followed) : this;
         Optional<Sentinel> known = known(seen.sentinel());
         if (known.isEmpty()) {
@@ -91,11 +91,11 @@ public record SentinelReports(
         return better ? met.first(seen, followed) : met;
     }
 
-    private SentinelReports first(SentinelObservation.Viewed seen, PrimaryTrackingConfig followed) {
+    private SentinelReports first(SentinelObservation.Viewed seen, TrackedService followed) {
         return with(seen.sentinel(), Optional.of(Sentinel.first(seen))).counted(followed);
     }
 
-    private SentinelReports meeting(SentinelObservation.Viewed seen, PrimaryTrackingConfig followed) {
+    private SentinelReports meeting(SentinelObservation.Viewed seen, TrackedService followed) {
         if (seen.sentinel().equals(places.get(seen.address()))) {
             return this;
         }
@@ -119,7 +119,7 @@ public record SentinelReports(
                 .orElse(this);
     }
 
-    private SentinelReports lost(SentinelObservation.Lost lost, PrimaryTrackingConfig followed) {
+    private SentinelReports lost(SentinelObservation.Lost lost, TrackedService followed) {
         return known(lost.sentinel(), lost.address()).isPresent()
                 ? with(lost.sentinel(), Optional.empty()).counted(followed)
                 : this;

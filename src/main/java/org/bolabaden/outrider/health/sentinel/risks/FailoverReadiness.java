@@ -9,10 +9,10 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.health.sentinel.decision.PrimaryTrackingConfig;
-import org.bolabaden.outrider.health.sentinel.decision.SentinelPrimaryDetector;
+import org.bolabaden.outrider.health.sentinel.decision.TrackedService;
+import org.bolabaden.outrider.health.sentinel.decision.SentinelPrimaryState;
 import org.bolabaden.outrider.health.sentinel.replies.AttachedReplicas;
-import org.bolabaden.outrider.health.sentinel.replies.PrimarySettingsAndState;
+import org.bolabaden.outrider.health.sentinel.replies.PrimaryInfo;
 import org.bolabaden.outrider.health.sentinel.replies.RedisRole;
 import org.bolabaden.outrider.health.sentinel.sessions.RedisConnectionStatus;
 import org.bolabaden.outrider.health.sentinel.sessions.SentinelConnector;
@@ -31,16 +31,16 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * @param facts what the primary has said of itself
  */
 public record FailoverReadiness(
-        PrimaryTrackingConfig followed,
+        TrackedService followed,
         Optional<Endpoint> primary,
         List<RedisConnectionStatus> sentinels,
         Map<Endpoint, SentinelFailoverReadiness> said,
         List<RedisConnectionStatus> servers,
         Map<Endpoint, RedisRole> roles,
         Set<Endpoint> unpromotable,
-        PrimarySettingsAndState facts) {
+        PrimaryInfo facts) {
 
-    public static FailoverReadiness of(SentinelPrimaryDetector tracker, SentinelConnector connector) {
+    public static FailoverReadiness of(SentinelPrimaryState tracker, SentinelConnector connector) {
         ServiceName service = tracker.followed().service();
         List<RedisConnectionStatus> servers = concerning(service, connector.servers());
         Map<Endpoint, RedisRole> roles = new HashMap<>();
@@ -59,11 +59,11 @@ public record FailoverReadiness(
                 servers,
                 roles,
                 connector.unpromotable(),
-                primary.map(connector.facts()::get).orElse(PrimarySettingsAndState.NONE));
+                primary.map(connector.facts()::get).orElse(PrimaryInfo.NONE));
     }
 
     /** What keeps the Sentinels from a failover can keep a new node from its first offer too. */
-    private static Optional<Endpoint> namedBeforeAnyOffer(SentinelPrimaryDetector tracker) {
+    private static Optional<Endpoint> namedBeforeAnyOffer(SentinelPrimaryState tracker) {
         List<Endpoint> named = tracker.heard().values().stream()
                 .map(one -> one.view().address())
                 .distinct()

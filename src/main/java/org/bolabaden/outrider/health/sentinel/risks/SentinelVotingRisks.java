@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.health.sentinel.decision.PrimaryTrackingConfig;
+import org.bolabaden.outrider.health.sentinel.decision.TrackedService;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelId;
 import org.bolabaden.outrider.health.sentinel.sessions.SentinelFailoverReadiness;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -22,7 +22,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * @param watching what those of them say that see the primary as healthy
  */
 record SentinelVotingRisks(
-        PrimaryTrackingConfig followed,
+        TrackedService followed,
         Endpoint primary,
         Map<Endpoint, SentinelId> working,
         Map<Endpoint, SentinelFailoverReadiness> watching) {

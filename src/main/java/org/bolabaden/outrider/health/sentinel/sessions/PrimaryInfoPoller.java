@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.bolabaden.outrider.health.sentinel.replies.AttachedReplicas;
-import org.bolabaden.outrider.health.sentinel.replies.PrimarySettingsAndState;
+import org.bolabaden.outrider.health.sentinel.replies.PrimaryInfo;
 import org.bolabaden.outrider.health.sentinel.replies.RedisInfoReply;
 import org.bolabaden.outrider.health.sentinel.replies.ReplyParser;
 import org.bolabaden.outrider.health.sentinel.replies.WriteRefusalConditions;
@@ -14,7 +14,7 @@ import org.bolabaden.outrider.support.redis.Reply;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**
- * Asks an offered primary for its {@link PrimarySettingsAndState} on one connection: at once, and then at intervals. A restart
+ * Asks an offered primary for its {@link PrimaryInfo} on one connection: at once, and then at intervals. A restart
  * ends the connection, so the first answers of the next one show it. To be used on its event loop alone.
  */
 final class PrimaryInfoPoller {
@@ -24,11 +24,11 @@ final class PrimaryInfoPoller {
     private static final Duration INFO_EVERY = Duration.ofMillis(1_900);
 
     private final RedisConnection link;
-    private final Consumer<UnaryOperator<PrimarySettingsAndState>> listener;
+    private final Consumer<UnaryOperator<PrimaryInfo>> listener;
     private Deadline settingsDue = Deadline.now();
     private Deadline infoDue = settingsDue;
 
-    PrimaryInfoPoller(RedisConnection link, Consumer<UnaryOperator<PrimarySettingsAndState>> listener) {
+    PrimaryInfoPoller(RedisConnection link, Consumer<UnaryOperator<PrimaryInfo>> listener) {
         this.link = link;
         this.listener = listener;
     }

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RolePollingSession {
     private static final Duration CALM = Duration.ofSeconds(1);
-    // The interval of ROLE requests to the primary in use. It adds to the time that PartitionDetector needs to notice a
+    // The interval of ROLE requests to the primary in use. It adds to the time that PartitionState needs to notice a
     // network cut, during which the primary still takes writes.
     private static final Duration OFFERED = Duration.ofMillis(200);
     // The shortest pause by which those requests stay in step with the other timers.
@@ -188,7 +188,7 @@ final class RolePollingSession {
     /**
      * Returns the pause between two questions to a closely watched primary. Each answer takes a moment, so the questions drift until
      * they meet the other timers, and then stay with them. With a single replica they go on drifting: it acknowledges a little less
-     * than once a second, and {@code ReplicaAckDelayTracker} expects that within five questions.
+     * than once a second, and {@code ReplicaAcks} expects that within five questions.
      */
     static Duration closePause(int replicas, Duration untilShared) {
         return replicas > 1 && untilShared.compareTo(IN_STEP) >= 0 ? untilShared : OFFERED;

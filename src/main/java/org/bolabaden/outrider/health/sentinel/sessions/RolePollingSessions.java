@@ -17,7 +17,7 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.sentinel.decision.SentinelObservation;
 import org.bolabaden.outrider.health.sentinel.decision.SentinelObservationMessage;
 import org.bolabaden.outrider.health.sentinel.decision.SinglePrimaryService;
-import org.bolabaden.outrider.health.sentinel.replies.PrimarySettingsAndState;
+import org.bolabaden.outrider.health.sentinel.replies.PrimaryInfo;
 import org.bolabaden.outrider.health.sentinel.replies.RedisRole;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostResolver;
@@ -39,7 +39,7 @@ final class RolePollingSessions {
     private final Map<ConnectionTarget, Member> members = new HashMap<>();
     private final Set<Endpoint> unpromotable = ConcurrentHashMap.newKeySet();
     private final ObservableValue<List<RedisConnectionStatus>> reached = new ObservableValue<>(List.of());
-    private final ObservableValue<Map<Endpoint, PrimarySettingsAndState>> facts = new ObservableValue<>(Map.of());
+    private final ObservableValue<Map<Endpoint, PrimaryInfo>> facts = new ObservableValue<>(Map.of());
 
     /** One Redis server, reached with one login and TLS setting. */
     private static final class Member {
@@ -92,7 +92,7 @@ final class RolePollingSessions {
                 member.session.close();
             }
         }
-        Map<Endpoint, PrimarySettingsAndState> kept = new HashMap<>(facts.get());
+        Map<Endpoint, PrimaryInfo> kept = new HashMap<>(facts.get());
         kept.keySet().retainAll(offered.keySet());
         facts.set(Map.copyOf(kept));
         publishStatus();
@@ -148,16 +148,16 @@ final class RolePollingSessions {
     }
 
     /** Records new facts that an offered primary has reported about itself. */
-    void learned(RolePollingSession session, UnaryOperator<PrimarySettingsAndState> change) {
+    void learned(RolePollingSession session, UnaryOperator<PrimaryInfo> change) {
         Endpoint primary = session.place().address();
-        Map<Endpoint, PrimarySettingsAndState> next = new HashMap<>(facts.get());
+        Map<Endpoint, PrimaryInfo> next = new HashMap<>(facts.get());
         List<Endpoint> listed = of(session).stream()
                 .flatMap(member -> member.watches.values().stream())
                 .flatMap(watch -> watch.listed().keySet().stream())
                 .toList();
         next.put(
                 primary,
-                change.apply(facts.get().getOrDefault(primary, PrimarySettingsAndState.NONE))
+                change.apply(facts.get().getOrDefault(primary, PrimaryInfo.NONE))
                         .spelled(replica -> names.canonical(replica, listed)));
         facts.set(Map.copyOf(next));
     }
@@ -215,7 +215,7 @@ final class RolePollingSessions {
     }
 
     /** What the offered primaries have said about themselves. Any thread. */
-    Map<Endpoint, PrimarySettingsAndState> facts() {
+    Map<Endpoint, PrimaryInfo> facts() {
         return facts.get();
     }
 

@@ -26,7 +26,7 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.sentinel.decision.SentinelObservationMessage;
 import org.bolabaden.outrider.health.sentinel.decision.SinglePrimaryService;
 import org.bolabaden.outrider.health.sentinel.replies.MinReplicas;
-import org.bolabaden.outrider.health.sentinel.replies.PrimarySettingsAndState;
+import org.bolabaden.outrider.health.sentinel.replies.PrimaryInfo;
 import org.bolabaden.outrider.support.internals.VertxLoops;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostResolver;
@@ -168,7 +168,7 @@ public class SentinelConnector implements InboundConnector {
     }
 
     /** What the offered primaries have said about themselves, by address. */
-    public Map<Endpoint, PrimarySettingsAndState> facts() {
+    public Map<Endpoint, PrimaryInfo> facts() {
         return Optional.ofNullable(sessions).map(all -> all.roles().facts()).orElse(Map.of());
     }
 

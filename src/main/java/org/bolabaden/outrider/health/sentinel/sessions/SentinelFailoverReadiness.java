@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.health.sentinel.decision.PrimaryTrackingConfig;
+import org.bolabaden.outrider.health.sentinel.decision.TrackedService;
 import org.bolabaden.outrider.health.sentinel.replies.ReplyParser;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelId;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelMasterReply;
@@ -107,7 +107,7 @@ public record SentinelFailoverReadiness(
     }
 
     /** Returns these facts with the addresses spelled as in the registry. */
-    SentinelFailoverReadiness canonical(PrimaryTrackingConfig about, HostResolver names) {
+    SentinelFailoverReadiness canonical(TrackedService about, HostResolver names) {
         UnaryOperator<Peer> spelled =
                 peer -> new Peer(peer.id(), names.canonical(peer.address(), about.sentinels()), peer.down());
         return new SentinelFailoverReadiness(

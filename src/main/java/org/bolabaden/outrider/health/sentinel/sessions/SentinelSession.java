@@ -98,7 +98,7 @@ final class SentinelSession {
     /**
      * Sets the masters that the Sentinel is asked about.
      *
-     * @param soon the services whose primary may change soon; each new one causes a question at once, on which {@code PartitionDetector} relies
+     * @param soon the services whose primary may change soon; each new one causes a question at once, on which {@code PartitionState} relies
      */
     void about(Set<String> wanted, Set<ServiceName> soon) {
         boolean more = !masters.containsAll(wanted);

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.PrimaryDetectionMethod;
 import org.bolabaden.outrider.config.registry.SentinelSettings;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.health.sentinel.decision.PrimaryTrackingConfig;
+import org.bolabaden.outrider.health.sentinel.decision.TrackedService;
 import org.bolabaden.outrider.health.sentinel.decision.SentinelObservationMessage;
 import org.bolabaden.outrider.health.sentinel.decision.SinglePrimaryService;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelEvent;
@@ -47,7 +47,7 @@ final class SentinelSessions {
     private final InstantSource clock;
     private final EventSink events;
     private final Map<ConnectionTarget, Member> members = new HashMap<>();
-    private Map<ServiceName, PrimaryTrackingConfig> followed = Map.of();
+    private Map<ServiceName, TrackedService> followed = Map.of();
     private Map<ServiceName, SentinelSettings> settings = Map.of();
     private Set<ServiceName> urgent = Set.of();
     private boolean looksAgain;
@@ -100,11 +100,11 @@ final class SentinelSessions {
      * @param soon the services whose primary may change soon
      */
     void follow(Collection<SinglePrimaryService> watches, Set<ServiceName> soon) {
-        Map<ServiceName, PrimaryTrackingConfig> next = new HashMap<>();
+        Map<ServiceName, TrackedService> next = new HashMap<>();
         Map<ServiceName, SentinelSettings> how = new HashMap<>();
         for (SinglePrimaryService watch : watches) {
             if (watch.source() instanceof PrimaryDetectionMethod.Sentinels sentinels) {
-                next.put(watch.service(), PrimaryTrackingConfig.of(watch, sentinels.settings()));
+                next.put(watch.service(), TrackedService.of(watch, sentinels.settings()));
                 how.put(watch.service(), sentinels.settings());
             }
         }
@@ -180,7 +180,7 @@ final class SentinelSessions {
                 services.stream()
                         .map(followed::get)
                         .flatMap(Stream::ofNullable)
-                        .map(PrimaryTrackingConfig::master)
+                        .map(TrackedService::master)
                         .collect(Collectors.toSet()),
                 services.stream().filter(urgent::contains).collect(Collectors.toSet()));
         member.relays.values().forEach(SentinelObservationSequencer::settled);
@@ -222,7 +222,7 @@ final class SentinelSessions {
     private boolean viewed(
             Member member, ServiceName service, SentinelMasterReply view, Map<SentinelId, Endpoint> others) {
         Optional<SentinelId> id = member.session.id();
-        PrimaryTrackingConfig about = followed.get(service);
+        TrackedService about = followed.get(service);
         SentinelObservationSequencer relay = member.relays.get(service);
         if (id.isEmpty() || about == null || relay == null) {
             return true;
@@ -295,7 +295,7 @@ final class SentinelSessions {
         }
         of(session)
                 .ifPresent(member -> member.relays.forEach((service, relay) -> {
-                    PrimaryTrackingConfig about = followed.get(service);
+                    TrackedService about = followed.get(service);
                     if (about != null && !member.silent.containsKey(service) && about.concerns(event)) {
                         relay.heard(clock.instant(), id.get(), about.canonical(event, names));
                     }
@@ -336,7 +336,7 @@ final class SentinelSessions {
     private List<ServiceName> concerned(Member member, String master) {
         List<ServiceName> services = new ArrayList<>(1);
         for (ServiceName service : member.relays.keySet()) {
-            PrimaryTrackingConfig about = followed.get(service);
+            TrackedService about = followed.get(service);
             if (about != null && about.master().equals(master)) {
                 services.add(service);
             }
@@ -368,7 +368,7 @@ final class SentinelSessions {
      * Asks the Sentinels in turn to fail over the service's master until one does; else fails with the last refusal.
      */
     Future<Void> failover(ServiceName service) {
-        PrimaryTrackingConfig about = followed.get(service);
+        TrackedService about = followed.get(service);
         if (about == null) {
             return Future.failedFuture("no sentinels are configured for " + service);
         }

@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.report.stages.SidecarComponents;
+import org.bolabaden.outrider.report.stages.Stages;
 import org.bolabaden.outrider.support.process.SocketOwners;
 import org.jspecify.annotations.Nullable;
 
@@ -29,9 +29,9 @@ public class CallerResolver {
     // disconnects when its client does.
     private static final String GONE = "the client has disconnected";
 
-    private final SidecarComponents stages;
+    private final Stages stages;
 
-    CallerResolver(SidecarComponents stages) {
+    CallerResolver(Stages stages) {
         this.stages = stages;
     }
 

@@ -18,7 +18,7 @@ import org.bolabaden.outrider.fleet.peers.auth.PeerHmacKey;
 import org.bolabaden.outrider.fleet.peers.auth.PeerRequestNonces;
 import org.bolabaden.outrider.fleet.peers.auth.PeerToken;
 import org.bolabaden.outrider.report.api.connections.ConnectionTimeouts;
-import org.bolabaden.outrider.report.stages.SidecarComponents;
+import org.bolabaden.outrider.report.stages.Stages;
 
 /**
  * Admits a peer that proves that it knows the token of {@code peers.token_file}, and proves the same to the peer in
@@ -33,13 +33,13 @@ public class PeerAuthentication {
             "only the sidecars of the other nodes may read this, using the token in peers.token_file; to read it"
                     + " by hand, send 'Authorization: Bearer TOKEN'";
 
-    private final SidecarComponents stages;
+    private final Stages stages;
     private final TokenCheck tokens;
     private final ConnectionTimeouts connections;
     private final PeerToken token;
     private final NonceIssuer nonces;
 
-    PeerAuthentication(SidecarComponents stages, TokenCheck tokens, ConnectionTimeouts connections) {
+    PeerAuthentication(Stages stages, TokenCheck tokens, ConnectionTimeouts connections) {
         this.stages = stages;
         this.tokens = tokens;
         this.connections = connections;

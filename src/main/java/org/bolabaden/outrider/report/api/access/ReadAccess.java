@@ -20,7 +20,7 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.peers.NodeReportJson;
 import org.bolabaden.outrider.fleet.peers.auth.EncryptedKeyExchange;
 import org.bolabaden.outrider.report.api.connections.ConnectionTimeouts;
-import org.bolabaden.outrider.report.stages.SidecarComponents;
+import org.bolabaden.outrider.report.stages.Stages;
 import org.bolabaden.outrider.support.time.Deadline;
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +39,7 @@ public class ReadAccess {
             Set.of(HttpMethod.PUT, HttpMethod.POST, HttpMethod.DELETE, HttpMethod.PATCH);
 
     private final Vertx vertx;
-    private final SidecarComponents stages;
+    private final Stages stages;
     private final TokenCheck tokens;
     private final ConnectionTimeouts connections;
     private CachedTokens known = new CachedTokens(List.of(), List.of(), Optional.empty(), Deadline.now());
@@ -64,7 +64,7 @@ public class ReadAccess {
     /** The status and message for a client that may not read. */
     public record Refusal(int status, String detail) {}
 
-    ReadAccess(Vertx vertx, SidecarComponents stages, TokenCheck tokens, ConnectionTimeouts connections) {
+    ReadAccess(Vertx vertx, Stages stages, TokenCheck tokens, ConnectionTimeouts connections) {
         this.vertx = vertx;
         this.stages = stages;
         this.tokens = tokens;

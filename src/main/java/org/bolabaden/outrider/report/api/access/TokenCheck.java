@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import org.bolabaden.outrider.report.api.connections.ConnectionTimeouts;
-import org.bolabaden.outrider.report.stages.SidecarComponents;
+import org.bolabaden.outrider.report.stages.Stages;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.secret.SecretFile;
 
@@ -23,12 +23,12 @@ class TokenCheck {
     private static final Duration TELL_AGAIN = Duration.ofMinutes(1);
     private static final int LONGEST_TOKEN = 4_096;
 
-    private final SidecarComponents stages;
+    private final Stages stages;
     private final ConnectionTimeouts connections;
     private final WrongTokenRateLimit attempts = new WrongTokenRateLimit();
     private Instant unreadableTold = Instant.EPOCH;
 
-    TokenCheck(SidecarComponents stages, ConnectionTimeouts connections) {
+    TokenCheck(Stages stages, ConnectionTimeouts connections) {
         this.stages = stages;
         this.connections = connections;
     }

@@ -6,7 +6,7 @@ import jakarta.ws.rs.ForbiddenException;
 import jakarta.ws.rs.NotAuthorizedException;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.bolabaden.outrider.report.stages.SidecarComponents;
+import org.bolabaden.outrider.report.stages.Stages;
 
 /**
  * Decides who may make changes. The operator on the command socket always may. If a token is configured, any client
@@ -15,11 +15,11 @@ import org.bolabaden.outrider.report.stages.SidecarComponents;
  */
 @ApplicationScoped
 public class WriteAccess {
-    private final SidecarComponents stages;
+    private final Stages stages;
     private final TokenCheck tokens;
     private final CallerResolver callers;
 
-    WriteAccess(SidecarComponents stages, TokenCheck tokens, CallerResolver callers) {
+    WriteAccess(Stages stages, TokenCheck tokens, CallerResolver callers) {
         this.stages = stages;
         this.tokens = tokens;
         this.callers = callers;

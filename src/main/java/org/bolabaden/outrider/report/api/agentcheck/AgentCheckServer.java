@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 import org.bolabaden.outrider.health.drain.Drains;
-import org.bolabaden.outrider.report.stages.SidecarComponents;
+import org.bolabaden.outrider.report.stages.Stages;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Event;
 
@@ -25,11 +25,11 @@ public final class AgentCheckServer implements AutoCloseable {
     private static final int IDLE_SECONDS = 5;
 
     private final Vertx vertx;
-    private final SidecarComponents stages;
+    private final Stages stages;
     private final PreUpgradeDrainTracker earlier;
     private final NetServer server;
 
-    private AgentCheckServer(Vertx vertx, SidecarComponents stages) {
+    private AgentCheckServer(Vertx vertx, Stages stages) {
         this.vertx = vertx;
         this.stages = stages;
         this.earlier = PreUpgradeDrainTracker.at(
@@ -40,7 +40,7 @@ public final class AgentCheckServer implements AutoCloseable {
     }
 
     /** Starts to listen. If the port is taken, an event reports it and the rest of the sidecar carries on. */
-    public static AgentCheckServer start(Vertx vertx, Endpoint listen, SidecarComponents stages) {
+    public static AgentCheckServer start(Vertx vertx, Endpoint listen, Stages stages) {
         AgentCheckServer check = new AgentCheckServer(vertx, stages);
         check.server
                 .listen(listen.port(), listen.host())

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
-import org.bolabaden.outrider.report.verdict.RouteHealthObservation;
+import org.bolabaden.outrider.report.overview.PathObservation;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
@@ -38,7 +38,7 @@ final class BackendRequestFailures {
         String service = backend.service().value();
         return Optional.ofNullable(ofBackends.get(backend.toString()))
                 .or(() -> faults.stream()
-                        .filter(one -> one.fault().kind().equals(RouteHealthObservation.KIND)
+                        .filter(one -> one.fault().kind().equals(PathObservation.KIND)
                                 && one.service().equals(Optional.of(service)))
                         .map(one -> one.fault().why())
                         .findFirst())

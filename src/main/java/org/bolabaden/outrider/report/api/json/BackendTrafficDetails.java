@@ -7,8 +7,8 @@ import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.Peer;
 import org.bolabaden.outrider.fleet.peers.Peers;
 import org.bolabaden.outrider.fleet.routing.ContainerNamesByService;
-import org.bolabaden.outrider.report.stages.SidecarComponents;
-import org.bolabaden.outrider.report.verdict.Verdict;
+import org.bolabaden.outrider.report.stages.Stages;
+import org.bolabaden.outrider.report.overview.Overview;
 import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 
 /**
@@ -29,11 +29,11 @@ public record BackendTrafficDetails(
     }
 
     /** Returns the details of each backend by the latest verdict, for one answer of the API. */
-    static Source of(SidecarComponents stages) {
+    static Source of(Stages stages) {
         Peers fleet = stages.peers().fleet();
         ContainerNamesByService own = stages.discovery().view().serviceContainers();
         BackendRequestFailures failing = new BackendRequestFailures(
-                stages.verdict().latest().map(Verdict::causes).orElse(List.of()));
+                stages.verdict().latest().map(Overview::causes).orElse(List.of()));
         return (backend, serving) -> {
             Optional<NodeReport> report = fleet.of(backend.node()).flatMap(Peer::view);
             ContainerNamesByService runs =

@@ -10,10 +10,10 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.certificates.CertificateOrderService;
 import org.bolabaden.outrider.apply.certificates.CertificateRanking;
 import org.bolabaden.outrider.apply.certificates.CertificateSyncStage;
-import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
+import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
 import org.bolabaden.outrider.fleet.certificates.PeerCertificateStatus;
-import org.bolabaden.outrider.report.stages.SidecarComponents;
+import org.bolabaden.outrider.report.stages.Stages;
 
 /** The certificates of the fleet and of this node's proxy, as JSON. It never contains a private key. */
 @RegisterForReflection
@@ -71,7 +71,7 @@ public final class CertificatesJson {
     /** The sets of names for which this node is ordering a certificate now. */
     public record Renewals(List<List<String>> renewing) {}
 
-    public static Listing of(SidecarComponents stages, Instant now) {
+    public static Listing of(Stages stages, Instant now) {
         CertificateSyncStage stage = stages.certificates();
         Map<String, List<CertificateMetadata>> byNode = new TreeMap<>();
         stage.report().ifPresent(own -> {
@@ -98,7 +98,7 @@ public final class CertificatesJson {
 
     static List<OfNames> sets(
             Map<String, List<CertificateMetadata>> byNode, List<CertificateOrderService.Order> orders, Instant now) {
-        Map<CertificateDomains, CertificateMetadata> newest = CertificateRanking.of(
+        Map<CertificateNames, CertificateMetadata> newest = CertificateRanking.of(
                 byNode.values().stream().flatMap(List::stream).toList(), now);
         return Stream.concat(newest.keySet().stream(), orders.stream().map(CertificateOrderService.Order::names))
                 .distinct()
@@ -115,7 +115,7 @@ public final class CertificatesJson {
     }
 
     private static OfNames set(
-            CertificateDomains names,
+            CertificateNames names,
             Optional<CertificateMetadata> newest,
             Optional<CertificateOrderService.Order> order,
             Map<String, List<CertificateMetadata>> byNode,

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.settings.TcpBindAddresses;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
-import org.bolabaden.outrider.report.stages.SidecarComponents;
+import org.bolabaden.outrider.report.stages.Stages;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +31,7 @@ final class ContainerAccessFactory {
 
     private record Findings(Optional<ContainerAccess.Fault> unbound, List<Cause> causes) {}
 
-    ContainerAccessFactory(SidecarComponents stages) {
+    ContainerAccessFactory(Stages stages) {
         this(
                 stages.settings().haproxy().tcpBind(),
                 ContainerAccessFactory::docker0,

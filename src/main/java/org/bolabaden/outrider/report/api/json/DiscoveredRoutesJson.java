@@ -10,13 +10,13 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.AuthMiddlewarePresence;
-import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
+import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.DiscoveryStatus;
-import org.bolabaden.outrider.fleet.discovery.ServicesYamlLabelDrift;
-import org.bolabaden.outrider.fleet.discovery.passthrough.SniRouteStatus;
+import org.bolabaden.outrider.fleet.discovery.RegistryLabelDrift;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughStatus;
 import org.bolabaden.outrider.plan.ServicePlan;
-import org.bolabaden.outrider.report.stages.SidecarComponents;
+import org.bolabaden.outrider.report.stages.Stages;
 import org.bolabaden.outrider.support.observe.TraefikRuleRedactor;
 
 /**
@@ -158,7 +158,7 @@ public final class DiscoveredRoutesJson {
      */
     public record Home(String router, String rule, String reason) {}
 
-    public static Discovered discovered(SidecarComponents stages) {
+    public static Discovered discovered(Stages stages) {
         DiscoveryStatus status = stages.discovery().view().status();
         return new Discovered(
                 status.on(),
@@ -199,7 +199,7 @@ public final class DiscoveredRoutesJson {
                 status.on() ? ports(stages) : List.of());
     }
 
-    private static List<Port> ports(SidecarComponents stages) {
+    private static List<Port> ports(Stages stages) {
         ContainerAccessFactory accesses = new ContainerAccessFactory(stages);
         return stages.plan().services().values().stream()
                 .map(ServicePlan::service)
@@ -218,13 +218,13 @@ public final class DiscoveredRoutesJson {
                                         .distinct()
                                         .toList()),
                                 Optional.of(service.copies())
-                                        .filter(ReplicaTrafficPolicy::isSaid)
-                                        .map(ReplicaTrafficPolicy::word),
+                                        .filter(CopyPolicy::isSaid)
+                                        .map(CopyPolicy::word),
                                 access)))
                 .toList();
     }
 
-    private static Passed passed(SniRouteStatus one) {
+    private static Passed passed(PassthroughStatus one) {
         return new Passed(
                 one.name().host(),
                 one.name().port(),
@@ -235,7 +235,7 @@ public final class DiscoveredRoutesJson {
                 one.reason());
     }
 
-    private static List<Application> applications(SidecarComponents stages) {
+    private static List<Application> applications(Stages stages) {
         NodeName self = stages.services().nameOf(stages.settings().node());
         return stages.discovery().view().own().stream()
                 .flatMap(word ->
@@ -245,8 +245,8 @@ public final class DiscoveredRoutesJson {
                 .toList();
     }
 
-    private static List<Written> written(SidecarComponents stages) {
-        return ServicesYamlLabelDrift.of(
+    private static List<Written> written(Stages stages) {
+        return RegistryLabelDrift.of(
                         stages.registry().running().registry(),
                         stages.discovery().view().told())
                 .stream()
@@ -276,6 +276,6 @@ public final class DiscoveredRoutesJson {
                         route.apart().stream().map(NodeName::value).toList(),
                         Optional.of(route.copies())
                                 .filter(said -> said.isSaid())
-                                .map(ReplicaTrafficPolicy::word)));
+                                .map(CopyPolicy::word)));
     }
 }

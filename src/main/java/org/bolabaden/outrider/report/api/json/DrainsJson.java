@@ -12,8 +12,8 @@ import org.bolabaden.outrider.fleet.peers.Peer;
 import org.bolabaden.outrider.health.drain.DrainId;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.drain.RemainingSessions;
-import org.bolabaden.outrider.report.stages.MaintenancePageBypassAdvice;
-import org.bolabaden.outrider.report.stages.SidecarComponents;
+import org.bolabaden.outrider.report.stages.MaintenanceBypassRemedy;
+import org.bolabaden.outrider.report.stages.Stages;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /** Drains as JSON, with their open sessions in the proxies. This is public API: change it only on purpose. */
@@ -108,16 +108,16 @@ public final class DrainsJson {
             @Schema(name = "move_primary") Optional<Boolean> movePrimary,
             Optional<String> message) {}
 
-    public static List<Drain> drains(SidecarComponents stages) {
+    public static List<Drain> drains(Stages stages) {
         return drains(stages, stages.drains().inForce().isEmpty() ? Map.of() : stages.busy());
     }
 
     /** Returns the drains without their session counts, which would cost a query to HAProxy. */
-    static List<Drain> withoutSessions(SidecarComponents stages) {
+    static List<Drain> withoutSessions(Stages stages) {
         return drains(stages, Map.of());
     }
 
-    private static List<Drain> drains(SidecarComponents stages, Map<BackendId, BackendSessionCounter.Busy> busy) {
+    private static List<Drain> drains(Stages stages, Map<BackendId, BackendSessionCounter.Busy> busy) {
         return stages.drains().inForce().all().stream()
                 .map(drain -> drain(drain, stages, busy))
                 .toList();
@@ -125,7 +125,7 @@ public final class DrainsJson {
 
     public static Drain drain(
             org.bolabaden.outrider.health.drain.Drain drain,
-            SidecarComponents stages,
+            Stages stages,
             Map<BackendId, BackendSessionCounter.Busy> busy) {
         Map<BackendId, BackendSessionCounter.Busy> servers = new TreeMap<>();
         List<BackendId> drained = drain.target().among(stages.drainable());
@@ -133,11 +133,11 @@ public final class DrainsJson {
         // A node without backends has no sessions, although HAProxy says nothing of it.
         Optional<Map<BackendId, BackendSessionCounter.Busy>> open =
                 Optional.of(servers).filter(known -> !known.isEmpty() || drained.isEmpty());
-        Optional<MaintenancePageBypassAdvice> closed =
+        Optional<MaintenanceBypassRemedy> closed =
                 drain.closure().isPresent() && drain.target() instanceof DrainTarget.OfService of
                         ? stages.services()
                                 .service(of.service())
-                                .map(service -> new MaintenancePageBypassAdvice(stages, service))
+                                .map(service -> new MaintenanceBypassRemedy(stages, service))
                         : Optional.empty();
         return new Drain(
                 drain.target().toString(),
@@ -160,11 +160,11 @@ public final class DrainsJson {
                 Optional.empty(),
                 drain.closure()
                         .map(closure -> new ClosedSite(
-                                closure.site(), closure.message(), closed.flatMap(MaintenancePageBypassAdvice::look))),
+                                closure.site(), closure.message(), closed.flatMap(MaintenanceBypassRemedy::look))),
                 Optional.of(true).filter(_ -> stages.settings().haproxy().observed()));
     }
 
-    private static DrainThere there(DrainId drain, Peer peer, Optional<MaintenancePageBypassAdvice> closed) {
+    private static DrainThere there(DrainId drain, Peer peer, Optional<MaintenanceBypassRemedy> closed) {
         Optional<RemainingSessions> left =
                 peer.view().flatMap(view -> Optional.ofNullable(view.left().get(drain)));
         return new DrainThere(

@@ -6,17 +6,17 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
 import org.bolabaden.outrider.plan.ServicePlan;
-import org.bolabaden.outrider.report.siteprobes.MissingDnsRecordCheck;
-import org.bolabaden.outrider.report.stages.NodeStateWithVerdict;
-import org.bolabaden.outrider.report.stages.SidecarComponents;
-import org.bolabaden.outrider.report.verdict.RequestPathDestination;
-import org.bolabaden.outrider.report.verdict.RequestPathTracer;
-import org.bolabaden.outrider.report.verdict.ServiceHostNameIndex;
-import org.bolabaden.outrider.report.verdict.StepResult;
+import org.bolabaden.outrider.report.frontdoor.MissingDnsRecordCheck;
+import org.bolabaden.outrider.report.stages.NodeStateWithOverview;
+import org.bolabaden.outrider.report.stages.Stages;
+import org.bolabaden.outrider.report.overview.RequestPathDestination;
+import org.bolabaden.outrider.report.overview.RequestPathTracer;
+import org.bolabaden.outrider.report.overview.ServiceHostNameIndex;
+import org.bolabaden.outrider.report.overview.StepResult;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.bolabaden.outrider.support.names.HostName;
 
@@ -33,11 +33,11 @@ public record NameJson(String name, Optional<String> service, List<StepResult> s
     private static final Duration ANSWER = Duration.ofSeconds(3);
 
     /** Has Outrider's own request sent now, and waits a moment for its answer. */
-    public static void ask(String asked, SidecarComponents stages) throws InterruptedException {
+    public static void ask(String asked, Stages stages) throws InterruptedException {
         stages.frontDoor().askNow(nameOf(asked, stages), ANSWER);
     }
 
-    private static String nameOf(String asked, SidecarComponents stages) {
+    private static String nameOf(String asked, Stages stages) {
         try {
             return ServiceLookup.passed(asked, stages)
                     .map(PassthroughService::service)
@@ -58,9 +58,9 @@ public record NameJson(String name, Optional<String> service, List<StepResult> s
      *
      * @throws NotFoundException if nothing asks for the name, or its service has no host name
      */
-    public static NameJson of(String asked, SidecarComponents stages) throws InterruptedException {
+    public static NameJson of(String asked, Stages stages) throws InterruptedException {
         String typed = hostOf(asked);
-        NodeStateWithVerdict judged = stages.verdict().judge();
+        NodeStateWithOverview judged = stages.verdict().judge();
         Optional<PassthroughService> passed = ServiceLookup.passed(asked, stages);
         if (passed.isPresent()) {
             return of(
@@ -80,7 +80,7 @@ public record NameJson(String name, Optional<String> service, List<StepResult> s
             return new NameJson(typed, Optional.empty(), lookedUp(typed, steps, stages), steps.curl());
         }
         Optional<DiscoveredRoute> route = plan.service().route();
-        boolean isOneOfItsHosts = plan.service().section() == ServicesYamlSection.HTTP
+        boolean isOneOfItsHosts = plan.service().section() == RegistrySection.HTTP
                 && route.map(own -> own.host().covers(typed) && HostName.isValid(typed))
                         .orElseGet(() -> plan.service().hosts().stream().anyMatch(pattern -> pattern.takes(typed)));
         String host = (isOneOfItsHosts
@@ -94,14 +94,14 @@ public record NameJson(String name, Optional<String> service, List<StepResult> s
     }
 
     private static NameJson of(
-            String host, Optional<RequestPathDestination> to, NodeStateWithVerdict judged, SidecarComponents stages)
+            String host, Optional<RequestPathDestination> to, NodeStateWithOverview judged, Stages stages)
             throws InterruptedException {
         RequestPathTracer steps = new RequestPathTracer(judged.state(), judged.overview(), host, to);
         return new NameJson(
                 host, to.map(one -> one.service().name().value()), lookedUp(host, steps, stages), steps.curl());
     }
 
-    private static List<StepResult> lookedUp(String host, RequestPathTracer steps, SidecarComponents stages)
+    private static List<StepResult> lookedUp(String host, RequestPathTracer steps, Stages stages)
             throws InterruptedException {
         if (!steps.hasFullName()) {
             return steps.all(List.of(), false);

@@ -4,7 +4,7 @@ import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.util.List;
 import org.bolabaden.outrider.report.history.Incident;
 import org.bolabaden.outrider.report.history.Uptime;
-import org.bolabaden.outrider.report.verdict.Verdict;
+import org.bolabaden.outrider.report.overview.Overview;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
@@ -30,7 +30,7 @@ import org.bolabaden.outrider.support.observe.Traffic;
 public record OverviewJson(Condition condition, String headline, List<Cause> causes, int more) {
     private static final int MAX = 50;
 
-    public static OverviewJson of(Verdict verdict) {
+    public static OverviewJson of(Overview verdict) {
         List<Cause> shown = verdict.causes().stream().limit(MAX).toList();
         return new OverviewJson(
                 verdict.condition(), verdict.headline(), shown, verdict.causes().size() - shown.size());

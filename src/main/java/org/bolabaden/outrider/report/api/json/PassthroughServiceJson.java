@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughReplicas;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughCopies;
 import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.plan.ServerPlan;
@@ -58,7 +58,7 @@ final class PassthroughServiceJson {
     }
 
     private static StatusPageJson.Cell cell(
-            Backend backend, PassthroughReplicas.Copy copy, BackendTrafficDetails details) {
+            Backend backend, PassthroughCopies.Copy copy, BackendTrafficDetails details) {
         return new StatusPageJson.Cell(
                 backend.id().endpoint().toString(),
                 backend.node().value(),
@@ -81,7 +81,7 @@ final class PassthroughServiceJson {
     }
 
     private static ServiceJson.Backend backend(
-            Backend backend, PassthroughReplicas.Copy copy, BackendTrafficDetails details) {
+            Backend backend, PassthroughCopies.Copy copy, BackendTrafficDetails details) {
         boolean up = copy.status() == BackendVerdict.Status.UP;
         int weight = backend.weight().value();
         return new ServiceJson.Backend(
@@ -116,14 +116,14 @@ final class PassthroughServiceJson {
                 Optional.empty());
     }
 
-    private static ServerPlan.Admin admin(PassthroughReplicas.Copy copy) {
+    private static ServerPlan.Admin admin(PassthroughCopies.Copy copy) {
         if (copy.drained()) {
             return ServerPlan.Admin.DRAIN;
         }
         return copy.status() == BackendVerdict.Status.UP ? ServerPlan.Admin.READY : ServerPlan.Admin.MAINT;
     }
 
-    private static String planReason(PassthroughReplicas.Copy copy, boolean local) {
+    private static String planReason(PassthroughCopies.Copy copy, boolean local) {
         if (copy.chosen() && copy.status() == BackendVerdict.Status.DOWN) {
             return "this node's connections still go to this copy, but " + copy.why();
         }

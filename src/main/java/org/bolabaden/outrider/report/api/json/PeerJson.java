@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
-import org.bolabaden.outrider.report.stages.SidecarComponents;
+import org.bolabaden.outrider.report.stages.Stages;
 
 /** The sidecars of the other nodes as JSON. This is public API: change it only on purpose. */
 @RegisterForReflection
@@ -53,7 +53,7 @@ public final class PeerJson {
 
     private static final int MAX = 100;
 
-    public static List<Peer> peers(SidecarComponents stages) {
+    public static List<Peer> peers(Stages stages) {
         String registry = stages.services().files();
         return stages.peers().fleet().members().stream()
                 .map(peer -> peer(peer, registry))

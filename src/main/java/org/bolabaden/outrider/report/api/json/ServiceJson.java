@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.desired.AllowedActions;
 import org.bolabaden.outrider.config.registry.BackendAction;
-import org.bolabaden.outrider.config.registry.ExistingHaproxyServerRef;
+import org.bolabaden.outrider.config.registry.FollowedServer;
 import org.bolabaden.outrider.config.registry.values.BackendId;
-import org.bolabaden.outrider.fleet.docker.ContainerNameAndImage;
+import org.bolabaden.outrider.fleet.docker.ContainerSummary;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.sentinel.PrimaryStatus;
@@ -22,7 +22,7 @@ import org.bolabaden.outrider.plan.BackendsReceivingTraffic;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.report.history.HistoryRecordingStage;
-import org.bolabaden.outrider.report.stages.SidecarComponents;
+import org.bolabaden.outrider.report.stages.Stages;
 import org.bolabaden.outrider.support.observe.Traffic;
 
 /** Services, their backends and the plan as JSON. This is public API: change it only on purpose. */
@@ -144,7 +144,7 @@ public final class ServiceJson {
      * @param logs the command that shows its log, on the backend's node
      */
     public record Container(String name, Optional<String> image, String logs) {
-        static Container of(ContainerNameAndImage container) {
+        static Container of(ContainerSummary container) {
             return new Container(container.name(), container.image(), "docker logs --tail 50 " + container.name());
         }
     }
@@ -197,7 +197,7 @@ public final class ServiceJson {
             String reason,
             Optional<BackendsReceivingTraffic.Out> out) {}
 
-    public static List<Service> services(SidecarComponents stages) {
+    public static List<Service> services(Stages stages) {
         Map<BackendId, BackendHealth> health = stages.health().snapshot();
         BackendsReceivingTraffic proxies = stages.proxies();
         var all = stages.plan();
@@ -212,7 +212,7 @@ public final class ServiceJson {
     }
 
     /** Returns the service with this name, or the one that serves this host and path. */
-    public static Service service(String name, SidecarComponents stages) {
+    public static Service service(String name, Stages stages) {
         BackendTrafficDetails.Source details = BackendTrafficDetails.of(stages);
         return ServiceLookup.passed(name, stages)
                 .map(passed -> PassthroughServiceJson.of(passed, details))
@@ -229,7 +229,7 @@ public final class ServiceJson {
             ServicePlan plan,
             Map<BackendId, BackendHealth> health,
             BackendsReceivingTraffic proxies,
-            SidecarComponents stages,
+            Stages stages,
             ContainerAccessFactory accesses,
             BackendTrafficDetails.Source details) {
         return service(
@@ -335,7 +335,7 @@ public final class ServiceJson {
                 details.containers(),
                 details.responseMicros().map(micros -> micros / 1_000.0),
                 details.failing(),
-                backend.followed().map(ExistingHaproxyServerRef::name),
+                backend.followed().map(FollowedServer::name),
                 served.withheld(server));
     }
 
@@ -358,7 +358,7 @@ public final class ServiceJson {
         return Math.round(nanos / 1_000.0) / 1_000.0;
     }
 
-    public static Plan plan(SidecarComponents stages) {
+    public static Plan plan(Stages stages) {
         List<PlannedServer> servers = new ArrayList<>();
         BackendsReceivingTraffic proxies = stages.proxies();
         stages.plan().services().values().forEach(service -> {

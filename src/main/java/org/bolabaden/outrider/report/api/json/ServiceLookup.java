@@ -9,7 +9,7 @@ import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
 import org.bolabaden.outrider.health.drain.DrainTargetParser;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServicePlan;
-import org.bolabaden.outrider.report.stages.SidecarComponents;
+import org.bolabaden.outrider.report.stages.Stages;
 import org.bolabaden.outrider.support.observe.PrintableText;
 
 /** Finds the service that a caller means by a name, or by a host and a path. */
@@ -24,7 +24,7 @@ final class ServiceLookup {
      *
      * @throws NotFoundException if there is none; its message names the router that gets the request instead
      */
-    static ServicePlan find(String asked, SidecarComponents stages) {
+    static ServicePlan find(String asked, Stages stages) {
         var plans = stages.plan().services();
         return plans.values().stream()
                 .filter(plan -> plan.service().isCalled(asked))
@@ -38,7 +38,7 @@ final class ServiceLookup {
     }
 
     /** Returns the passed name that the caller means, unless a service has that name. */
-    static Optional<PassthroughService> passed(String asked, SidecarComponents stages) {
+    static Optional<PassthroughService> passed(String asked, Stages stages) {
         Plan plan = stages.plan();
         if (plan.services().values().stream().anyMatch(one -> one.service().isCalled(asked))) {
             return Optional.empty();
@@ -49,7 +49,7 @@ final class ServiceLookup {
     }
 
     /** Returns the end of a message that tells what asks for the host in vain, or that no container does. */
-    private static String refusals(String asked, SidecarComponents stages) {
+    private static String refusals(String asked, Stages stages) {
         String refusals = PlannedRouting.of(stages.plan()).names().forHost(asked.replaceFirst("[:/].*", "")).stream()
                 .flatMap(
                         row -> row.refusal().map(why -> "; " + row.description() + " asks for it, but " + why).stream())
@@ -67,7 +67,7 @@ final class ServiceLookup {
      * may also be a misspelt service name that a catch-all matched, so the message then covers both cases.
      */
     private static NotFoundException notServed(
-            String asked, RequestDestination.OtherRouter router, SidecarComponents stages) {
+            String asked, RequestDestination.OtherRouter router, Stages stages) {
         return new NotFoundException(
                 asked.contains("/")
                         ? "no service gets this request: it " + router.told()

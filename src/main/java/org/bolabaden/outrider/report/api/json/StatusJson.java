@@ -9,14 +9,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
-import org.bolabaden.outrider.apply.render.RenderedFileStatus;
+import org.bolabaden.outrider.apply.render.OutputStatus;
 import org.bolabaden.outrider.config.distribution.RegistrySyncStatus;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.peers.Peer;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.health.verdicts.SuspectedPartition;
-import org.bolabaden.outrider.report.stages.SidecarComponents;
-import org.bolabaden.outrider.report.verdict.Verdict;
+import org.bolabaden.outrider.report.stages.Stages;
+import org.bolabaden.outrider.report.overview.Overview;
 import org.bolabaden.outrider.support.observe.Version;
 
 /** The sidecar's status as JSON. This is public API: change it only on purpose. */
@@ -27,7 +27,7 @@ public final class StatusJson {
     /**
      * A summary of this sidecar's state.
      *
-     * @param status {@code ok} or {@code degraded}, as {@link Verdict#isOk} decides
+     * @param status {@code ok} or {@code degraded}, as {@link Overview#isOk} decides
      * @param peers the sidecars of the other nodes, and how many answer; absent: there is none
      * @param isolation why the node seems cut off from all others; absent: it does not
      * @param dns the state of this node's public DNS records; absent: it keeps none
@@ -121,13 +121,13 @@ public final class StatusJson {
      */
     public record Problem(String type, String title, int status, String detail) {}
 
-    public static Status status(SidecarComponents stages) {
+    public static Status status(Stages stages) {
         List<ServiceJson.Service> services = ServiceJson.services(stages);
         List<ServiceJson.Backend> backends = services.stream()
                 .flatMap(service -> service.backends().stream())
                 .toList();
         Collection<Peer> peers = stages.peers().fleet().members();
-        Verdict overview = stages.overview();
+        Overview overview = stages.overview();
         return new Status(
                 overview.isOk() ? "ok" : "degraded",
                 stages.settings().node().value(),
@@ -160,14 +160,14 @@ public final class StatusJson {
     }
 
     /** Returns whether the registry and all outputs match the configuration files. */
-    private static boolean isSettled(SidecarComponents stages) {
+    private static boolean isSettled(Stages stages) {
         return stages.registry().error().isEmpty()
                 && stages.distribution().status().remoteError().isEmpty()
                 && stages.outputs().statuses().stream()
-                        .allMatch(output -> output.state() == RenderedFileStatus.State.LIVE);
+                        .allMatch(output -> output.state() == OutputStatus.State.LIVE);
     }
 
-    public static RegistryStatus registry(SidecarComponents stages) {
+    public static RegistryStatus registry(Stages stages) {
         RegistrySyncStatus came = stages.distribution().status();
         return new RegistryStatus(
                 stages.services().files(),
@@ -183,7 +183,7 @@ public final class StatusJson {
     }
 
     /** Converts the states of the rendered files to JSON. */
-    public static List<Output> outputs(List<RenderedFileStatus> outputs) {
+    public static List<Output> outputs(List<OutputStatus> outputs) {
         return outputs.stream()
                 .map(output -> new Output(
                         output.template().output().toString(),
@@ -194,14 +194,14 @@ public final class StatusJson {
                 .toList();
     }
 
-    public static Reloaded reloaded(SidecarComponents stages) {
+    public static Reloaded reloaded(Stages stages) {
         return new Reloaded(
                 isSettled(stages) ? "ok" : "degraded",
                 registry(stages),
                 outputs(stages.outputs().statuses()));
     }
 
-    static HaproxyStatus haproxy(SidecarComponents stages) {
+    static HaproxyStatus haproxy(Stages stages) {
         Optional<ActualState> actual = stages.actual();
         NodeSettings.Haproxy settings = stages.settings().haproxy();
         return new HaproxyStatus(

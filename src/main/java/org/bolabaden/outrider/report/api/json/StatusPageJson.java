@@ -8,10 +8,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.ExistingHaproxyServerRef;
+import org.bolabaden.outrider.config.registry.FollowedServer;
 import org.bolabaden.outrider.config.registry.HostPathRoute;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.settings.CertificatePaths;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
@@ -28,10 +28,10 @@ import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.report.history.Uptime;
-import org.bolabaden.outrider.report.stages.SidecarComponents;
-import org.bolabaden.outrider.report.verdict.Verdict;
+import org.bolabaden.outrider.report.stages.Stages;
+import org.bolabaden.outrider.report.overview.Overview;
 import org.bolabaden.outrider.support.cause.Condition;
-import org.bolabaden.outrider.support.names.HostNameOrWildcard;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 import org.bolabaden.outrider.support.observe.Traffic;
 import org.bolabaden.outrider.support.observe.Version;
 
@@ -132,9 +132,9 @@ public final class StatusPageJson {
      * @param names the services to include; empty for all
      * @param latency whether each backend comes with the durations of its last checks
      */
-    public static Page page(SidecarComponents stages, Set<String> names, boolean latency) {
+    public static Page page(Stages stages, Set<String> names, boolean latency) {
         Map<BackendId, BackendHealth> health = stages.health().snapshot();
-        Verdict overview = stages.overview();
+        Overview overview = stages.overview();
         Rows rows = new Rows(
                 stages,
                 overview,
@@ -163,8 +163,8 @@ public final class StatusPageJson {
 
     /** Makes the rows of one page. */
     private record Rows(
-            SidecarComponents stages,
-            Verdict overview,
+            Stages stages,
+            Overview overview,
             Map<BackendId, BackendHealth> health,
             BackendsReceivingTraffic proxies,
             EventMutingRules planned,
@@ -222,7 +222,7 @@ public final class StatusPageJson {
                     service.route().map(any -> true),
                     service.route()
                             .map(DiscoveredRoute::host)
-                            .filter(HostNameOrWildcard::isPattern)
+                            .filter(ClaimedHost::isPattern)
                             .map(host -> service.name().value().replace(host.sample(), host.text())));
         }
 
@@ -238,7 +238,7 @@ public final class StatusPageJson {
             boolean secure =
                     settings.traefik().httpsEntryPoint().isPresent() || CertificatePaths.haproxyEndsTls(settings);
             return service.hosts().stream()
-                    .filter(host -> service.section() == ServicesYamlSection.HTTP
+                    .filter(host -> service.section() == RegistrySection.HTTP
                             && !host.isWild()
                             && host.text().contains("."))
                     .findFirst()
@@ -276,7 +276,7 @@ public final class StatusPageJson {
                     copy.containers(),
                     copy.responseMicros(),
                     copy.failing(),
-                    server.backend().followed().map(ExistingHaproxyServerRef::name),
+                    server.backend().followed().map(FollowedServer::name),
                     served.withheld(server));
         }
     }

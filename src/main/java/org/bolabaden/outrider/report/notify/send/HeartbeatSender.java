@@ -14,7 +14,7 @@ import java.util.function.BooleanSupplier;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.settings.HeartbeatSettings;
-import org.bolabaden.outrider.report.verdict.Verdict;
+import org.bolabaden.outrider.report.overview.Overview;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.http.VertxHttpClient;
@@ -63,7 +63,7 @@ public final class HeartbeatSender implements Stage {
     }
 
     /** Returns true if a node with that verdict is a member of its fleet, and not all its services are down. */
-    public static boolean showsService(Verdict verdict) {
+    public static boolean showsService(Overview verdict) {
         Collection<Condition> services = verdict.services().values();
         return verdict.causes().stream().noneMatch(cause -> cause.kind() == CauseKind.REMOVED)
                 && (services.isEmpty() || services.stream().anyMatch(one -> one != Condition.DOWN));

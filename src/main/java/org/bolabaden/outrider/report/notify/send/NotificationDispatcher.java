@@ -20,7 +20,7 @@ import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.report.notify.FiringAlerts;
 import org.bolabaden.outrider.report.notify.NotificationTracker;
-import org.bolabaden.outrider.report.verdict.LatestVerdict;
+import org.bolabaden.outrider.report.overview.LatestOverview;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.DiagnosticsProvider;
 import org.bolabaden.outrider.support.observe.Event;
@@ -34,7 +34,7 @@ public final class NotificationDispatcher implements Stage, DiagnosticsProvider 
     private final InstantSource clock;
     private final EventLog events;
     private final DeliveryCounts counts;
-    private final LatestVerdict verdict;
+    private final LatestOverview verdict;
     private final Supplier<Plan> plan;
     private final Runnable unfollow;
     private volatile PeerNotificationExchange link = PeerNotificationExchange.NONE;
@@ -47,7 +47,7 @@ public final class NotificationDispatcher implements Stage, DiagnosticsProvider 
             InstantSource clock,
             EventLog events,
             DeliveryCounts counts,
-            LatestVerdict verdict,
+            LatestOverview verdict,
             Supplier<Plan> plan) {
         this.node = node;
         this.sender = sender;

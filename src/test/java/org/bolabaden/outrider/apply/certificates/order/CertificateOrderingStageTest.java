@@ -28,7 +28,7 @@ import org.bolabaden.outrider.apply.dns.update.NamedServer;
 import org.bolabaden.outrider.apply.dns.update.TxtRecordClient;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
+import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 import org.bolabaden.outrider.fleet.traefik.model.ApiConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.FileConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
@@ -45,7 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Orders from a real Pebble, which asks a real BIND. */
 @Tag("slow")
 class CertificateOrderingStageTest {
-    private static final CertificateDomains DOMAIN = CertificateDomains.of("example.org", "*.example.org");
+    private static final CertificateNames DOMAIN = CertificateNames.of("example.org", "*.example.org");
     // The one name that has an address in the zone.
     private static final String SITE = "ns.example.org";
 

@@ -17,7 +17,7 @@ import org.bolabaden.outrider.apply.certificates.order.acme.OrderException;
 import org.bolabaden.outrider.apply.certificates.order.acme.RenewalWindow;
 import org.bolabaden.outrider.config.registry.settings.CertificateSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
+import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
 import org.bolabaden.outrider.fleet.certificates.CertificateOrigin;
 
@@ -34,7 +34,7 @@ final class LetsEncryptModel {
     /** The type of the problem with which a validation fails. */
     String problem = "caa";
 
-    Predicate<CertificateDomains> failsValidation = names -> false;
+    Predicate<CertificateNames> failsValidation = names -> false;
 
     private final Duration life;
     private final Random random;
@@ -64,7 +64,7 @@ final class LetsEncryptModel {
     }
 
     CertificateMetadata order(
-            NodeName account, CertificateDomains names, Optional<CertificateMetadata> replaces, Instant now)
+            NodeName account, CertificateNames names, Optional<CertificateMetadata> replaces, Instant now)
             throws OrderException {
         boolean exempt = replaces.filter(old -> old.origin().node().equals(account))
                 .filter(old -> !replaced.contains(old.fingerprint()))
@@ -93,7 +93,7 @@ final class LetsEncryptModel {
         return issue(account, names, exempt, now);
     }
 
-    private CertificateMetadata issue(NodeName account, CertificateDomains names, boolean exempt, Instant now) {
+    private CertificateMetadata issue(NodeName account, CertificateNames names, boolean exempt, Instant now) {
         byte[] fingerprint = new byte[32];
         random.nextBytes(fingerprint);
         Instant from = now.minus(Duration.ofHours(1));

@@ -13,9 +13,9 @@ import java.util.stream.IntStream;
 import org.bolabaden.outrider.apply.certificates.CertificateRanking;
 import org.bolabaden.outrider.apply.certificates.order.LetsEncryptModel.Issue;
 import org.bolabaden.outrider.apply.certificates.order.acme.OrderException;
-import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
+import org.bolabaden.outrider.apply.certificates.order.required.RequiredCertificate;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
+import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
 import org.bolabaden.outrider.fleet.certificates.CertificateOrigin;
 import org.junit.jupiter.api.AfterEach;
@@ -283,7 +283,7 @@ class OrderTurnsTest {
     void manyNamesOfOneDomainAreOrderedFortyAWeek() {
         fleet.nodes.stream().skip(2).forEach(SimulatedOrderer::die);
         fleet.wanted = IntStream.range(0, 70)
-                .mapToObj(n -> new RequiredCertificate(CertificateDomains.of("app" + n + ".example.org"), false))
+                .mapToObj(n -> new RequiredCertificate(CertificateNames.of("app" + n + ".example.org"), false))
                 .toList();
 
         fleet.run(Duration.ofDays(6));
@@ -299,7 +299,7 @@ class OrderTurnsTest {
     void aPeerThatOffersNamesOfManyDomainsGetsAHundredAWeek() {
         fleet.nodes.stream().skip(1).forEach(SimulatedOrderer::die);
         fleet.wanted = IntStream.range(0, 120)
-                .mapToObj(n -> new RequiredCertificate(CertificateDomains.of("www.example" + n + ".org"), false))
+                .mapToObj(n -> new RequiredCertificate(CertificateNames.of("www.example" + n + ".org"), false))
                 .toList();
 
         fleet.run(Duration.ofHours(6));
@@ -312,7 +312,7 @@ class OrderTurnsTest {
     void ofMoreNamesThanABudgetEachIsIssuedOrNamesTheBudget(String pattern, String budget) {
         fleet.nodes.stream().skip(3).forEach(SimulatedOrderer::die);
         fleet.wanted = IntStream.range(0, 103)
-                .mapToObj(n -> new RequiredCertificate(CertificateDomains.of(pattern.formatted(n)), false))
+                .mapToObj(n -> new RequiredCertificate(CertificateNames.of(pattern.formatted(n)), false))
                 .toList();
 
         fleet.run(Duration.ofMinutes(10));
@@ -328,7 +328,7 @@ class OrderTurnsTest {
     @Test
     void anImportedCertificateSparesTheOrderUntilItsLastWeek() {
         CertificateMetadata bought = new CertificateMetadata(
-                CertificateDomains.of("*.example.org"),
+                CertificateNames.of("*.example.org"),
                 fleet.now,
                 fleet.now.plus(Duration.ofDays(90)),
                 "0".repeat(64),
@@ -349,7 +349,7 @@ class OrderTurnsTest {
         Instant now = OrderingFleet.BEGIN;
         List<RequiredCertificate> wanted = IntStream.range(0, 45)
                 .mapToObj(number ->
-                        new RequiredCertificate(CertificateDomains.of("app" + number + ".example.org"), false))
+                        new RequiredCertificate(CertificateNames.of("app" + number + ".example.org"), false))
                 .toList();
         node.see(wanted, List.of(), List.of(), now);
         book.claim(now);
@@ -358,7 +358,7 @@ class OrderTurnsTest {
 
         int issued = 0;
         for (; !book.underWay().isEmpty(); issued++) {
-            CertificateDomains names = book.underWay().iterator().next();
+            CertificateNames names = book.underWay().iterator().next();
             book.asking(names);
             book.issued(names, Optional.empty(), false, now);
             if (book.needsClaim(now)) {

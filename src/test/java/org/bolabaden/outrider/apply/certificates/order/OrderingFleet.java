@@ -12,14 +12,14 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.bolabaden.outrider.apply.certificates.order.acme.TimeMinMax;
-import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
+import org.bolabaden.outrider.apply.certificates.order.required.RequiredCertificate;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
+import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
 
 /** Nodes that order from the {@link LetsEncryptModel}, in a time that jumps from one event to the next. */
 public final class OrderingFleet {
-    public static final CertificateDomains SHOP = CertificateDomains.of("shop.example.org");
+    public static final CertificateNames SHOP = CertificateNames.of("shop.example.org");
     static final Instant BEGIN = Instant.parse("2027-01-01T00:00:00Z");
 
     private static final Duration SETTLING = Duration.ofSeconds(5);

@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.certificates.CertificateOrderService;
 import org.bolabaden.outrider.apply.certificates.order.acme.Http01SelfTestResult;
 import org.bolabaden.outrider.apply.certificates.order.acme.Http01TokenFetcher;
-import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
-import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
+import org.bolabaden.outrider.apply.certificates.order.required.RequiredCertificate;
+import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -139,7 +139,7 @@ class RetriesTest {
     void manyFailingNamesHoldUpNoNewOne() {
         fleet.nodes.getLast().die();
         fleet.wanted = IntStream.range(0, 40)
-                .mapToObj(n -> new RequiredCertificate(CertificateDomains.of("old" + n + ".example.org"), false))
+                .mapToObj(n -> new RequiredCertificate(CertificateNames.of("old" + n + ".example.org"), false))
                 .toList();
         authority.problem = "connection";
         authority.failsValidation = names -> !names.equals(OrderingFleet.SHOP);

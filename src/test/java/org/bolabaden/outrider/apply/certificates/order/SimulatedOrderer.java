@@ -15,9 +15,9 @@ import org.bolabaden.outrider.apply.certificates.order.acme.Http01Solver;
 import org.bolabaden.outrider.apply.certificates.order.acme.OrderException;
 import org.bolabaden.outrider.apply.certificates.order.acme.RenewalWindow;
 import org.bolabaden.outrider.apply.certificates.order.acme.TimeMinMax;
-import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
+import org.bolabaden.outrider.apply.certificates.order.required.RequiredCertificate;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
+import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
 
 /** A node of the {@link OrderingFleet}: the real {@link OrderPlanner}, with a disk, a clock and what {@link OrderRunner} does in between. */
@@ -25,7 +25,7 @@ final class SimulatedOrderer {
     private static final Duration QUESTIONS = Duration.ofHours(6);
 
     final NodeName name;
-    final Map<CertificateDomains, CertificateMetadata> held = new HashMap<>();
+    final Map<CertificateNames, CertificateMetadata> held = new HashMap<>();
     /** Nodes hear each other while they are on the same side. */
     int side;
 
@@ -116,7 +116,7 @@ final class SimulatedOrderer {
         return !authority.down;
     }
 
-    void order(CertificateDomains names, Instant now) {
+    void order(CertificateNames names, Instant now) {
         Optional<CertificateMetadata> before = Optional.ofNullable(held.get(names));
         Http01SelfTestResult test = selfTest.apply(names.names().getFirst());
         if (!book.tested(names, test.digest(), time(now))) {

@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Consumer;
-import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
-import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
+import org.bolabaden.outrider.apply.certificates.order.required.RequiredCertificate;
+import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -30,7 +30,7 @@ class TwoYearsOfOrdersTest {
             OrderingFleet fleet = new OrderingFleet(5, Duration.ofHours(hours), seed);
             fleet.wanted = List.of(
                     new RequiredCertificate(OrderingFleet.SHOP, false),
-                    new RequiredCertificate(CertificateDomains.of("example.net", "*.example.net"), true));
+                    new RequiredCertificate(CertificateNames.of("example.net", "*.example.net"), true));
             List<String> expired = new ArrayList<>();
             fleet.run(Duration.ofHours(1));
             fleet.watcher = () -> expired.addAll(expired(fleet));

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
-import org.bolabaden.outrider.apply.render.check.CandidateConfigFile;
+import org.bolabaden.outrider.apply.render.check.CandidateOutput;
 import org.bolabaden.outrider.support.process.FreePorts;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -57,7 +57,7 @@ class BindAddressAvailabilityCheckTest {
         String text = IntStream.range(0, ports)
                 .mapToObj(i -> "bind [::]:" + (2_000 + i) + "\n")
                 .collect(Collectors.joining());
-        List<CandidateConfigFile> candidates = List.of(new Candidates(directory).builtin("a.cfg", text));
+        List<CandidateOutput> candidates = List.of(new Candidates(directory).builtin("a.cfg", text));
         long before = readCalls();
         check().problems(candidates);
         return readCalls() - before;

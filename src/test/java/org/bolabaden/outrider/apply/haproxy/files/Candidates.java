@@ -5,18 +5,18 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.bolabaden.outrider.apply.render.check.CandidateConfigFile;
+import org.bolabaden.outrider.apply.render.check.CandidateOutput;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 
 /** Candidates for outputs in a directory. */
 record Candidates(Path directory) {
     /** What {@code builtin:haproxy-tcp} might have rendered for this output. */
-    CandidateConfigFile builtin(String output, String text) {
+    CandidateOutput builtin(String output, String text) {
         return of("builtin:haproxy-tcp", output, text, List.of());
     }
 
     /** What a user's own template with a {@code validate} command came to. */
-    CandidateConfigFile judgedByCommand(String output, String text) {
+    CandidateOutput judgedByCommand(String output, String text) {
         return of(directory.resolve("own.tmpl").toString(), output, text, List.of("true"));
     }
 
@@ -25,10 +25,10 @@ record Candidates(Path directory) {
         Files.writeString(directory.resolve(output), text);
     }
 
-    private CandidateConfigFile of(String input, String output, String text, List<String> validate) {
+    private CandidateOutput of(String input, String output, String text, List<String> validate) {
         try {
             Path file = Files.writeString(directory.resolve("." + output + ".candidate"), text);
-            return new CandidateConfigFile(
+            return new CandidateOutput(
                     new Template(input, directory.resolve(output), validate, List.of()), file, text);
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);

@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
-import org.bolabaden.outrider.apply.render.check.CandidateConfigFile;
+import org.bolabaden.outrider.apply.render.check.CandidateOutput;
 import org.bolabaden.outrider.support.process.ProcessRunner;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,7 +29,7 @@ class HaproxySyntaxCheckTest {
     @EnumSource
     void filesThatReferToEachOtherAreJudgedTogether(HaproxyVersion version) {
         Candidates candidates = new Candidates(directory);
-        CandidateConfigFile in = candidates.builtin("in.cfg", GOOD);
+        CandidateOutput in = candidates.builtin("in.cfg", GOOD);
 
         assertThat(check(version).problems(List.of(in, candidates.builtin("pool.cfg", "backend pool\n"))))
                 .isEmpty();
@@ -43,7 +43,7 @@ class HaproxySyntaxCheckTest {
     @ParameterizedTest
     @EnumSource
     void aFaultIsToldWithItsPlaceInTheOutput(HaproxyVersion version) {
-        CandidateConfigFile bad = new Candidates(directory)
+        CandidateOutput bad = new Candidates(directory)
                 .builtin("bad.cfg", DEFAULTS + "backend a\n  bogus\n  server x 1.2.3.4:99999\n");
 
         List<String> problems = check(version).problems(List.of(bad));

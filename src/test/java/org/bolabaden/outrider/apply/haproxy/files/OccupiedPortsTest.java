@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import org.bolabaden.outrider.apply.render.check.PreviousRenderedFile;
+import org.bolabaden.outrider.apply.render.check.PreviousOutput;
 import org.bolabaden.outrider.apply.render.engine.Renderer;
 import org.bolabaden.outrider.apply.render.model.CheckModel;
 import org.bolabaden.outrider.apply.render.model.HaproxyModel;
@@ -145,8 +145,8 @@ class OccupiedPortsTest {
                 List.of(),
                 HopModel.NONE,
                 MaintenancePagesModel.NONE);
-        PreviousRenderedFile earlier =
-                new PreviousRenderedFile(TEMPLATE, Path.of("/nowhere/a.cfg"), Optional.of(file), List::of, false);
+        PreviousOutput earlier =
+                new PreviousOutput(TEMPLATE, Path.of("/nowhere/a.cfg"), Optional.of(file), List::of, false);
         return new Renderer().render(TEMPLATE, ports.leftOut(model, earlier));
     }
 

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.apply.render.check.PreviousRenderedFile;
+import org.bolabaden.outrider.apply.render.check.PreviousOutput;
 import org.bolabaden.outrider.apply.render.model.HaproxyModel;
 import org.bolabaden.outrider.apply.render.model.Ipv6Model;
 import org.bolabaden.outrider.apply.render.model.PreservedConfigModel;
@@ -153,7 +153,7 @@ class PreservedUserSettingsTest {
 
     private static PreservedConfigModel of(HaproxyModel haproxy, Optional<String> file, String... kept) {
         return PreservedUserSettings.of(
-                new PreviousRenderedFile("", Path.of("/etc/haproxy/haproxy.cfg"), file, () -> List.of(kept), false),
+                new PreviousOutput("", Path.of("/etc/haproxy/haproxy.cfg"), file, () -> List.of(kept), false),
                 haproxy,
                 "global\n  user standard\n");
     }

@@ -18,7 +18,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Configuration;
-import org.bolabaden.outrider.config.registry.ExistingHaproxyServerRef;
+import org.bolabaden.outrider.config.registry.FollowedServer;
 import org.bolabaden.outrider.config.registry.OutboundAddressPolicy;
 import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
@@ -210,7 +210,7 @@ class CopiedChecksTest {
 
         assertThat(passes(server)).isTrue();
         assertThat(secure.handshakes).hasValue(1);
-        assertThat(server.followed().orElseThrow().checking()).isEqualTo(ExistingHaproxyServerRef.Checking.IN_DOUBT);
+        assertThat(server.followed().orElseThrow().checking()).isEqualTo(FollowedServer.Checking.IN_DOUBT);
     }
 
     @Test

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
 import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.apply.haproxy.desired.HaproxyConfigLocator;
-import org.bolabaden.outrider.apply.haproxy.socket.ClockAndSleeper;
+import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
 import org.bolabaden.outrider.apply.haproxy.socket.MasterSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.haproxy.sync.HaproxyReconcileLoop;
@@ -50,7 +50,7 @@ final class SwitchedHaproxy implements AutoCloseable {
                 this::told,
                 (service, kind, at, detail) -> {},
                 Clock.systemUTC(),
-                ClockAndSleeper.SYSTEM);
+                Ticker.SYSTEM);
         ReconcileMetricsListener listener = new ReconcileMetricsListener() {
             @Override
             public void applied(long sequence, Duration sinceCause, int commands) {
@@ -65,7 +65,7 @@ final class SwitchedHaproxy implements AutoCloseable {
                 listener,
                 found -> 0,
                 cutter,
-                ClockAndSleeper.SYSTEM);
+                Ticker.SYSTEM);
         cutter.start();
         applier.start();
     }

@@ -12,7 +12,7 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
 import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.apply.haproxy.desired.HaproxyConfigLocator;
-import org.bolabaden.outrider.apply.haproxy.socket.ClockAndSleeper;
+import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.support.observe.Event;
@@ -49,7 +49,7 @@ public final class DrivenHaproxy implements AutoCloseable {
             }
         };
         ServerOverridesBeforeRestart earlier = new ServerOverridesBeforeRestart(Optional.empty(), upgraded, false);
-        applier = applier(haproxy.runtime(), earlier, events::add, listener, meeting, new ClockAndSleeper() {
+        applier = applier(haproxy.runtime(), earlier, events::add, listener, meeting, new Ticker() {
             @Override
             public long nanos() {
                 return System.nanoTime() + skipped.get();
@@ -57,7 +57,7 @@ public final class DrivenHaproxy implements AutoCloseable {
 
             @Override
             public void rest(long nanos) {
-                ClockAndSleeper.SYSTEM.rest(nanos);
+                Ticker.SYSTEM.rest(nanos);
             }
         });
         applier.start();
@@ -69,7 +69,7 @@ public final class DrivenHaproxy implements AutoCloseable {
             EventSink events,
             ReconcileMetricsListener listener,
             HaproxyReconcileLoop.FirstMeeting meeting) {
-        return applier(socket, ServerOverridesBeforeRestart.NONE, events, listener, meeting, ClockAndSleeper.SYSTEM);
+        return applier(socket, ServerOverridesBeforeRestart.NONE, events, listener, meeting, Ticker.SYSTEM);
     }
 
     static HaproxyReconcileLoop applier(
@@ -78,7 +78,7 @@ public final class DrivenHaproxy implements AutoCloseable {
             EventSink events,
             ReconcileMetricsListener listener,
             HaproxyReconcileLoop.FirstMeeting meeting,
-            ClockAndSleeper ticks) {
+            Ticker ticks) {
         return new HaproxyReconcileLoop(
                 socket,
                 new HaproxyConfigLocator(Optional.empty(), List.of()),

@@ -19,7 +19,7 @@ import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.apply.haproxy.Plans;
 import org.bolabaden.outrider.apply.haproxy.TcpServer;
 import org.bolabaden.outrider.apply.haproxy.desired.HaproxyConfigLocator;
-import org.bolabaden.outrider.apply.haproxy.socket.ClockAndSleeper;
+import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
@@ -77,7 +77,7 @@ class OwnChangesHaproxyTest {
                 event -> {},
                 listener,
                 found -> 0,
-                ClockAndSleeper.SYSTEM);
+                Ticker.SYSTEM);
         applier.start();
     }
 
@@ -312,7 +312,7 @@ class OwnChangesHaproxyTest {
         version = recent;
         start("no-check", "set server pool/one health down", "set server pool/two health down");
 
-        try (UndoOnExitCommands atOurEnd = new UndoOnExitCommands(haproxy.runtime(), ClockAndSleeper.SYSTEM)) {
+        try (UndoOnExitCommands atOurEnd = new UndoOnExitCommands(haproxy.runtime(), Ticker.SYSTEM)) {
             for (String name : List.of("one", "two", "one", "two")) {
                 List<RuntimeApiCommand> commands = List.of(new RuntimeApiCommand.HealthUp(new ServerRef(POOL, name)));
                 await().atMost(Duration.ofMinutes(1))
@@ -345,7 +345,7 @@ class OwnChangesHaproxyTest {
         haproxy.restart();
         List<RuntimeApiCommand> commands = List.of(new RuntimeApiCommand.HealthUp(new ServerRef(POOL, "one")));
 
-        try (UndoOnExitCommands atOurEnd = new UndoOnExitCommands(haproxy.runtime(), ClockAndSleeper.SYSTEM)) {
+        try (UndoOnExitCommands atOurEnd = new UndoOnExitCommands(haproxy.runtime(), Ticker.SYSTEM)) {
             await().atMost(Duration.ofMinutes(1))
                     .until(() -> atOurEnd.leave(commands, haproxy.read()).isEmpty() == left);
 
@@ -372,7 +372,7 @@ class OwnChangesHaproxyTest {
                 event -> {},
                 killed,
                 PrimaryFailoverListener.NONE,
-                ClockAndSleeper.SYSTEM);
+                Ticker.SYSTEM);
 
         assertThatThrownBy(() -> sync.converge(
                         pool().ready(HOST, 1).maint(HOST, 2).ready(HOST, 3, 0).plan(1)))

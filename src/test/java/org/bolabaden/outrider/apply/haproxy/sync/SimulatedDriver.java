@@ -16,7 +16,7 @@ import org.bolabaden.outrider.apply.haproxy.desired.UnresolvedAddressFallback;
 import org.bolabaden.outrider.apply.haproxy.reload.HaproxyReload;
 import org.bolabaden.outrider.apply.haproxy.sessions.NonPrimarySessionCloser;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
-import org.bolabaden.outrider.apply.haproxy.socket.ClockAndSleeper;
+import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
 import org.bolabaden.outrider.apply.haproxy.socket.MasterSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.render.ReloadStrategy;
@@ -64,7 +64,7 @@ public final class SimulatedDriver {
             ProcessRunner commands,
             boolean proves,
             Consumer<ReloadStrategy.Outcome> reloaded) {
-        ClockAndSleeper ticks = new ClockAndSleeper() {
+        Ticker ticks = new Ticker() {
             @Override
             public long nanos() {
                 return around.nanos().getAsLong();

@@ -15,7 +15,7 @@ import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.apply.haproxy.Plans;
 import org.bolabaden.outrider.apply.haproxy.desired.HaproxyConfigLocator;
-import org.bolabaden.outrider.apply.haproxy.socket.ClockAndSleeper;
+import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.support.cause.Cause;
 
@@ -55,7 +55,7 @@ final class SteppedSync implements AutoCloseable {
                     }
                 },
                 PrimaryFailoverListener.NONE,
-                new ClockAndSleeper() {
+                new Ticker() {
                     @Override
                     public long nanos() {
                         return nanos;
@@ -63,7 +63,7 @@ final class SteppedSync implements AutoCloseable {
 
                     @Override
                     public void rest(long time) {
-                        ClockAndSleeper.SYSTEM.rest(time);
+                        Ticker.SYSTEM.rest(time);
                     }
                 });
     }

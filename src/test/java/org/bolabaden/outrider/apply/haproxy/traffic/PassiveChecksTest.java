@@ -22,12 +22,12 @@ import org.bolabaden.outrider.apply.haproxy.PatientSocket;
 import org.bolabaden.outrider.apply.haproxy.Plans;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
-import org.bolabaden.outrider.apply.haproxy.sync.CombinedStateAndStatsPoll;
+import org.bolabaden.outrider.apply.haproxy.sync.CombinedPoll;
 import org.bolabaden.outrider.apply.haproxy.sync.DrivenHaproxy;
 import org.bolabaden.outrider.apply.haproxy.sync.HaproxyReconcileLoop;
 import org.bolabaden.outrider.apply.haproxy.sync.ReconcileMetricsListener;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingBackendNames;
+import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.support.process.FreePorts;
@@ -98,7 +98,7 @@ class PassiveChecksTest {
     @ParameterizedTest
     @EnumSource
     void onlyOnTheHopAnAnswerOf502ToAPostCountsAsAnError(HaproxyVersion version) throws Exception {
-        String hop = NodeForwardingBackendNames.ofPool(new ServiceName("shop"), EntryPointScheme.HTTPS);
+        String hop = HopBackendNames.ofPool(new ServiceName("shop"), EntryPointScheme.HTTPS);
         int owner = FreePorts.next();
         List<String> pool = List.of("mode http", "server owner 127.0.0.1:" + owner);
         haproxy = opened(HaproxyProcess.of(version)
@@ -129,7 +129,7 @@ class PassiveChecksTest {
     @EnumSource
     void ofManyServersOnlyThoseWithTrafficAreReadAgain(HaproxyVersion version) throws Exception {
         EchoServer echo = opened(new EchoServer("echo"));
-        String[] quiet = IntStream.rangeClosed(0, CombinedStateAndStatsPoll.FEW_SERVERS)
+        String[] quiet = IntStream.rangeClosed(0, CombinedPoll.FEW_SERVERS)
                 .mapToObj(number -> "server s" + number + " 127.0.0.1:1")
                 .toArray(String[]::new);
         haproxy = opened(HaproxyProcess.of(version)
@@ -152,9 +152,9 @@ class PassiveChecksTest {
         assertThat(reader.read(servers).get(WEB + "/echo").sessionsTotal()).isOne();
         assertThat(reader.read(servers).get("quiet/s0")).isSameAs(first);
 
-        CombinedStateAndStatsPoll shared = new CombinedStateAndStatsPoll(() -> {});
+        CombinedPoll shared = new CombinedPoll(() -> {});
         shared.order(0);
-        CombinedStateAndStatsPoll.Order order = shared.dueBy(0).orElseThrow();
+        CombinedPoll.Order order = shared.dueBy(0).orElseThrow();
         Awaitility.await().untilAsserted(() -> assertThat(reader.readFor(order)).isEqualTo(counters()));
         assertThat(ActualState.of(shared.collect().orElseThrow().tables()).servers())
                 .hasSize(servers.size());

@@ -23,7 +23,7 @@ import org.bolabaden.outrider.apply.haproxy.sync.HaproxyStats;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.health.verdicts.BusyOrDeadProber;
+import org.bolabaden.outrider.health.verdicts.BusyBackendProber;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.health.verdicts.HealthTracker.Judgement;
 import org.bolabaden.outrider.health.verdicts.NobodyElsewhere;
@@ -80,7 +80,7 @@ class SeriesCountTest {
                 change -> {},
                 new NobodyElsewhere(),
                 ReducedCheckFrequencyPolicy.CLOSE,
-                BusyOrDeadProber.NONE);
+                BusyBackendProber.NONE);
         board.replace(plan.services().values().stream()
                 .flatMap(service -> service.servers().stream().map(ServerPlan::backend))
                 .toList());

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.apply.render.check.RenderedConfigCheck;
+import org.bolabaden.outrider.apply.render.check.OutputCheck;
 import org.bolabaden.outrider.apply.render.model.HaproxyModel;
 import org.bolabaden.outrider.apply.render.model.HopModel;
 import org.bolabaden.outrider.apply.render.model.Ipv6Model;
@@ -270,6 +270,6 @@ class RendererTest {
     void whatABuiltInTemplateRenderedIsKnownByItsFirstLine(String name) throws TemplateException {
         String text = new Renderer().render(NodeSettings.Template.BUILTIN + name, MODEL);
 
-        assertThat(RenderedConfigCheck.isOurs(text)).isTrue();
+        assertThat(OutputCheck.isOurs(text)).isTrue();
     }
 }

@@ -38,7 +38,7 @@ public record LoadedModel(Path directory, String watcher, String keys) {
                 1, Map.of(shop.name(), new ServicePlan(shop, List.of(server), Optional.empty(), Map.of(), false)));
         NodeSettings.Template template =
                 new NodeSettings.Template("builtin:traefik-http", directory.resolve("ours.yaml"), List.of(), List.of());
-        return TemplateModelBuilder.of(settings, "v1", plan, RouterCoexistenceRulesProvider.EMPTY)
+        return TemplateModelBuilder.of(settings, "v1", plan, RouterPlanner.EMPTY)
                 .apply(template);
     }
 }

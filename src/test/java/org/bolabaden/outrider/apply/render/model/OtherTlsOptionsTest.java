@@ -7,16 +7,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
+import org.bolabaden.outrider.config.registry.routes.HopConfig;
 import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
-import org.bolabaden.outrider.config.registry.routes.TrustedNodeToNodeRequestSecrets;
+import org.bolabaden.outrider.config.registry.routes.HopSecrets;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPointTls;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.plan.Plan;
-import org.bolabaden.outrider.support.names.HostNameOrWildcard;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 import org.junit.jupiter.api.Test;
 
 /** Outrider's catch-all and its refusing routers, beside hosts that have other TLS options than the default ones. */
@@ -25,10 +25,10 @@ class OtherTlsOptionsTest {
     private static final Plan REFUSING = new Plan(
             1,
             Map.of(),
-            new NodeForwardingConfig(
+            new HopConfig(
                     Optional.empty(),
-                    List.of(new NodeForwardingConfig.Closed(
-                            new HostNameOrWildcard("shop.example.org"),
+                    List.of(new HopConfig.Closed(
+                            new ClaimedHost("shop.example.org"),
                             SHOP,
                             EntryPointScheme.HTTPS,
                             9,
@@ -36,7 +36,7 @@ class OtherTlsOptionsTest {
                     List.of(),
                     "",
                     TraefikEntryPointNames.UNKNOWN,
-                    TrustedNodeToNodeRequestSecrets.NONE),
+                    HopSecrets.NONE),
             PlannedRouting.NONE);
     private static final NodeSettings.Traefik INHERITING = new NodeSettings.Traefik(
             Optional.of("websecure"),
@@ -74,7 +74,7 @@ class OtherTlsOptionsTest {
     }
 
     private static HopModel.Refusal refusal(String release) {
-        return PeerHopModelFactory.of(REFUSING, INHERITING, traefik(release, "default"))
+        return HopModelFactory.of(REFUSING, INHERITING, traefik(release, "default"))
                 .closed()
                 .getFirst();
     }

@@ -16,7 +16,7 @@ import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.BalanceAlgorithm;
 import org.bolabaden.outrider.config.registry.PrimaryDetectionMethod;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.TestBackends;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
@@ -67,7 +67,7 @@ class TemplateModelBuilderTest {
         return new ServicePlan(
                 new Service(
                         new ServiceName(name),
-                        ServicesYamlSection.HTTP,
+                        RegistrySection.HTTP,
                         aliases,
                         OptionalInt.empty(),
                         BalanceAlgorithm.ROUNDROBIN,
@@ -111,7 +111,7 @@ class TemplateModelBuilderTest {
                     1,
                     new TreeMap<>(
                             Map.of(app.service().name(), app, same.service().name(), same)));
-            return TemplateModelBuilder.of(settings(NODE), "abc", plan, RouterCoexistenceRulesProvider.EMPTY, known)
+            return TemplateModelBuilder.of(settings(NODE), "abc", plan, RouterPlanner.EMPTY, known)
                     .apply(template);
         };
         TemplateModel before = model.apply(Admin.READY, kept);
@@ -163,7 +163,7 @@ class TemplateModelBuilderTest {
         return new ServicePlan(
                 new Service(
                         new ServiceName("redis"),
-                        ServicesYamlSection.TCP,
+                        RegistrySection.TCP,
                         List.of(),
                         OptionalInt.of(6379),
                         BalanceAlgorithm.ROUNDROBIN,

@@ -25,7 +25,7 @@ class ReleasedOutputsTest {
     @MethodSource(Released.EACH)
     void itsOutputsAndTheirHistoryAreKnown(Path release) throws IOException {
         List<Event> complaints = new ArrayList<>();
-        RenderedFileStateStore store = new RenderedFileStateStore(
+        OutputStateStore store = new OutputStateStore(
                 Released.copyOf(release.resolve("state/outputs"), directory.resolve("outputs")),
                 complaints::add,
                 InstantSource.system());

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import org.bolabaden.outrider.apply.render.check.CandidateConfigFile;
+import org.bolabaden.outrider.apply.render.check.CandidateOutput;
 import org.bolabaden.outrider.apply.render.engine.Renderer;
 import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
 import org.bolabaden.outrider.config.registry.Registry;
@@ -42,7 +42,7 @@ class ChangedServicesExtractorTest {
 
     private List<String> problems(DynamicConfigurationCheck check, String text) {
         Path output = directory.resolve("dynamic/http.yaml");
-        return check.problems(List.of(new CandidateConfigFile(
+        return check.problems(List.of(new CandidateOutput(
                 new Template("builtin:traefik-http", output, List.of(), List.of()), output, text)));
     }
 

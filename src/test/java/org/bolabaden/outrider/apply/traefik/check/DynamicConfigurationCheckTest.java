@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.render.check.CandidateConfigFile;
+import org.bolabaden.outrider.apply.render.check.CandidateOutput;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,9 +26,9 @@ class DynamicConfigurationCheckTest {
         return directory.resolve(name);
     }
 
-    private CandidateConfigFile candidate(String name, String text) {
+    private CandidateOutput candidate(String name, String text) {
         Template template = new Template("builtin:traefik-http", output(name), List.of(), List.of());
-        return new CandidateConfigFile(template, output("." + name + ".new"), text);
+        return new CandidateOutput(template, output("." + name + ".new"), text);
     }
 
     private List<String> problems(String text) {
@@ -73,7 +73,7 @@ class DynamicConfigurationCheckTest {
 
     @Test
     void candidatesReferToEachOther() {
-        List<CandidateConfigFile> both = List.of(
+        List<CandidateOutput> both = List.of(
                 candidate("a.yaml", "http:\n  routers:\n    r: {rule: Host(`a`), service: x}\n"),
                 candidate("b.yaml", "http:\n  services:\n    x: {loadBalancer: {servers: [{url: 'http://a'}]}}\n"));
 
@@ -125,7 +125,7 @@ class DynamicConfigurationCheckTest {
         Template template = new Template("builtin:haproxy-tcp", output("haproxy.cfg"), List.of(), List.of());
 
         assertThat(new DynamicConfigurationCheck()
-                        .problems(List.of(new CandidateConfigFile(template, output(".x"), "not YAML: ["))))
+                        .problems(List.of(new CandidateOutput(template, output(".x"), "not YAML: ["))))
                 .isEmpty();
     }
 

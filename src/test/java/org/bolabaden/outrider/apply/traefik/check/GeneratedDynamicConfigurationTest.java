@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.awaitility.Awaitility;
-import org.bolabaden.outrider.apply.render.check.CandidateConfigFile;
+import org.bolabaden.outrider.apply.render.check.CandidateOutput;
 import org.bolabaden.outrider.apply.render.engine.Renderer;
 import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
 import org.bolabaden.outrider.config.registry.Registry;
@@ -67,7 +67,7 @@ class GeneratedDynamicConfigurationTest {
     private List<String> ourProblems(String text) {
         Template template = new Template("builtin:traefik-http", directory.resolve("http.yaml"), List.of(), List.of());
         return new DynamicConfigurationCheck()
-                .problems(List.of(new CandidateConfigFile(template, directory.resolve(".http.yaml.new"), text)));
+                .problems(List.of(new CandidateOutput(template, directory.resolve(".http.yaml.new"), text)));
     }
 
     /** A router that tells which registry Traefik has by now. */

@@ -41,9 +41,9 @@ class ReferenceTest {
     }
 
     private static List<String> ours(List<String> text) {
-        ConfigFileProblems findings = new ConfigFileProblems(Path.of("reference.yaml"));
+        ConfigFileErrors findings = new ConfigFileErrors(Path.of("reference.yaml"));
         TraefikYamlReader.read(String.join("\n", text), findings)
-                .ifPresent(root -> ValueTypeCheck.check(root, TraefikVersionAndSyntax.USUAL.version(), findings));
+                .ifPresent(root -> ValueTypeCheck.check(root, TraefikDialect.USUAL.version(), findings));
         return findings.lines();
     }
 

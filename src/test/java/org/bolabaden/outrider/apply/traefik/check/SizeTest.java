@@ -6,7 +6,7 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.nio.file.Path;
 import java.util.List;
-import org.bolabaden.outrider.apply.render.check.CandidateConfigFile;
+import org.bolabaden.outrider.apply.render.check.CandidateOutput;
 import org.bolabaden.outrider.apply.traefik.Renderings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.junit.jupiter.api.Tag;
@@ -39,7 +39,7 @@ class SizeTest {
         Template template = new Template("builtin:traefik-http", Path.of("nowhere", "out.yaml"), List.of(), List.of());
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
         long began = threads.getCurrentThreadCpuTime();
-        CandidateConfigFile rendered = new CandidateConfigFile(template, Path.of("nowhere", ".x"), renderings.text());
+        CandidateOutput rendered = new CandidateOutput(template, Path.of("nowhere", ".x"), renderings.text());
         assertThat(new DynamicConfigurationCheck().problems(List.of(rendered))).isEmpty();
         return threads.getCurrentThreadCpuTime() - began;
     }

@@ -7,13 +7,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.apply.render.check.CandidateConfigFile;
+import org.bolabaden.outrider.apply.render.check.CandidateOutput;
 import org.bolabaden.outrider.apply.traefik.Renderings;
 import org.bolabaden.outrider.apply.traefik.Renderings.ServiceBuilder;
 import org.bolabaden.outrider.apply.traefik.check.YamlValue.Table;
 import org.bolabaden.outrider.config.registry.BalanceAlgorithm;
 import org.bolabaden.outrider.config.registry.CachePolicy;
-import org.bolabaden.outrider.config.registry.UpstreamTls;
+import org.bolabaden.outrider.config.registry.BackendTls;
 import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.checks.HttpStatusRanges;
 import org.bolabaden.outrider.config.registry.checks.HttpVersion;
@@ -32,9 +32,9 @@ class TemplateTest {
         String text = renderings.text();
         Template template = new Template("builtin:traefik-http", Path.of("nowhere", "out.yaml"), List.of(), List.of());
         assertThat(new DynamicConfigurationCheck()
-                        .problems(List.of(new CandidateConfigFile(template, Path.of("nowhere", ".x"), text))))
+                        .problems(List.of(new CandidateOutput(template, Path.of("nowhere", ".x"), text))))
                 .isEmpty();
-        ConfigFileProblems findings = new ConfigFileProblems(template.output());
+        ConfigFileErrors findings = new ConfigFileErrors(template.output());
         return TraefikYamlReader.read(text, findings)
                 .flatMap(root -> root.table("http"))
                 .orElseThrow();
@@ -218,8 +218,8 @@ class TemplateTest {
 
     @Test
     void everythingAtOncePassesOurOwnCheck() {
-        UpstreamTls tls =
-                new UpstreamTls(Optional.of(Path.of("/etc/it's \"{{ca}}\".pem")), Optional.of("inside.example.org"));
+        BackendTls tls =
+                new BackendTls(Optional.of(Path.of("/etc/it's \"{{ca}}\".pem")), Optional.of("inside.example.org"));
         Table http = read(node1().entryPoints("web", "websecure", "letsencrypt")
                 .with(app().aliases("a.example.org", "B.example.org")
                         .balance(BalanceAlgorithm.LEASTCONN)

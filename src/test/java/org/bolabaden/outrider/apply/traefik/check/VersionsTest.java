@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
-import org.bolabaden.outrider.apply.render.check.CandidateConfigFile;
+import org.bolabaden.outrider.apply.render.check.CandidateOutput;
 import org.bolabaden.outrider.apply.traefik.Renderings;
 import org.bolabaden.outrider.config.registry.BalanceAlgorithm;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
@@ -24,10 +24,10 @@ class VersionsTest {
     private static List<String> problems(String version, String text, List<String> validate, String input) {
         Template template = new Template(input, Path.of("traefik", "out.yaml"), validate, List.of());
         return new DynamicConfigurationCheck(
-                        () -> new TraefikVersionAndSyntax(
+                        () -> new TraefikDialect(
                                 TraefikVersion.parse(version).orElseThrow(), false),
                         Set::of)
-                .problems(List.of(new CandidateConfigFile(template, Path.of("traefik", ".x"), text)));
+                .problems(List.of(new CandidateOutput(template, Path.of("traefik", ".x"), text)));
     }
 
     private static List<String> problems(String version, String text) {
@@ -73,8 +73,8 @@ class VersionsTest {
         Template template = new Template("my.tmpl", Path.of("traefik", "out.yaml"), List.of(), List.of());
         String text = BALANCER.formatted("strategy: leasttime");
 
-        assertThat(new DynamicConfigurationCheck(() -> TraefikVersionAndSyntax.USUAL, Set::of)
-                        .problems(List.of(new CandidateConfigFile(template, Path.of("traefik", ".x"), text))))
+        assertThat(new DynamicConfigurationCheck(() -> TraefikDialect.USUAL, Set::of)
+                        .problems(List.of(new CandidateOutput(template, Path.of("traefik", ".x"), text))))
                 .isEmpty();
     }
 

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.cli.importing.ClassifiedImportFiles;
 import org.bolabaden.outrider.cli.importing.ClassifiedImportFilesTest;
-import org.bolabaden.outrider.cli.importing.draft.ServicesYamlWriter;
+import org.bolabaden.outrider.cli.importing.draft.ImportedRegistryWriter;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.yaml.SourceFile;
 import org.junit.jupiter.api.Test;
@@ -153,7 +153,7 @@ class HaproxyUnknownLinesTest {
                 Path.of("a.cfg"), "defaults\n retries 1\nbackend spare\n".getBytes(StandardCharsets.UTF_8));
         SourceFile second = SourceFile.of(
                 Path.of("b.cfg"), FILE.substring(FILE.indexOf("listen mail")).getBytes(StandardCharsets.UTF_8));
-        String text = ServicesYamlWriter.of(
+        String text = ImportedRegistryWriter.of(
                 ClassifiedImportFiles.read(List.of(first, second)).found(), Registry.EMPTY);
 
         assertThat(closed(text)).isEqualTo("mail");

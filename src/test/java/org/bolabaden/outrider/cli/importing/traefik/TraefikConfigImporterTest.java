@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.cli.importing.ServiceImporter;
 import org.bolabaden.outrider.cli.importing.TraefikOriginal;
-import org.bolabaden.outrider.cli.importing.draft.ServicesYamlWriter;
+import org.bolabaden.outrider.cli.importing.draft.ImportedRegistryWriter;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.traefik.TraefikApi;
@@ -172,7 +172,7 @@ class TraefikConfigImporterTest {
                         Optional.empty()))
                 .toList();
 
-        assertThat(ServicesYamlWriter.of(
+        assertThat(ImportedRegistryWriter.of(
                         new ServiceImporter("node1", RunningTraefikConfig.NONE).ofContainers(replicas), Registry.EMPTY))
                 .contains("backends: [\"node1:8081\", \"node1:8082\"]")
                 .doesNotContain(CLOSED);
@@ -205,7 +205,7 @@ class TraefikConfigImporterTest {
                 .start()) {
             traefik.awaitRouter("shop");
             RunningTraefikConfig running = RunningTraefikConfig.read(TraefikApi.at(URI.create(traefik.apiUrl()))::list);
-            String text = ServicesYamlWriter.of(
+            String text = ImportedRegistryWriter.of(
                     new ServiceImporter("node1", running).ofContainers(List.of()), Registry.EMPTY);
 
             assertThat(text)

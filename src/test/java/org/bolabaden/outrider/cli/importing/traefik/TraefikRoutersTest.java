@@ -12,7 +12,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import org.bolabaden.outrider.cli.importing.ServiceImporter;
 import org.bolabaden.outrider.cli.importing.TraefikOriginal;
-import org.bolabaden.outrider.cli.importing.draft.ServicesYamlWriter;
+import org.bolabaden.outrider.cli.importing.draft.ImportedRegistryWriter;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.junit.jupiter.api.Test;
 
@@ -37,7 +37,7 @@ class TraefikRoutersTest {
         RunningTraefikConfig running =
                 RunningTraefikConfig.read(path -> api.path(path).valueStream().toList());
 
-        assertThat(ServicesYamlWriter.of(new ServiceImporter("node1", running).ofContainers(List.of()), Registry.EMPTY))
+        assertThat(ImportedRegistryWriter.of(new ServiceImporter("node1", running).ofContainers(List.of()), Registry.EMPTY))
                 .contains("Traefik has disabled it")
                 .doesNotContain("backends:");
     }

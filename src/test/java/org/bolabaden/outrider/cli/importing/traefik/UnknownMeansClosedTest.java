@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.bolabaden.outrider.cli.importing.ServiceImporter;
 import org.bolabaden.outrider.cli.importing.TraefikOriginal;
-import org.bolabaden.outrider.cli.importing.draft.ServicesYamlWriter;
+import org.bolabaden.outrider.cli.importing.draft.ImportedRegistryWriter;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.fleet.docker.Container;
 import org.junit.jupiter.api.Test;
@@ -100,7 +100,7 @@ class UnknownMeansClosedTest {
     void inTheLabelsOfARunningContainer() throws Exception {
         plantEverywhere(
                 LABELS,
-                tree -> ServicesYamlWriter.of(
+                tree -> ImportedRegistryWriter.of(
                         new ServiceImporter("node1", RunningTraefikConfig.NONE)
                                 .ofContainers(List.of(new Container(
                                         "shop",
@@ -130,7 +130,7 @@ class UnknownMeansClosedTest {
                 http/middlewares: [{name: office@redis, ipAllowList: {sourceRange: [10.0.0.0/8]}}]
                 http/services: [{name: shop@file, loadBalancer: {servers: [{url: "http://10.8.0.1:80"}]}}]
                 """,
-                tree -> ServicesYamlWriter.of(
+                tree -> ImportedRegistryWriter.of(
                         new ServiceImporter(
                                         "node1",
                                         RunningTraefikConfig.read(path ->

@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.bolabaden.outrider.config.distribution.replication.ListedFleet.Planted;
 import org.bolabaden.outrider.config.registry.Configuration;
-import org.bolabaden.outrider.config.registry.KnownNodeAddressesAndLiveness;
+import org.bolabaden.outrider.config.registry.KnownNodes;
 import org.bolabaden.outrider.config.registry.PeerList;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.RegistryVersion;
@@ -83,7 +83,7 @@ final class ListedNode implements ReplicationPeers {
                     new FleetMembershipManager.Inputs(() -> peers, () -> Set.of(address), Runnable::run, () -> {}),
                     events::add,
                     fleet::now);
-            LocalRegistryReplica replica = new LocalRegistryReplica(files, state);
+            LocalRegistryVersion replica = new LocalRegistryVersion(files, state);
             RegistryChangeGuard guard = earlier || fleet.has(Planted.NOTHING_IS_HELD)
                     ? RegistryChangeGuard.NONE
                     : new HarmfulRegistryEditGuard(replica, () -> true, membership::known);
@@ -200,8 +200,8 @@ final class ListedNode implements ReplicationPeers {
     }
 
     @Override
-    public KnownNodeAddressesAndLiveness known() {
-        return earlier ? KnownNodeAddressesAndLiveness.NONE : membership.known();
+    public KnownNodes known() {
+        return earlier ? KnownNodes.NONE : membership.known();
     }
 
     @Override

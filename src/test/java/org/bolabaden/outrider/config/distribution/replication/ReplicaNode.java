@@ -20,7 +20,7 @@ final class ReplicaNode {
     final Path etc;
     private final Path state;
     private final ConfigurationDirectory files;
-    private LocalRegistryReplica replica;
+    private LocalRegistryVersion replica;
 
     ReplicaNode(Path directory, String services) throws IOException {
         etc = Files.createDirectories(directory.resolve("etc"));
@@ -37,10 +37,10 @@ final class ReplicaNode {
     }
 
     void restart() {
-        replica = new LocalRegistryReplica(files, state);
+        replica = new LocalRegistryVersion(files, state);
     }
 
-    LocalRegistryReplica replica() {
+    LocalRegistryVersion replica() {
         return replica;
     }
 
@@ -68,7 +68,7 @@ final class ReplicaNode {
     }
 
     void accept(String text) throws IOException {
-        Optional<LocalRegistryReplica.Offer> offer = replica.tryOut(text, settings());
+        Optional<LocalRegistryVersion.Offer> offer = replica.tryOut(text, settings());
         if (offer.isPresent()) {
             replica.accept(offer.get());
         }

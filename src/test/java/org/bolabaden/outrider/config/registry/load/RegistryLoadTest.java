@@ -14,7 +14,7 @@ import java.util.Set;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.CachePolicy;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.UpstreamTls;
+import org.bolabaden.outrider.config.registry.BackendTls;
 import org.bolabaden.outrider.config.registry.checks.EscapedBytes;
 import org.bolabaden.outrider.config.registry.checks.ExpectedHeaderValue;
 import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
@@ -316,10 +316,10 @@ class RegistryLoadTest {
 
         assertThat(files.service("a").backends().getFirst().upstreamTls())
                 .isEqualTo(
-                        new UpstreamTls(Optional.of(directory.resolve("tls/ca.pem")), Optional.of("edge.example.org")));
+                        new BackendTls(Optional.of(directory.resolve("tls/ca.pem")), Optional.of("edge.example.org")));
         assertThat(files.service("b").backends().getFirst().upstreamTls())
-                .isEqualTo(new UpstreamTls(Optional.of(Path.of("/etc/ca.pem")), Optional.empty()));
-        assertThat(files.service("c").backends().getFirst().upstreamTls()).isEqualTo(UpstreamTls.DEFAULT);
+                .isEqualTo(new BackendTls(Optional.of(Path.of("/etc/ca.pem")), Optional.empty()));
+        assertThat(files.service("c").backends().getFirst().upstreamTls()).isEqualTo(BackendTls.DEFAULT);
     }
 
     @Test

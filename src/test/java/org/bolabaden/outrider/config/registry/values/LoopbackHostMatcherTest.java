@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.net.InetAddress;
 import java.util.Arrays;
 import java.util.List;
-import org.bolabaden.outrider.config.registry.settings.ServicesYamlSandboxPolicy;
+import org.bolabaden.outrider.config.registry.settings.RegistryRights;
 import org.bolabaden.outrider.support.names.HostName;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** These tests resolve no name and open no connection. */
 class LoopbackHostMatcherTest {
-    private static final ServicesYamlSandboxPolicy WITHOUT = ServicesYamlSandboxPolicy.NOTHING;
+    private static final RegistryRights WITHOUT = RegistryRights.NOTHING;
 
     @ParameterizedTest
     @ValueSource(
@@ -74,7 +74,7 @@ class LoopbackHostMatcherTest {
     })
     void aNameThatLeadsHereIsNobodysButThisNodesOwn(boolean own, String found, String used) {
         assertThat(WITHOUT.mayUse(own, addresses(found))).isEqualTo(addresses(used));
-        assertThat(ServicesYamlSandboxPolicy.EVERYTHING.mayUse(own, addresses(found)))
+        assertThat(RegistryRights.EVERYTHING.mayUse(own, addresses(found)))
                 .isEqualTo(addresses(found));
     }
 
@@ -82,7 +82,7 @@ class LoopbackHostMatcherTest {
     @CsvSource({"10.8.0.1, true", "127.0.1.1, true", "10.8.0.1 127.0.0.1, false", "::1, false"})
     void aProxyThatTakesAnyOfThemMustMeetNoneThatMayNotBeUsed(String found, boolean fit) {
         assertThat(WITHOUT.mayBeTaken(addresses(found))).isEqualTo(fit);
-        assertThat(ServicesYamlSandboxPolicy.EVERYTHING.mayBeTaken(addresses(found)))
+        assertThat(RegistryRights.EVERYTHING.mayBeTaken(addresses(found)))
                 .isTrue();
     }
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class DeadNodeDetectorTest {
     private static final NodeName FAR = new NodeName("far");
     private static final Instant HEARD = Instant.EPOCH;
-    private static final RespondingAndSilentPeers SILENT = new RespondingAndSilentPeers(Set.of(), Map.of(FAR, HEARD));
+    private static final PeerContact SILENT = new PeerContact(Set.of(), Map.of(FAR, HEARD));
 
     private final RunningEdgeWatcher running = new RunningEdgeWatcher();
     private final PlainPort edge = new PlainPort();
@@ -51,7 +51,7 @@ class DeadNodeDetectorTest {
         await().until(() -> changes.get() == 1);
         assertThat(dead.all()).isEqualTo(Map.of(FAR, HEARD));
 
-        dead.follow(new RespondingAndSilentPeers(Set.of(FAR), Map.of()), targets(false));
+        dead.follow(new PeerContact(Set.of(FAR), Map.of()), targets(false));
         assertThat(dead.all()).isEmpty();
     }
 
@@ -60,7 +60,7 @@ class DeadNodeDetectorTest {
         edge.open();
         DeadNodeDetector dead = knowing(Map.of(FAR, HEARD));
 
-        dead.follow(RespondingAndSilentPeers.UNKNOWN, targets(false));
+        dead.follow(PeerContact.UNKNOWN, targets(false));
         assertThat(dead.all()).containsKey(FAR);
 
         dead.follow(SILENT, targets(false));

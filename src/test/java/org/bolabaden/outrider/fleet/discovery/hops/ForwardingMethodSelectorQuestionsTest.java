@@ -1,10 +1,10 @@
 package org.bolabaden.outrider.fleet.discovery.hops;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.NOW;
-import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.at;
-import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.entryPoint;
-import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.route;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.NOW;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.at;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.entryPoint;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.route;
 import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.NODES;
 import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.http;
 import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.https;
@@ -18,13 +18,13 @@ import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRouter;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedTraefikCapabilities;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
-import org.bolabaden.outrider.fleet.discovery.advertised.XForwardedForHopRequirements;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
+import org.bolabaden.outrider.fleet.discovery.routes.OwnerRouter;
+import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
+import org.bolabaden.outrider.fleet.discovery.routes.HeaderHopRequirements;
 import org.bolabaden.outrider.fleet.discovery.connectivity.BrokenPeerLinkDetector;
-import org.bolabaden.outrider.fleet.discovery.connectivity.HaproxyForwardingProber;
+import org.bolabaden.outrider.fleet.discovery.connectivity.HaproxyHopProber;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeResult;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
@@ -35,12 +35,12 @@ import org.junit.jupiter.api.Test;
 /** Which ways node1 has to prove and which links it watches, given the other nodes' offers. */
 class ForwardingMethodSelectorQuestionsTest {
     private static final Endpoint BIND = new Endpoint("127.0.0.1", 9444);
-    private static final AdvertisedRoute SHOP = route("shop.example.org");
+    private static final NodeRoute SHOP = route("shop.example.org");
 
     private final HopChoicesFleet fleet = new HopChoicesFleet();
 
-    private static NodeRouteAdvertisement withEntryPoints(String address, Optional<String> plain, boolean redirects) {
-        return new NodeRouteAdvertisement(
+    private static NodeRoutes withEntryPoints(String address, Optional<String> plain, boolean redirects) {
+        return new NodeRoutes(
                 URI.create("https://" + address),
                 plain.map(_ -> URI.create("http://" + address)),
                 new TraefikEntryPointNames(Optional.of("websecure"), plain, true, redirects),
@@ -55,7 +55,7 @@ class ForwardingMethodSelectorQuestionsTest {
         return new HopProbeTargets(fleet.choices()).ownerQuestions();
     }
 
-    private HaproxyForwardingProber.Request listenerQuestion() {
+    private HaproxyHopProber.Request listenerQuestion() {
         return new HopProbeTargets(fleet.choices()).listenerQuestion(BIND, fleet.proofs);
     }
 
@@ -139,7 +139,7 @@ class ForwardingMethodSelectorQuestionsTest {
 
     @Test
     void haproxyIsTriedWithEachLivingHostOfTheOwnerOnce() {
-        AdvertisedRoute api = route(SHOP.host().text(), SHOP.rule() + " && PathPrefix(`/api`)", "api", 80, NOW);
+        NodeRoute api = route(SHOP.host().text(), SHOP.rule() + " && PathPrefix(`/api`)", "api", 80, NOW);
         fleet.has(2, entryPoint(NODES), route("old.example.org").gone(NOW), SHOP, api);
         fleet.reachesByProxy(2);
 
@@ -148,13 +148,13 @@ class ForwardingMethodSelectorQuestionsTest {
 
     @Test
     void haproxysPlainHopIsTriedOnlyWithHostsThatAreServedWithoutTls() {
-        Map<EntryPointScheme, AdvertisedTraefikCapabilities.OfEntryPoint> entryPoints =
+        Map<EntryPointScheme, TraefikCapabilities.OfEntryPoint> entryPoints =
                 Map.of(EntryPointScheme.HTTP, entryPoint(NODES));
-        AdvertisedRoute blog = route("blog.example.org")
-                .with(EntryPointScheme.HTTP, new AdvertisedRouter(9, 9, "", XForwardedForHopRequirements.NONE));
+        NodeRoute blog = route("blog.example.org")
+                .with(EntryPointScheme.HTTP, new OwnerRouter(9, 9, "", HeaderHopRequirements.NONE));
         fleet.has(
                 2,
-                new AdvertisedTraefikCapabilities(
+                new TraefikCapabilities(
                         true, true, true, List.of(), List.of(), entryPoints, NodeLinkReport.WHOLE),
                 SHOP,
                 blog);

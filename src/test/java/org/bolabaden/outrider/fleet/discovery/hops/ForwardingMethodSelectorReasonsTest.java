@@ -1,10 +1,10 @@
 package org.bolabaden.outrider.fleet.discovery.hops;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.at;
-import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.entryPoint;
-import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.route;
-import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.telling;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.at;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.entryPoint;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.route;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.telling;
 import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.NODES;
 import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.http;
 import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.https;
@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedTraefikCapabilities;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
+import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeResult;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /** What node1 reports of its hop to another node: the kind, the remedy, and whether the hop counts as broken. */
 class ForwardingMethodSelectorReasonsTest {
-    private static final AdvertisedRoute SHOP = route("shop.example.org");
+    private static final NodeRoute SHOP = route("shop.example.org");
 
     private final HopChoicesFleet fleet = new HopChoicesFleet();
 
@@ -81,11 +81,11 @@ class ForwardingMethodSelectorReasonsTest {
 
     @Test
     void aMasqueradeBreaksNothingAtAnEntryPointWithoutRoutes() {
-        Map<EntryPointScheme, AdvertisedTraefikCapabilities.OfEntryPoint> entryPoints =
+        Map<EntryPointScheme, TraefikCapabilities.OfEntryPoint> entryPoints =
                 Map.of(EntryPointScheme.HTTPS, entryPoint(NODES), EntryPointScheme.HTTP, entryPoint(NODES));
         fleet.has(
                 2,
-                new AdvertisedTraefikCapabilities(
+                new TraefikCapabilities(
                         true, true, true, List.of(), List.of(), entryPoints, NodeLinkReport.WHOLE),
                 SHOP);
         fleet.proofs.put(http(2), new HopProbeResult(new Endpoint("10.8.0.2", 80), true, false, false));

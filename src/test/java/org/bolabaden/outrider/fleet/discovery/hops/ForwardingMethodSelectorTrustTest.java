@@ -6,8 +6,8 @@ import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.believ
 import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.https;
 
 import java.util.Optional;
-import org.bolabaden.outrider.fleet.discovery.advertised.XForwardedForHopRequirements;
-import org.bolabaden.outrider.fleet.discovery.advertised.XForwardedForHopRequirements.Level;
+import org.bolabaden.outrider.fleet.discovery.routes.HeaderHopRequirements;
+import org.bolabaden.outrider.fleet.discovery.routes.HeaderHopRequirements.Level;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,8 +16,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** When node1 may pass a login that reads X-Forwarded-For on to node3 by headers, so that no visitor can forge an address. */
 class ForwardingMethodSelectorTrustTest {
     private static final String CDN = "198.51.100.0/24";
-    private static final XForwardedForHopRequirements LOGIN =
-            XForwardedForHopRequirements.of(Level.FORWARDED, "sso@file reads the header", false);
+    private static final HeaderHopRequirements LOGIN =
+            HeaderHopRequirements.of(Level.FORWARDED, "sso@file reads the header", false);
 
     private final HopChoicesFleet fleet = new HopChoicesFleet();
 

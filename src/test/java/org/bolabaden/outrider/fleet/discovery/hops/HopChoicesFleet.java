@@ -1,8 +1,8 @@
 package org.bolabaden.outrider.fleet.discovery.hops;
 
-import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.at;
-import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.entryPoint;
-import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.telling;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.at;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.entryPoint;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.telling;
 
 import java.net.InetAddress;
 import java.util.HashMap;
@@ -14,10 +14,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedTraefikCapabilities;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeAddresses;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
+import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeAddresses;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeResult;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
@@ -28,7 +28,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
 public final class HopChoicesFleet {
     public static final String NODES = "10.8.0.0/24";
 
-    public final Map<NodeName, NodeRouteAdvertisement> offers =
+    public final Map<NodeName, NodeRoutes> offers =
             new TreeMap<>(Map.of(node(1), telling(at("10.8.0.1"), true, entryPoint())));
     final Map<String, List<InetAddress>> resolved = new HashMap<>();
     final Map<NodeEntryPoint, HopProbeResult> proofs = new HashMap<>();
@@ -49,20 +49,20 @@ public final class HopChoicesFleet {
     }
 
     /** An entry point that believes X-Forwarded-For from these ranges. */
-    static AdvertisedTraefikCapabilities.OfEntryPoint believing(String... ranges) {
-        return new AdvertisedTraefikCapabilities.OfEntryPoint(List.of(ranges), List.of(), List.of(), List.of(), "");
+    static TraefikCapabilities.OfEntryPoint believing(String... ranges) {
+        return new TraefikCapabilities.OfEntryPoint(List.of(ranges), List.of(), List.of(), List.of(), "");
     }
 
     /** The node has a HAProxy, that entry point for HTTPS, and these routes. */
-    public void has(int node, AdvertisedTraefikCapabilities.OfEntryPoint entryPoint, AdvertisedRoute... routes) {
+    public void has(int node, TraefikCapabilities.OfEntryPoint entryPoint, NodeRoute... routes) {
         offers.put(node(node), telling(at("10.8.0." + node, routes), true, entryPoint));
     }
 
-    public void has(int node, AdvertisedTraefikCapabilities facts, AdvertisedRoute... routes) {
-        NodeRouteAdvertisement plain = at("10.8.0." + node, routes);
+    public void has(int node, TraefikCapabilities facts, NodeRoute... routes) {
+        NodeRoutes plain = at("10.8.0." + node, routes);
         offers.put(
                 node(node),
-                new NodeRouteAdvertisement(
+                new NodeRoutes(
                         plain.edge(),
                         plain.plainEdge(),
                         plain.entryPoints(),
@@ -102,8 +102,8 @@ public final class HopChoicesFleet {
         offers.computeIfPresent(node(node), (_, said) -> said.with(links));
     }
 
-    public HopProtocolSelector choices() {
-        return new HopProtocolSelector(
+    public HopChoices choices() {
+        return new HopChoices(
                 node(1),
                 offers,
                 new NodeAddresses(Map.of(node(2), address(2), node(3), address(3)), address(1)),

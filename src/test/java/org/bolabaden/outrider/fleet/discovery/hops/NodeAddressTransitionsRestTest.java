@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.fleet.discovery.hops;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.NOW;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.NOW;
 import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.node;
 
 import java.nio.file.Files;
@@ -15,8 +15,8 @@ import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
-import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
+import org.bolabaden.outrider.fleet.discovery.routes.Offers;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeResult;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
@@ -32,7 +32,7 @@ class NodeAddressTransitionsRestTest {
     @TempDir
     Path directory;
 
-    private NodeRenameOrReaddressTracker moves = NodeRenameOrReaddressTracker.NONE;
+    private NodeMoves moves = NodeMoves.NONE;
     private Instant now = NOW;
 
     @BeforeEach
@@ -43,7 +43,7 @@ class NodeAddressTransitionsRestTest {
     /** The peers are at these addresses, by services.yaml and by their own offers, and the ways to some are proven. */
     private void step(Map<NodeName, String> peers, Set<NodeName> proven) throws Exception {
         StringBuilder services = new StringBuilder("version: 1\nnodes:\n  node1: {address: 10.8.0.1}\n");
-        Map<NodeName, NodeRouteAdvertisement> said = new TreeMap<>();
+        Map<NodeName, NodeRoutes> said = new TreeMap<>();
         Map<NodeEntryPoint, HopProbeResult> proofs = new HashMap<>();
         peers.forEach((node, address) -> {
             services.append("  " + node + ": {address: " + address + "}\n");

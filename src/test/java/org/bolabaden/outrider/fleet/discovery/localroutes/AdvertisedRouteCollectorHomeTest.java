@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.tuple;
 import static org.bolabaden.outrider.fleet.discovery.localroutes.JudgedTraefik.HOST;
 
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
-import org.bolabaden.outrider.fleet.discovery.advertised.LocalOnlyRouter;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement.HomeRouter;
-import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
+import org.bolabaden.outrider.fleet.discovery.routes.LocalOnlyRouter;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes.HomeRouter;
+import org.bolabaden.outrider.fleet.discovery.routes.Offers;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -46,7 +46,7 @@ class AdvertisedRouteCollectorHomeTest {
         secureEntryPointHas(middleware);
 
         assertThat(traefik.judged().offered())
-                .extracting(AdvertisedRoute::router)
+                .extracting(NodeRoute::router)
                 .containsExactly("app@docker");
     }
 
@@ -121,7 +121,7 @@ class AdvertisedRouteCollectorHomeTest {
                 .router("child", "PathPrefix(`/x`)", "parentRefs: [app], service: app");
 
         assertThat(traefik.judged().offered())
-                .extracting(AdvertisedRoute::router)
+                .extracting(NodeRoute::router)
                 .containsExactly("app@docker");
         assertThat(traefik.judged().home()).isEmpty();
     }
@@ -132,7 +132,7 @@ class AdvertisedRouteCollectorHomeTest {
                 .router("intern-app", HOST, "service: app, tls: {}, entryPoints: [intern]");
 
         assertThat(traefik.judged().offered())
-                .extracting(AdvertisedRoute::router)
+                .extracting(NodeRoute::router)
                 .containsExactly("app@docker");
         assertThat(traefik.judged().home()).isEmpty();
     }

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.tuple;
 import static org.bolabaden.outrider.fleet.discovery.localroutes.JudgedTraefik.HOST;
 
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRouter;
-import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
+import org.bolabaden.outrider.fleet.discovery.routes.OwnerRouter;
+import org.bolabaden.outrider.fleet.discovery.routes.Offers;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,7 +23,7 @@ class AdvertisedRouteCollectorRoutesTest {
                 .secure("second", HOST, "service: app, priority: " + second);
 
         assertThat(traefik.judged().offered())
-                .extracting(AdvertisedRoute::router, Offers::priority)
+                .extracting(NodeRoute::router, Offers::priority)
                 .containsExactly(tuple(offered, 20));
     }
 
@@ -34,7 +34,7 @@ class AdvertisedRouteCollectorRoutesTest {
                 .secure("app", HOST, "service: app, priority: 21")
                 .router(name, HOST, "service: app, entryPoints: [web], middlewares: [nodes], priority: " + priority);
 
-        AdvertisedRouter plain = traefik.app().variant(EntryPointScheme.HTTP).orElseThrow();
+        OwnerRouter plain = traefik.app().variant(EntryPointScheme.HTTP).orElseThrow();
 
         assertThat(plain.priority()).isEqualTo(priority);
         assertThat(plain.needs().terms().matter()).isTrue();

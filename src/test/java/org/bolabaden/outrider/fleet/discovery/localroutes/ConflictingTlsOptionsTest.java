@@ -6,7 +6,7 @@ import java.net.URI;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
+import org.bolabaden.outrider.fleet.discovery.routes.Offers;
 import org.bolabaden.outrider.fleet.traefik.model.FileConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,7 +34,7 @@ class ConflictingTlsOptionsTest {
         NodePublicEntryPoints edge = NodePublicEntryPoints.find(
                 URI.create("https://10.8.0.1"), NodeSettings.Traefik.DEFAULT, config.entryPoints());
 
-        RouterAdvertisingRules.Judged judged = new RouterAdvertisingRules(Offers.HERE, DiscoveryRules.ALL, Offers.NODES)
+        RouterSharingRules.Judged judged = new RouterSharingRules(Offers.HERE, DiscoveryRules.ALL, Offers.NODES)
                 .judge(config, edge, Offers.NOW);
 
         assertThat(judged.offered())

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
-import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
+import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.endtoend.rig.StandInDocker;
 import org.bolabaden.outrider.fleet.traefik.TraefikProcess;
 import org.bolabaden.outrider.fleet.traefik.model.ApiConfigParser;
@@ -47,12 +47,12 @@ class DefaultRuleTest {
                         List.of(),
                         DiscoveryRules.ALL.schedule(),
                         Map.of(),
-                        Map.of("logs-my-stack@docker", ReplicaTrafficPolicy.THIS_NODE_ONLY));
+                        Map.of("logs-my-stack@docker", CopyPolicy.THIS_NODE_ONLY));
 
-                ReplicaModeLabels labels = ReplicaModeLabels.of(read(traefik), rules);
+                CopyLabels labels = CopyLabels.of(read(traefik), rules);
 
                 assertThat(labels.said())
-                        .containsExactly(Map.entry("ledger.example.org", ReplicaTrafficPolicy.ONE_AT_A_TIME));
+                        .containsExactly(Map.entry("ledger.example.org", CopyPolicy.ONE_AT_A_TIME));
                 assertThat(labels.kept()).containsOnlyKeys("logs-my-stack.example.org");
             }
         }

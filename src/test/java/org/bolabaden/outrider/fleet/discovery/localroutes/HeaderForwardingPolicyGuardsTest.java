@@ -5,7 +5,7 @@ import static org.bolabaden.outrider.fleet.discovery.localroutes.JudgedTraefik.H
 
 import java.util.List;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
-import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
+import org.bolabaden.outrider.fleet.discovery.routes.Offers;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.junit.jupiter.api.Test;
 
@@ -19,7 +19,7 @@ class HeaderForwardingPolicyGuardsTest {
 
     private static List<String> guards(String middlewares) {
         TraefikConfig config = withAtTheEntryPoint(middlewares).config();
-        return new HopWithoutProxyProtocolPolicy(
+        return new HeaderHopPolicy(
                         DiscoveryRules.ALL, Offers.NODES, config.entryPoints().get("websecure"))
                 .guards(config);
     }

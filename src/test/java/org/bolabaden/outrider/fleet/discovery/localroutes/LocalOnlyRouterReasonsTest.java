@@ -1,14 +1,14 @@
 package org.bolabaden.outrider.fleet.discovery.localroutes;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.HERE;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.HERE;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.WHOLE;
 
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
-import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
+import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.traefik.model.Configs;
 import org.bolabaden.outrider.fleet.traefik.model.FileConfigParser;
@@ -114,7 +114,7 @@ class LocalOnlyRouterReasonsTest {
                 List.of(),
                 DiscoveryRules.ALL.schedule(),
                 Map.of(),
-                Map.of("printer.example.org", ReplicaTrafficPolicy.THIS_NODE_ONLY));
+                Map.of("printer.example.org", CopyPolicy.THIS_NODE_ONLY));
 
         assertThat(new LocalOnlyRouterReasons(
                                 new NodeName("alder"), rules, FileConfigParser.read("none.yaml", "http: {}"))

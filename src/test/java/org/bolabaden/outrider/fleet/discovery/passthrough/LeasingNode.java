@@ -11,12 +11,12 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 
-/** One node of {@link SniForwardingLeasesTest}, with one name. Its Outrider, its file and its Traefik each move in steps of their own. */
+/** One node of {@link PassthroughLeasesTest}, with one name. Its Outrider, its file and its Traefik each move in steps of their own. */
 final class LeasingNode {
-    static final SniName NAME = new SniName("store.example.org", SniName.VISITORS);
+    static final PassthroughName NAME = new PassthroughName("store.example.org", PassthroughName.VISITORS);
 
     /** What a node has told the others at some time. */
-    record Report(boolean claims, SniForwardingLeases leases) {}
+    record Report(boolean claims, PassthroughLeases leases) {}
 
     /** A router file: the nodes that it may lead to, and its mark. */
     record Routers(Set<NodeName> to, long mark) {
@@ -24,14 +24,14 @@ final class LeasingNode {
     }
 
     final NodeName name;
-    final List<Report> reports = new ArrayList<>(List.of(new Report(false, SniForwardingLeases.NONE)));
+    final List<Report> reports = new ArrayList<>(List.of(new Report(false, PassthroughLeases.NONE)));
     boolean container;
     Routers loaded = Routers.NONE;
 
     private final boolean waitsForLeases;
     private final Map<NodeName, Report> heard = new TreeMap<>();
     private final Deque<Routers> unloaded = new ArrayDeque<>();
-    private SniForwardingLeases leases = SniForwardingLeases.NONE;
+    private PassthroughLeases leases = PassthroughLeases.NONE;
     private long seenMark = -1;
     private boolean purging;
 
@@ -47,9 +47,9 @@ final class LeasingNode {
     /** The state goes to the disk and to the others; the process may die before {@link #write}. */
     void decide(Instant now) {
         if (!purging) {
-            Set<SniName> claimed = container ? Set.of(NAME) : Set.of();
+            Set<PassthroughName> claimed = container ? Set.of(NAME) : Set.of();
             leases = leases.next(
-                    new SniForwardingLeases.Input(name, Map.of(NAME, wanted()), claimed, heardLeases(), seenMark), now);
+                    new PassthroughLeases.Input(name, Map.of(NAME, wanted()), claimed, heardLeases(), seenMark), now);
             reports.add(new Report(container, leases));
         }
     }
@@ -79,8 +79,8 @@ final class LeasingNode {
     }
 
     void loseState() {
-        leases = SniForwardingLeases.NONE;
-        heard.replaceAll((_, _) -> new Report(false, SniForwardingLeases.NONE));
+        leases = PassthroughLeases.NONE;
+        heard.replaceAll((_, _) -> new Report(false, PassthroughLeases.NONE));
         seenMark = -1;
         unloaded.add(Routers.NONE);
         purging = true;
@@ -92,7 +92,7 @@ final class LeasingNode {
                 .toList();
     }
 
-    private Map<NodeName, SniForwardingLeases> heardLeases() {
+    private Map<NodeName, PassthroughLeases> heardLeases() {
         return heard.entrySet().stream()
                 .collect(Collectors.toMap(
                         Map.Entry::getKey, one -> one.getValue().leases()));

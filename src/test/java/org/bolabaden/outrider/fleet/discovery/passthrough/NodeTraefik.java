@@ -8,7 +8,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
+import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
 import org.bolabaden.outrider.fleet.traefik.model.ApiConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
@@ -21,7 +21,7 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
  */
 final class NodeTraefik {
     static final String HOST = "store.example.org";
-    static final SniName STORE = new SniName(HOST, SniName.VISITORS);
+    static final PassthroughName STORE = new PassthroughName(HOST, PassthroughName.VISITORS);
     static final String TRUSTS = "proxyProtocol: {trustedIPs: [10.8.0.0/24]}";
     static final String WEBSECURE = "{name: websecure, address: ':443', " + TRUSTS + "}";
     /** The keys of an HTTP router that asks for a client certificate. */
@@ -44,10 +44,10 @@ final class NodeTraefik {
     private boolean writesRouters = true;
 
     /** Hosts below {@code local.example.org} are each node's own, and an entry point must trust 10.8.0.0/24. */
-    private record Policy(boolean writesRouters) implements PassthroughAdvertisingPolicy {
+    private record Policy(boolean writesRouters) implements PassthroughSharingPolicy {
         @Override
-        public ReplicaTrafficPolicy copies(String host) {
-            return ReplicaTrafficPolicy.UNSAID;
+        public CopyPolicy copies(String host) {
+            return CopyPolicy.UNSAID;
         }
 
         @Override
@@ -109,8 +109,8 @@ final class NodeTraefik {
                 oldRules);
     }
 
-    LocalSniRouteClassifier names() {
-        return new LocalSniRouteClassifier(config(), version, Optional.of("websecure"), new Policy(writesRouters));
+    PassthroughRouteClassifier names() {
+        return new PassthroughRouteClassifier(config(), version, Optional.of("websecure"), new Policy(writesRouters));
     }
 
     private static JsonNode router(String name, String defaults, String keys) {

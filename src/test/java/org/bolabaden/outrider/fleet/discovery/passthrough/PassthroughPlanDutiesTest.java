@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.fleet.discovery.connectivity.PassthroughPortProber;
-import org.bolabaden.outrider.fleet.discovery.passthrough.AdvertisedSniRoute.Standing;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRoute.Standing;
 import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.Test;
@@ -28,13 +28,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a node grants, proves, watches and closes besides passing names on. */
 class PassthroughPlanDutiesTest {
-    private static final SniName MAIL = new SniName("mail.example.org", SniName.VISITORS);
+    private static final PassthroughName MAIL = new PassthroughName("mail.example.org", PassthroughName.VISITORS);
     private static final String MAIL_ROUTER = "rule: 'HostSNI(`mail.example.org`)', service: other";
 
     @Test
     void aNodeGrantsOnlyTheNamesThatItShares() {
         VisitedNode node = new VisitedNode(traefik().tcp("store", "").tcp("mail", MAIL_ROUTER + ", onlyFrom: office"))
-                .hears(FIRST, tcpClaim(new SniName("queue.example.org", SniName.VISITORS), Standing.SERVING, 10));
+                .hears(FIRST, tcpClaim(new PassthroughName("queue.example.org", PassthroughName.VISITORS), Standing.SERVING, 10));
 
         assertThat(node.plan().input(0).claimed()).containsExactly(STORE);
     }
@@ -59,7 +59,7 @@ class PassthroughPlanDutiesTest {
     void noHopIsProvenForANameThatCannotBePassedOn() {
         VisitedNode node = new VisitedNode(traefik())
                 .hears(FIRST, tcpClaim(Standing.KEPT))
-                .hears(SECOND, tcpClaim(new SniName(HOST, 5432), Standing.SERVING, 10));
+                .hears(SECOND, tcpClaim(new PassthroughName(HOST, 5432), Standing.SERVING, 10));
 
         assertThat(node.plan().questions()).isEmpty();
     }
@@ -78,7 +78,7 @@ class PassthroughPlanDutiesTest {
     void anOwnerIsWatchedIfAnyOfItsNamesHasATwin(String twin) {
         VisitedNode node = new VisitedNode(traefik())
                 .hears(FIRST, tcpClaim(Standing.SERVING), tcpClaim(MAIL, Standing.SERVING, 10))
-                .hears(SECOND, tcpClaim(new SniName(twin, SniName.VISITORS), Standing.SERVING, 10));
+                .hears(SECOND, tcpClaim(new PassthroughName(twin, PassthroughName.VISITORS), Standing.SERVING, 10));
 
         assertThat(node.plan().questions().values())
                 .extracting(PassthroughPortProber.Request::watched)
@@ -124,7 +124,7 @@ class PassthroughPlanDutiesTest {
     @Test
     void aNodeHasPeersAsSoonAsTheFleetListsThemHeardOrNot() {
         PassthroughPeers alone = new PassthroughPeers(
-                SELF, Set.of(), Map.of(), Map.of(), List.of(), UnavailablePassthroughReplicas.NONE);
+                SELF, Set.of(), Map.of(), Map.of(), List.of(), UnavailablePassthroughCopies.NONE);
 
         assertThat(new VisitedNode(traefik()).plan().hasPeers()).isTrue();
         assertThat(new PassthroughPlan(traefik().names(), List.of(), alone).hasPeers())

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
+import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.connectivity.PassthroughPortProber;
 import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
@@ -38,10 +38,10 @@ class PassthroughPlanTest {
     private static final String STORE =
             "rule: 'HostSNI(`store.example.org`)', tls: {passthrough: true}, entryPoints: [db]";
 
-    private static final PassthroughAdvertisingPolicy POLICY = new PassthroughAdvertisingPolicy() {
+    private static final PassthroughSharingPolicy POLICY = new PassthroughSharingPolicy() {
         @Override
-        public ReplicaTrafficPolicy copies(String host) {
-            return ReplicaTrafficPolicy.UNSAID;
+        public CopyPolicy copies(String host) {
+            return CopyPolicy.UNSAID;
         }
 
         @Override
@@ -67,7 +67,7 @@ class PassthroughPlanTest {
     };
 
     /** A Traefik with that entry point, and a TCP router with those keys if there are any. */
-    private static LocalSniRouteClassifier traefik(String entryPoint, String router) {
+    private static PassthroughRouteClassifier traefik(String entryPoint, String router) {
         TraefikConfig config = ApiConfigParser.read(
                 list("[" + entryPoint + "]"),
                 ApiConfigParser.Lists.EMPTY,
@@ -76,7 +76,7 @@ class PassthroughPlanTest {
                         list("[{name: app@docker, loadBalancer: {servers: [{address: '172.18.0.2:5432'}]}}]"),
                         List.of()),
                 Optional.empty());
-        return new LocalSniRouteClassifier(config, Optional.empty(), Optional.empty(), POLICY);
+        return new PassthroughRouteClassifier(config, Optional.empty(), Optional.empty(), POLICY);
     }
 
     private static List<JsonNode> list(String yaml) {
@@ -87,32 +87,32 @@ class PassthroughPlanTest {
         }
     }
 
-    private static ObjectNode json(LocalSniRouteClassifier owner) {
+    private static ObjectNode json(PassthroughRouteClassifier owner) {
         ObjectNode json = JsonNodeFactory.instance.objectNode();
-        PassthroughAdvertisementJson.write(
-                new PassthroughAdvertisement(List.copyOf(owner.claims()), SniForwardingLeases.NONE), json);
+        PassthroughReportJson.write(
+                new PassthroughReport(List.copyOf(owner.claims()), PassthroughLeases.NONE), json);
         return json;
     }
 
     /** The outcome when the hop is proven, and the owner has granted all that this node asks for. */
-    private static PassthroughPlan.Outcome outcome(LocalSniRouteClassifier local, JsonNode said) {
-        List<AdvertisedSniRoute> claims =
-                PassthroughAdvertisementJson.read(said).claims();
-        SniForwardingLeases asked = SniForwardingLeases.NONE.next(
-                plan(local, claims, SniForwardingLeases.NONE).input(0), Instant.EPOCH);
-        Set<SniName> names = claims.stream().map(AdvertisedSniRoute::name).collect(Collectors.toSet());
-        SniForwardingLeases granted = SniForwardingLeases.NONE.next(
-                new SniForwardingLeases.Input(OWNER, Map.of(), names, Map.of(SELF, asked), 0), Instant.EPOCH);
+    private static PassthroughPlan.Outcome outcome(PassthroughRouteClassifier local, JsonNode said) {
+        List<PassthroughRoute> claims =
+                PassthroughReportJson.read(said).claims();
+        PassthroughLeases asked = PassthroughLeases.NONE.next(
+                plan(local, claims, PassthroughLeases.NONE).input(0), Instant.EPOCH);
+        Set<PassthroughName> names = claims.stream().map(PassthroughRoute::name).collect(Collectors.toSet());
+        PassthroughLeases granted = PassthroughLeases.NONE.next(
+                new PassthroughLeases.Input(OWNER, Map.of(), names, Map.of(SELF, asked), 0), Instant.EPOCH);
         PassthroughPlan plan = plan(local, claims, granted);
         return plan.outcome(
                 asked, new PassthroughPortProber.Results(plan.questions().keySet(), Set.of()), Set.of());
     }
 
     private static PassthroughPlan plan(
-            LocalSniRouteClassifier local, List<AdvertisedSniRoute> claims, SniForwardingLeases leases) {
+            PassthroughRouteClassifier local, List<PassthroughRoute> claims, PassthroughLeases leases) {
         PassthroughPeers.Peer owner = new PassthroughPeers.Peer(
                 Optional.of(new Endpoint("10.8.0.1", 443)),
-                new PassthroughAdvertisement(claims, leases),
+                new PassthroughReport(claims, leases),
                 Set.of(),
                 "",
                 true);
@@ -125,7 +125,7 @@ class PassthroughPlanTest {
                         Map.of(OWNER, owner),
                         Map.of(),
                         List.of(),
-                        UnavailablePassthroughReplicas.NONE));
+                        UnavailablePassthroughCopies.NONE));
     }
 
     private static void assertClosed(PassthroughPlan.Outcome outcome, String reason) {
@@ -173,14 +173,14 @@ class PassthroughPlanTest {
 
     @Test
     void aNodeWhoseVisitorsCanChooseTheirAddressPassesNothingOn() {
-        LocalSniRouteClassifier local = traefik("{name: db, address: ':5432', proxyProtocol: {insecure: true}}", "");
+        PassthroughRouteClassifier local = traefik("{name: db, address: ':5432', proxyProtocol: {insecure: true}}", "");
 
         assertClosed(outcome(local, json(traefik(DB, STORE))), "proxyProtocol.insecure");
     }
 
     @Test
     void aRouterWithAnUnknownKeyStaysAtHome() {
-        LocalSniRouteClassifier owner = traefik(DB, STORE + ", onlyFrom: office");
+        PassthroughRouteClassifier owner = traefik(DB, STORE + ", onlyFrom: office");
 
         assertThat(owner.kept())
                 .singleElement()
@@ -195,7 +195,7 @@ class PassthroughPlanTest {
             {name: db, address: '10.8.0.1:5432'}, {name: other, address: '203.0.113.1:5432'} | another entry point
             """)
     void anEntryPointThatIsNotMeantForTheNodesKeepsItsRouters(String entryPoints, String reason) {
-        LocalSniRouteClassifier owner = traefik(entryPoints, STORE);
+        PassthroughRouteClassifier owner = traefik(entryPoints, STORE);
 
         assertThat(owner.kept())
                 .singleElement()
@@ -235,9 +235,9 @@ class PassthroughPlanTest {
 
     @Test
     void leasesAndProofsAreReadBackAsTheyWereStored(@TempDir Path directory) throws IOException {
-        SniForwardingLease lease = new SniForwardingLease(new SniName("store.example.org", 443), OWNER, 7, 1);
+        PassthroughLease lease = new PassthroughLease(new PassthroughName("store.example.org", 443), OWNER, 7, 1);
         PassthroughStateFile.Content content = new PassthroughStateFile.Content(
-                new SniForwardingLeases(9, List.of(lease), List.of(lease.atMost(0)), List.of(lease), 8),
+                new PassthroughLeases(9, List.of(lease), List.of(lease.atMost(0)), List.of(lease), 8),
                 Set.of(new PassthroughPortProber.Port(new Endpoint("fd00::1", 8443), 443)));
 
         PassthroughStateFile.in(directory).write(content);

@@ -33,6 +33,6 @@ class PassthroughStateFileTest {
                 """);
 
         assertThat(PassthroughStateFile.in(scratch).read().leases().granted())
-                .containsExactly(new SniForwardingLease(new SniName("b.test", 443), new NodeName("alder"), 7, 2));
+                .containsExactly(new PassthroughLease(new PassthroughName("b.test", 443), new NodeName("alder"), 7, 2));
     }
 }

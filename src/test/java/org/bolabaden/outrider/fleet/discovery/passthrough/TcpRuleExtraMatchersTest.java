@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.tuple;
 import static org.bolabaden.outrider.fleet.discovery.passthrough.NodeTraefik.STORE;
 import static org.bolabaden.outrider.fleet.discovery.passthrough.NodeTraefik.traefik;
 
-import org.bolabaden.outrider.fleet.discovery.passthrough.AdvertisedSniRoute.Standing;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRoute.Standing;
 import org.junit.jupiter.api.Test;
 
 /** What a TCP rule asks besides the server name goes into the claim, so that the other nodes pass on the same connections. */
 class TcpRuleExtraMatchersTest {
-    private static AdvertisedSniRoute claimOf(String... rules) {
+    private static PassthroughRoute claimOf(String... rules) {
         NodeTraefik owner = traefik();
         for (int i = 0; i < rules.length; i++) {
             owner.tcp("store" + i, "rule: '" + rules[i] + "'");
@@ -23,7 +23,7 @@ class TcpRuleExtraMatchersTest {
 
     @Test
     void aClaimCarriesTheClientAddressesAndProtocolsOfItsRule() {
-        AdvertisedSniRoute claim = claimOf("ClientIP(`192.0.2.0/24`) && HostSNI(`store.example.org`) && ALPN(`h2`)");
+        PassthroughRoute claim = claimOf("ClientIP(`192.0.2.0/24`) && HostSNI(`store.example.org`) && ALPN(`h2`)");
 
         assertThat(claim.standing()).isEqualTo(Standing.SERVING);
         assertThat(claim.condition()).isEqualTo("ClientIP(`192.0.2.0/24`) && ALPN(`h2`)");
@@ -31,7 +31,7 @@ class TcpRuleExtraMatchersTest {
 
     @Test
     void theConditionOfAnotherNameInTheSameRuleIsLeftOut() {
-        AdvertisedSniRoute claim = claimOf(
+        PassthroughRoute claim = claimOf(
                 "(HostSNI(`store.example.org`) && ALPN(`h2`)) || (HostSNI(`mail.example.org`) && ALPN(`imap`))");
 
         assertThat(claim.condition()).isEqualTo("ALPN(`h2`)");
@@ -39,7 +39,7 @@ class TcpRuleExtraMatchersTest {
 
     @Test
     void theConditionsOfSeveralRoutersAreAlternativesForThatNameAlone() {
-        AdvertisedSniRoute claim = claimOf(
+        PassthroughRoute claim = claimOf(
                 "HostSNI(`store.example.org`) && ClientIP(`192.0.2.0/24`)",
                 "HostSNI(`store.example.org`) && ALPN(`h2`)");
 
@@ -49,7 +49,7 @@ class TcpRuleExtraMatchersTest {
 
     @Test
     void aRouterWithoutAConditionMakesTheNameEnough() {
-        AdvertisedSniRoute claim =
+        PassthroughRoute claim =
                 claimOf("HostSNI(`store.example.org`) && ALPN(`h2`)", "HostSNI(`store.example.org`)");
 
         assertThat(claim.standing()).isEqualTo(Standing.SERVING);
@@ -58,12 +58,12 @@ class TcpRuleExtraMatchersTest {
 
     @Test
     void aConditionThatMustNotGoIntoAnotherNodesFileKeepsTheNameAtHome() {
-        LocalSniRouteClassifier names = traefik()
+        PassthroughRouteClassifier names = traefik()
                 .tcp("store", "rule: 'HostSNI(`store.example.org`) && ALPN(`{{ .Key }}`)'")
                 .names();
 
         assertThat(names.claims())
-                .extracting(AdvertisedSniRoute::standing, AdvertisedSniRoute::condition)
+                .extracting(PassthroughRoute::standing, PassthroughRoute::condition)
                 .containsExactly(tuple(Standing.KEPT, ""));
         assertThat(names.kept())
                 .singleElement()

@@ -14,12 +14,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
+import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.connectivity.PassthroughPortProber;
-import org.bolabaden.outrider.fleet.discovery.passthrough.AdvertisedSniRoute.Kind;
-import org.bolabaden.outrider.fleet.discovery.passthrough.AdvertisedSniRoute.Standing;
-import org.bolabaden.outrider.fleet.election.ElectionOutcome;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRoute.Kind;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRoute.Standing;
+import org.bolabaden.outrider.fleet.holders.HolderOutcome;
 import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -36,8 +36,8 @@ final class VisitedNode {
 
     private static final List<NodeName> MEMBERS = List.of(FIRST, SECOND, THIRD);
 
-    private final LocalSniRouteClassifier local;
-    private final Map<NodeName, List<AdvertisedSniRoute>> claims = new TreeMap<>();
+    private final PassthroughRouteClassifier local;
+    private final Map<NodeName, List<PassthroughRoute>> claims = new TreeMap<>();
     private final Map<NodeName, Set<String>> httpsHosts = new HashMap<>();
     private final Map<NodeName, Set<String>> refused = new HashMap<>();
     private final Set<NodeName> notGranting = new HashSet<>();
@@ -45,21 +45,21 @@ final class VisitedNode {
     private final Set<PassthroughPortProber.Port> silent = new HashSet<>();
     private final Set<DrainTarget> drained = new HashSet<>();
     private final Set<String> removed = new HashSet<>();
-    private SniForwardingLeases earlier = SniForwardingLeases.NONE;
-    private ActiveStandbySniRelayPlanner relays = ActiveStandbySniRelayPlanner.NONE;
+    private PassthroughLeases earlier = PassthroughLeases.NONE;
+    private OneAtATimeRelays relays = OneAtATimeRelays.NONE;
     private Set<Endpoint> listening = Set.of();
-    private ElectionOutcome holdings = ElectionOutcome.NONE;
+    private HolderOutcome holdings = HolderOutcome.NONE;
 
     VisitedNode(NodeTraefik traefik) {
         local = traefik.names();
     }
 
-    static AdvertisedSniRoute tcpClaim(Standing standing) {
+    static PassthroughRoute tcpClaim(Standing standing) {
         return tcpClaim(STORE, standing, 10);
     }
 
-    static AdvertisedSniRoute tcpClaim(SniName name, Standing standing, int priority) {
-        return new AdvertisedSniRoute(
+    static PassthroughRoute tcpClaim(PassthroughName name, Standing standing, int priority) {
+        return new PassthroughRoute(
                 name,
                 Kind.TCP,
                 standing,
@@ -70,11 +70,11 @@ final class VisitedNode {
                 false,
                 Instant.EPOCH,
                 List.of(),
-                ReplicaTrafficPolicy.UNSAID);
+                CopyPolicy.UNSAID);
     }
 
-    static AdvertisedSniRoute certificateClaim(Standing standing) {
-        return new AdvertisedSniRoute(
+    static PassthroughRoute certificateClaim(Standing standing) {
+        return new PassthroughRoute(
                 STORE,
                 Kind.CLIENT_CERTIFICATE,
                 standing,
@@ -85,7 +85,7 @@ final class VisitedNode {
                 false,
                 Instant.EPOCH,
                 List.of(),
-                ReplicaTrafficPolicy.UNSAID);
+                CopyPolicy.UNSAID);
     }
 
     static Endpoint edgeOf(NodeName node) {
@@ -93,10 +93,10 @@ final class VisitedNode {
     }
 
     static PassthroughPortProber.Port wayTo(NodeName node) {
-        return new PassthroughPortProber.Port(edgeOf(node), SniName.VISITORS);
+        return new PassthroughPortProber.Port(edgeOf(node), PassthroughName.VISITORS);
     }
 
-    VisitedNode hears(NodeName node, AdvertisedSniRoute... theirs) {
+    VisitedNode hears(NodeName node, PassthroughRoute... theirs) {
         claims.put(node, List.of(theirs));
         return this;
     }
@@ -140,12 +140,12 @@ final class VisitedNode {
 
     /** Starts with a lease on the store that this node has granted, and whose end it has not heard of. */
     VisitedNode hasGranted(NodeName node, int depth) {
-        earlier = new SniForwardingLeases(
-                5, List.of(), List.of(), List.of(new SniForwardingLease(STORE, node, 5, depth)), 0);
+        earlier = new PassthroughLeases(
+                5, List.of(), List.of(), List.of(new PassthroughLease(STORE, node, 5, depth)), 0);
         return this;
     }
 
-    VisitedNode has(ElectionOutcome held, ActiveStandbySniRelayPlanner own, Set<Endpoint> answering) {
+    VisitedNode has(HolderOutcome held, OneAtATimeRelays own, Set<Endpoint> answering) {
         holdings = held;
         relays = own;
         listening = answering;
@@ -154,11 +154,11 @@ final class VisitedNode {
 
     /** Returns the plan before any owner has answered. */
     PassthroughPlan plan() {
-        return plan(SniForwardingLeases.NONE);
+        return plan(PassthroughLeases.NONE);
     }
 
     PassthroughPlan.Outcome outcome() {
-        SniForwardingLeases asked = earlier.next(plan().input(0), Instant.EPOCH);
+        PassthroughLeases asked = earlier.next(plan().input(0), Instant.EPOCH);
         PassthroughPlan plan = plan(asked);
         Set<PassthroughPortProber.Port> proven =
                 new HashSet<>(plan.allQuestions().keySet());
@@ -174,13 +174,13 @@ final class VisitedNode {
     }
 
     /** Returns the only name that the operator sees. */
-    SniRouteStatus shown() {
-        List<SniRouteStatus> names = outcome().names();
+    PassthroughStatus shown() {
+        List<PassthroughStatus> names = outcome().names();
         assertThat(names).hasSize(1);
         return names.getFirst();
     }
 
-    private PassthroughPlan plan(SniForwardingLeases asked) {
+    private PassthroughPlan plan(PassthroughLeases asked) {
         Map<NodeName, PassthroughPeers.Peer> peers = new TreeMap<>();
         claims.forEach((node, theirs) -> peers.put(node, peer(node, theirs, asked)));
         return new PassthroughPlan(
@@ -192,20 +192,20 @@ final class VisitedNode {
                                 peers,
                                 refused,
                                 List.of("10.8.0.1", "10.8.0.9"),
-                                new UnavailablePassthroughReplicas(drained, Set.of(), silent, Map.of(), holdings))
+                                new UnavailablePassthroughCopies(drained, Set.of(), silent, Map.of(), holdings))
                         .closedTo(removed)
                         .with(relays));
     }
 
-    private PassthroughPeers.Peer peer(NodeName node, List<AdvertisedSniRoute> theirs, SniForwardingLeases asked) {
-        Set<SniName> names = theirs.stream().map(AdvertisedSniRoute::name).collect(Collectors.toSet());
-        SniForwardingLeases leases = notGranting.contains(node)
-                ? SniForwardingLeases.NONE
-                : SniForwardingLeases.NONE.next(
-                        new SniForwardingLeases.Input(node, Map.of(), names, Map.of(SELF, asked), 0), Instant.EPOCH);
+    private PassthroughPeers.Peer peer(NodeName node, List<PassthroughRoute> theirs, PassthroughLeases asked) {
+        Set<PassthroughName> names = theirs.stream().map(PassthroughRoute::name).collect(Collectors.toSet());
+        PassthroughLeases leases = notGranting.contains(node)
+                ? PassthroughLeases.NONE
+                : PassthroughLeases.NONE.next(
+                        new PassthroughLeases.Input(node, Map.of(), names, Map.of(SELF, asked), 0), Instant.EPOCH);
         return new PassthroughPeers.Peer(
                 Optional.of(edgeOf(node)),
-                new PassthroughAdvertisement(theirs, leases),
+                new PassthroughReport(theirs, leases),
                 httpsHosts.getOrDefault(node, Set.of()),
                 "",
                 true);

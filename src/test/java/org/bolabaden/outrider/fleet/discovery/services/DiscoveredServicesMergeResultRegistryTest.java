@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.fleet.discovery.services;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.OTHER;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.OTHER;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.ADMIN;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.API;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.SHOP;
@@ -15,14 +15,14 @@ import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixt
 import java.nio.file.Path;
 import java.util.List;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
+import org.bolabaden.outrider.config.registry.routes.HopConfig;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.fleet.discovery.ConfigWithDiscoveredServices;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
-import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
+import org.bolabaden.outrider.fleet.discovery.routes.Offers;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.Report;
-import org.bolabaden.outrider.support.names.HostNameOrWildcard;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The registry that node1 runs: the services of its files, the discovered ones, and the requests that it refuses. */
 class DiscoveredServicesMergeResultRegistryTest {
-    private static final AdvertisedRoute PAGES = label("pages", WHOLE, 10);
+    private static final NodeRoute PAGES = label("pages", WHOLE, 10);
     private static final String WRITTEN = """
             http: {wiki: {hosts: [wiki.example.org], backends: ["node1:8081"]}}
             tcp: {mqtt: {port: 1883, backends: ["node1:11883"]}}
@@ -43,7 +43,7 @@ class DiscoveredServicesMergeResultRegistryTest {
         return SharedServicesFixture.state(directory, services, reports).shared();
     }
 
-    private List<NodeForwardingConfig.Closed> closed(String services, Report... reports) throws ConfigurationException {
+    private List<HopConfig.Closed> closed(String services, Report... reports) throws ConfigurationException {
         return shared(services, reports).registry().forwarding().closed();
     }
 
@@ -67,7 +67,7 @@ class DiscoveredServicesMergeResultRegistryTest {
 
     @Test
     void theVersionChangesWithAnyServiceAndWithTheRefusedRequests() throws Exception {
-        AdvertisedRoute wiki = Offers.route("wiki.example.org");
+        NodeRoute wiki = Offers.route("wiki.example.org");
         String before = version(node2(PAGES, wiki));
 
         assertThat(version(node2(PAGES, wiki))).isEqualTo(before);
@@ -80,8 +80,8 @@ class DiscoveredServicesMergeResultRegistryTest {
     @CsvSource({"30, 50", "50, 30"})
     void aPathThatTwoNodesKeepIsRefusedOnceAtTheHigherPriority(int second, int third) throws Exception {
         assertThat(closed("", node1(PAGES), node2().keeping(kept(ADMIN, second)), node3().keeping(kept(ADMIN, third))))
-                .containsExactly(new NodeForwardingConfig.Closed(
-                        new HostNameOrWildcard(SHOP), ADMIN, EntryPointScheme.HTTPS, 49));
+                .containsExactly(new HopConfig.Closed(
+                        new ClaimedHost(SHOP), ADMIN, EntryPointScheme.HTTPS, 49));
     }
 
     @Test
@@ -99,7 +99,7 @@ class DiscoveredServicesMergeResultRegistryTest {
         Report there = node2().keeping(kept(ADMIN, 50), kept(ADMIN, 50, EntryPointScheme.HTTP));
 
         assertThat(closed("", node1().withTcpRouter(), there))
-                .extracting(NodeForwardingConfig.Closed::scheme)
+                .extracting(HopConfig.Closed::scheme)
                 .containsExactly(EntryPointScheme.HTTP);
     }
 

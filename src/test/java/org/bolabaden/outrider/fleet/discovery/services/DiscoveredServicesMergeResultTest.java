@@ -1,9 +1,9 @@
 package org.bolabaden.outrider.fleet.discovery.services;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.NOW;
-import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.at;
-import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.route;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.NOW;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.at;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.route;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,15 +16,15 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.checks.HttpStatusRanges;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingHeaders;
+import org.bolabaden.outrider.config.registry.routes.HopHeaders;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
-import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
+import org.bolabaden.outrider.fleet.discovery.routes.Offers;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
-import org.bolabaden.outrider.fleet.discovery.localroutes.RouteUpstreamContainer;
-import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
+import org.bolabaden.outrider.fleet.discovery.localroutes.RouteContainer;
+import org.bolabaden.outrider.fleet.ownership.AbsentNodes;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,15 +37,15 @@ class DiscoveredServicesMergeResultTest {
     Path directory;
 
     /** The only service, as a node has it. */
-    private Service on(String node, Map<NodeName, NodeRouteAdvertisement> words)
+    private Service on(String node, Map<NodeName, NodeRoutes> words)
             throws IOException, ConfigurationException {
         return on(node, words, Map.of(), "");
     }
 
     private Service on(
             String node,
-            Map<NodeName, NodeRouteAdvertisement> words,
-            Map<String, RouteUpstreamContainer> containers,
+            Map<NodeName, NodeRoutes> words,
+            Map<String, RouteContainer> containers,
             String http)
             throws IOException, ConfigurationException {
         Files.writeString(directory.resolve("watcher.yaml"), "node: " + node + "\ndiscovery: {}\n");
@@ -58,7 +58,7 @@ class DiscoveredServicesMergeResultTest {
                         settings,
                         files.registry(settings),
                         new DiscoveredServicesMergeResult.Input(
-                                words, containers, HopProbeSnapshot.NOTHING, "", DeadAndRenamedNodes.ALL_ALIVE),
+                                words, containers, HopProbeSnapshot.NOTHING, "", AbsentNodes.ALL_ALIVE),
                         NOW)
                 .registry()
                 .services()
@@ -82,7 +82,7 @@ class DiscoveredServicesMergeResultTest {
      */
     @Test
     void aLabelOfTheLowestPriorityIsServedByTheOthersToo() throws Exception {
-        Map<NodeName, NodeRouteAdvertisement> words =
+        Map<NodeName, NodeRoutes> words =
                 Map.of(new NodeName("node_1"), at("10.8.0.1", Offers.ranking(route(SHOP), 1)));
 
         assertThat(on("node2", words)
@@ -114,7 +114,7 @@ class DiscoveredServicesMergeResultTest {
             HealthCheckDefinition.Http check = (HealthCheckDefinition.Http) backend.check();
             assertThat(check.request().path()).isEqualTo("/healthz");
             assertThat(check.request().headers())
-                    .containsEntry(NodeForwardingHeaders.HEADER, NodeForwardingHeaders.LAST);
+                    .containsEntry(HopHeaders.HEADER, HopHeaders.LAST);
             assertThat(check.expect().status()).isEqualTo(HttpStatusRanges.DEFAULT);
             assertThat(check.schedule().interval()).hasSeconds(5);
         });
@@ -124,7 +124,7 @@ class DiscoveredServicesMergeResultTest {
     void servicesYamlSaysWhoseANameIsThatTwoApplicationsHave() throws Exception {
         NodeName first = new NodeName("node_1");
         NodeName second = new NodeName("node2");
-        Map<NodeName, NodeRouteAdvertisement> words = Map.of(
+        Map<NodeName, NodeRoutes> words = Map.of(
                 first, at("10.8.0.1", route(SHOP)),
                 second, at("10.8.0.2", route(SHOP, "Host(`" + SHOP + "`)", "other", 3000, NOW)));
         String both = "http: {shop.example.org: {nodes: [node_1, node2]}}";
@@ -141,11 +141,11 @@ class DiscoveredServicesMergeResultTest {
     /** A login answers for a dead one. */
     @Test
     void aContainerWithAWrittenCheckBehindALoginIsAskedItselfByItsOwnNode() throws Exception {
-        Map<NodeName, NodeRouteAdvertisement> words = Map.of(new NodeName("node_1"), at("10.8.0.1", route(SHOP)));
-        Map<String, RouteUpstreamContainer> containers = Map.of(
+        Map<NodeName, NodeRoutes> words = Map.of(new NodeName("node_1"), at("10.8.0.1", route(SHOP)));
+        Map<String, RouteContainer> containers = Map.of(
                 SHOP + " app@docker",
-                new RouteUpstreamContainer(
-                        RouteUpstreamContainer.Kind.SERVERS, List.of(new Endpoint("172.18.0.5", 8080)), true, false));
+                new RouteContainer(
+                        RouteContainer.Kind.SERVERS, List.of(new Endpoint("172.18.0.5", 8080)), true, false));
         String written = "discovery: {}\nhttp: {" + SHOP + ": {check: {path: /healthz}}}";
 
         assertThat(on("node_1", words, containers, written).backends())

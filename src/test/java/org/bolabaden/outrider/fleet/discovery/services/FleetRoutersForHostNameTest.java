@@ -1,10 +1,10 @@
 package org.bolabaden.outrider.fleet.discovery.services;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.HERE;
-import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.NOW;
-import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.at;
-import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.route;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.HERE;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.NOW;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.at;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.route;
 import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.node;
 
 import java.util.List;
@@ -14,15 +14,15 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedTraefikCapabilities;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement.HomeRouter;
-import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
-import org.bolabaden.outrider.fleet.discovery.advertised.WildcardRouter;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
+import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes.HomeRouter;
+import org.bolabaden.outrider.fleet.discovery.routes.Offers;
+import org.bolabaden.outrider.fleet.discovery.routes.WildcardRouter;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
-import org.bolabaden.outrider.support.names.HostNameOrWildcard;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,11 +30,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Which routers of all nodes node1 takes into account for one host. */
 class FleetRoutersForHostNameTest {
     private static final String HOST = "example.org";
-    private static final AdvertisedRoute SITE = route(HOST);
-    private static final AdvertisedRoute API = route(HOST, SITE.rule() + " && PathPrefix(`/api`)", "api", 80, NOW);
+    private static final NodeRoute SITE = route(HOST);
+    private static final NodeRoute API = route(HOST, SITE.rule() + " && PathPrefix(`/api`)", "api", 80, NOW);
     private static final String ALL_HOSTS = "Host(`example.org`) || HostRegexp(`.+`)";
 
-    private final Map<NodeName, NodeRouteAdvertisement> offers = new TreeMap<>();
+    private final Map<NodeName, NodeRoutes> offers = new TreeMap<>();
 
     private static WildcardRouter wide(String rule, int priority, EntryPointScheme scheme) {
         return new WildcardRouter("rest@file", Optional.of(Rule.asWritten(rule)), priority, scheme);
@@ -46,16 +46,16 @@ class FleetRoutersForHostNameTest {
 
     /** An unshared router for all of the host, as which a catch-all that names the host is reported too. */
     private static HomeRouter unshared(int priority) {
-        return new HomeRouter(new HostNameOrWildcard(HOST), priority, SITE.rule(), Set.of(EntryPointScheme.HTTPS));
+        return new HomeRouter(new ClaimedHost(HOST), priority, SITE.rule(), Set.of(EntryPointScheme.HTTPS));
     }
 
     private void has(int node, WildcardRouter wide, HomeRouter... home) {
-        NodeRouteAdvertisement plain = at("10.8.0." + node);
-        AdvertisedTraefikCapabilities facts = new AdvertisedTraefikCapabilities(
+        NodeRoutes plain = at("10.8.0." + node);
+        TraefikCapabilities facts = new TraefikCapabilities(
                 true, true, true, List.of(wide), List.of(), Map.of(), NodeLinkReport.WHOLE);
         offers.put(
                 node(node),
-                new NodeRouteAdvertisement(
+                new NodeRoutes(
                         plain.edge(),
                         plain.plainEdge(),
                         plain.entryPoints(),
@@ -67,7 +67,7 @@ class FleetRoutersForHostNameTest {
     }
 
     private FleetRoutersForHostName host() {
-        return FleetRoutersForHostName.byHost(HERE, offers).get(new HostNameOrWildcard(HOST));
+        return FleetRoutersForHostName.byHost(HERE, offers).get(new ClaimedHost(HOST));
     }
 
     @Test

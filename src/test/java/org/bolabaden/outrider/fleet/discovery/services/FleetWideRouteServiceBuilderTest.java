@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.fleet.discovery.services;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.OTHER;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.OTHER;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.API;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.THIRD;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.WHOLE;
@@ -16,14 +16,14 @@ import java.util.List;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.Report;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Which owners of a route become backends at node1, and what their checks ask for. */
 class FleetWideRouteServiceBuilderTest {
-    private static final AdvertisedRoute PAGES = label("pages", WHOLE, 10);
+    private static final NodeRoute PAGES = label("pages", WHOLE, 10);
 
     @TempDir
     Path directory;
@@ -35,7 +35,7 @@ class FleetWideRouteServiceBuilderTest {
                 .backends();
     }
 
-    private String checkedPath(String written, AdvertisedRoute route) throws ConfigurationException {
+    private String checkedPath(String written, NodeRoute route) throws ConfigurationException {
         Backend backend = backends("http: {shop.example.org: {check: {path: '" + written + "'}}}", node2(route))
                 .getFirst();
         return ((HealthCheckDefinition.Http) backend.check()).request().path();
@@ -60,7 +60,7 @@ class FleetWideRouteServiceBuilderTest {
 
     @Test
     void aWrittenCheckIsMadeOnlyOfARouteThatTakesItsPath() throws Exception {
-        AdvertisedRoute api = label("api", API, 20);
+        NodeRoute api = label("api", API, 20);
 
         assertThat(checkedPath("/api/healthz", api)).isEqualTo("/api/healthz");
         assertThat(checkedPath("/healthz", api)).isEqualTo(api.path().orElseThrow());

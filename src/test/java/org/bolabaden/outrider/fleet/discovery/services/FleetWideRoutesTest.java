@@ -1,9 +1,9 @@
 package org.bolabaden.outrider.fleet.discovery.services;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.NOW;
-import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.at;
-import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.route;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.NOW;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.at;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.route;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,9 +18,9 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
-import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
+import org.bolabaden.outrider.fleet.discovery.routes.Offers;
 import org.junit.jupiter.api.Test;
 
 /** What all nodes serve, by what each says of itself. */
@@ -30,7 +30,7 @@ class FleetWideRoutesTest {
     private static final NodeName ONE = new NodeName("node1");
     private static final NodeName TWO = new NodeName("node2");
 
-    private static List<FleetWideRoute> merged(Map<NodeName, NodeRouteAdvertisement> words) {
+    private static List<FleetWideRoute> merged(Map<NodeName, NodeRoutes> words) {
         return Offers.shared(words, NOW);
     }
 
@@ -46,7 +46,7 @@ class FleetWideRoutesTest {
 
     @Test
     void somethingElseUnderTheSameRuleStaysApartAndTheFirstKeepsTheName() {
-        AdvertisedRoute later = route(SHOP, RULE, "other", 3000, NOW);
+        NodeRoute later = route(SHOP, RULE, "other", 3000, NOW);
         FleetWideRoute shop = merged(Map.of(ONE, at("10.8.0.1", later), TWO, at("10.8.0.2", route(SHOP))))
                 .getFirst();
 
@@ -57,7 +57,7 @@ class FleetWideRoutesTest {
     /** Else the third node's visitors would get round the list of one by that of the other. */
     @Test
     void aNodeThatLetsInOtherAddressesStaysApart() {
-        AdvertisedRoute listed = Offers.allowing(Offers.since(route(SHOP), NOW), "192.0.2.0/24", "10.8.0.0/24");
+        NodeRoute listed = Offers.allowing(Offers.since(route(SHOP), NOW), "192.0.2.0/24", "10.8.0.0/24");
         FleetWideRoute shop = merged(Map.of(ONE, at("10.8.0.1", listed), TWO, at("10.8.0.2", route(SHOP))))
                 .getFirst();
 
@@ -67,10 +67,10 @@ class FleetWideRoutesTest {
 
     @Test
     void whatNobodyHasAnyMoreIsKnownForTenMinutesUnlessAnotherRuleHasItsHost() {
-        NodeRouteAdvertisement word = at("10.8.0.1", route(SHOP).gone(NOW.minusSeconds(60)));
+        NodeRoutes word = at("10.8.0.1", route(SHOP).gone(NOW.minusSeconds(60)));
         assertThat(merged(Map.of(ONE, word))).singleElement().matches(FleetWideRoute::isGone);
 
-        AdvertisedRoute other = route(SHOP, RULE + " && PathPrefix(`/`)", "new", 80, NOW);
+        NodeRoute other = route(SHOP, RULE + " && PathPrefix(`/`)", "new", 80, NOW);
         assertThat(merged(Map.of(ONE, word, TWO, at("10.8.0.2", other))))
                 .singleElement()
                 .matches(route -> !route.isGone());
@@ -81,7 +81,7 @@ class FleetWideRoutesTest {
 
     @Test
     void aHostThatOneNodeGuardsByTlsIsNobodyElses() {
-        NodeRouteAdvertisement closing = new NodeRouteAdvertisement(
+        NodeRoutes closing = new NodeRoutes(
                 at("10.8.0.1").edge(),
                 at("10.8.0.1").plainEdge(),
                 at("10.8.0.1").entryPoints(),
@@ -96,12 +96,12 @@ class FleetWideRoutesTest {
     }
 
     /** Some routes, of few hosts, paths, routers and times, so that they meet. */
-    private static AdvertisedRoute any(int number) {
+    private static NodeRoute any(int number) {
         Random random = new Random(number);
         String host = "h" + random.nextInt(3) + ".example.org";
         String rule =
                 "Host(`" + host + "`)" + (random.nextBoolean() ? "" : " && PathPrefix(`/p" + random.nextInt(2) + "`)");
-        AdvertisedRoute route =
+        NodeRoute route =
                 route(host, rule, "r" + random.nextInt(2), 80 + random.nextInt(2), NOW.minusSeconds(random.nextInt(5)));
         return random.nextInt(4) == 0 ? route.gone(NOW.minusSeconds(random.nextInt(900))) : route;
     }
@@ -110,17 +110,17 @@ class FleetWideRoutesTest {
     void allNodesThatHeardTheSameServeTheSameAndNobodyLosesANameThatHeHas(
             @ForAll @Size(min = 1, max = 5) List<@Size(max = 6) List<@IntRange(min = 0, max = 200) Integer>> nodes,
             @ForAll int seed) {
-        Map<NodeName, NodeRouteAdvertisement> words = new LinkedHashMap<>();
+        Map<NodeName, NodeRoutes> words = new LinkedHashMap<>();
         for (int i = 0; i < nodes.size(); i++) {
             words.put(
                     new NodeName("node" + i),
                     at(
                             "10.8.0." + i,
-                            nodes.get(i).stream().map(FleetWideRoutesTest::any).toArray(AdvertisedRoute[]::new)));
+                            nodes.get(i).stream().map(FleetWideRoutesTest::any).toArray(NodeRoute[]::new)));
         }
         List<NodeName> order = new ArrayList<>(words.keySet());
         Collections.shuffle(order, new Random(seed));
-        Map<NodeName, NodeRouteAdvertisement> otherwise = new LinkedHashMap<>();
+        Map<NodeName, NodeRoutes> otherwise = new LinkedHashMap<>();
         order.forEach(node -> otherwise.put(node, words.get(node)));
 
         List<FleetWideRoute> shared = merged(words);

@@ -7,9 +7,9 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Map;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
-import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
-import org.bolabaden.outrider.fleet.discovery.advertised.RouteJson;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
+import org.bolabaden.outrider.fleet.discovery.routes.Offers;
+import org.bolabaden.outrider.fleet.discovery.routes.RouteJson;
 import org.bolabaden.outrider.fleet.discovery.localroutes.JudgedTraefik;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,7 +28,7 @@ class GuardsOfCopiesTest {
     }
 
     private static List<FleetWideRoute> shared(ObjectNode first, ObjectNode second) {
-        AdvertisedRoute older = RouteJson.read(first).orElseThrow().since(Offers.NOW.minusSeconds(60));
+        NodeRoute older = RouteJson.read(first).orElseThrow().since(Offers.NOW.minusSeconds(60));
         return Offers.shared(
                 Map.of(
                         Offers.HERE,

@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.fleet.discovery.services;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.OTHER;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.OTHER;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.API;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.WHOLE;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.catchAll;
@@ -16,7 +16,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.Report;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A container on node2 gets no health check request that another router of its host may take. The nodes are in 10.8.0.0/24. */
 class HealthCheckInterceptionTest {
-    private static final AdvertisedRoute PAGES = label("pages", WHOLE, 10);
+    private static final NodeRoute PAGES = label("pages", WHOLE, 10);
     private static final String FROM_NODES = WHOLE + " && ClientIP(`10.0.0.0/8`)";
 
     @TempDir
@@ -100,7 +100,7 @@ class HealthCheckInterceptionTest {
 
     @Test
     void aRouterToTheSameContainerMayTakeTheRequestUnlessItJudgesAddresses() throws Exception {
-        AdvertisedRoute front = label("pages", WHOLE + " && Path(`/`)", 20);
+        NodeRoute front = label("pages", WHOLE + " && Path(`/`)", 20);
 
         assertThat(requestedPath("", node2(PAGES, front))).contains("/");
         assertThat(requestedPath("", node2(PAGES, guarded(front, "an allowlist"))))

@@ -10,20 +10,20 @@ import java.util.stream.IntStream;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
-import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
+import org.bolabaden.outrider.fleet.discovery.routes.Offers;
 import org.junit.jupiter.api.Test;
 
 class HealthCheckRateLimitTest {
     private static final NodeName HERE = new NodeName("node1");
 
-    private static NodeRouteAdvertisement offers(String address, int from, int to) {
+    private static NodeRoutes offers(String address, int from, int to) {
         return Offers.at(
                 address,
                 IntStream.range(from, to)
                         .mapToObj(number -> Offers.route("app" + number + ".example.org"))
-                        .toArray(AdvertisedRoute[]::new));
+                        .toArray(NodeRoute[]::new));
     }
 
     @Test

@@ -1,8 +1,8 @@
 package org.bolabaden.outrider.fleet.discovery.services;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.HERE;
-import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.NOW;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.HERE;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.NOW;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.ADMIN;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.SHOP;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.WHOLE;
@@ -16,20 +16,20 @@ import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixt
 import java.nio.file.Path;
 import java.util.List;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
+import org.bolabaden.outrider.config.registry.routes.HopConfig;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.fleet.discovery.ConfigWithDiscoveredServices;
-import org.bolabaden.outrider.fleet.discovery.advertised.WildcardRouter;
+import org.bolabaden.outrider.fleet.discovery.routes.WildcardRouter;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.Report;
 import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
-import org.bolabaden.outrider.support.names.HostNameOrWildcard;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Which requests node1 gives to another node's pattern for all of example.org, whose priority is 50. */
 class HostPatternExclusionsTest {
-    private static final HostNameOrWildcard PATTERN = new HostNameOrWildcard("*.example.org");
+    private static final ClaimedHost PATTERN = new ClaimedHost("*.example.org");
 
     @TempDir
     Path directory;
@@ -45,7 +45,7 @@ class HostPatternExclusionsTest {
                 state.shared().refused());
         String rule = HostPatterns.matcher(PATTERN).text();
         Rule narrowed = Rule.asWritten(exceptions
-                .narrow(new NodeForwardingConfig.Closed(PATTERN, rule, EntryPointScheme.HTTPS, 50))
+                .narrow(new HopConfig.Closed(PATTERN, rule, EntryPointScheme.HTTPS, 50))
                 .rule());
         assertThat(narrowed.answer("other.example.org", "/")).isEqualTo(Rule.Answer.YES);
         return narrowed.answer(host, path) == Rule.Answer.YES;
@@ -150,7 +150,7 @@ class HostPatternExclusionsTest {
     private static Report namingTheShopBeside(String matcher, int priority) {
         WildcardRouter wide = catchAll(WHOLE + " || " + matcher, priority);
         return node3().catching(wide)
-                .keeping(wide.at(new HostNameOrWildcard(SHOP)).orElseThrow());
+                .keeping(wide.at(new ClaimedHost(SHOP)).orElseThrow());
     }
 
     @Test

@@ -1,8 +1,8 @@
 package org.bolabaden.outrider.fleet.discovery.services;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.HERE;
-import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.NOW;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.HERE;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.NOW;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.ADMIN;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.API;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.SHOP;
@@ -18,24 +18,24 @@ import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixt
 import java.util.List;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement.HomeRouter;
+import org.bolabaden.outrider.config.registry.routes.HopConfig;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes.HomeRouter;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.Report;
-import org.bolabaden.outrider.support.names.HostNameOrWildcard;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which requests node1 refuses because they belong to a router that stays at home on node2. */
 class PeerOnlyRouterDenyRulesTest {
-    private static final AdvertisedRoute PAGES = label("pages", WHOLE, 10);
+    private static final NodeRoute PAGES = label("pages", WHOLE, 10);
     private static final HomeRouter DASHBOARD = kept(ADMIN, 50);
 
-    private static List<NodeForwardingConfig.Closed> closed(Report... reports) {
+    private static List<HopConfig.Closed> closed(Report... reports) {
         return new PeerOnlyRouterDenyRules(
                         HERE,
-                        FleetRoutersForHostName.byHost(HERE, fleet(reports)).get(new HostNameOrWildcard(SHOP)))
+                        FleetRoutersForHostName.byHost(HERE, fleet(reports)).get(new ClaimedHost(SHOP)))
                 .closed()
                 .toList();
     }
@@ -47,14 +47,14 @@ class PeerOnlyRouterDenyRulesTest {
     @Test
     void aPathThatStaysAtHomeElsewhereDoesNotFallToTheOpenRouterHere() {
         assertThat(closed(node1(PAGES), node2().keeping(DASHBOARD)))
-                .containsExactly(new NodeForwardingConfig.Closed(
-                        new HostNameOrWildcard(SHOP), ADMIN, EntryPointScheme.HTTPS, 49));
+                .containsExactly(new HopConfig.Closed(
+                        new ClaimedHost(SHOP), ADMIN, EntryPointScheme.HTTPS, 49));
     }
 
     @Test
     void aRouterBelowTheCatchAllIsRefusedOnlyForItsTlsOptions() {
         HomeRouter modern =
-                new HomeRouter(new HostNameOrWildcard(SHOP), 4, WHOLE, Set.of(EntryPointScheme.HTTPS), "modern@file");
+                new HomeRouter(new ClaimedHost(SHOP), 4, WHOLE, Set.of(EntryPointScheme.HTTPS), "modern@file");
 
         assertThat(refuses(node1().catching(catchAll(5)), node2().keeping(modern)))
                 .isTrue();
@@ -152,7 +152,7 @@ class PeerOnlyRouterDenyRulesTest {
 
     @Test
     void aRouteThatHasGoneDoesNotProtectThePathFromALiveOne() {
-        AdvertisedRoute gone = label("admin", ADMIN, 50).gone(NOW);
+        NodeRoute gone = label("admin", ADMIN, 50).gone(NOW);
 
         assertThat(refuses(node1(PAGES, gone), node2().keeping(DASHBOARD))).isTrue();
         assertThat(refuses(node1(gone), node2().keeping(DASHBOARD))).isFalse();

@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.fleet.discovery.services;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.NOW;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.NOW;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -17,11 +17,11 @@ import net.jqwik.api.Provide;
 import net.jqwik.api.Tag;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
-import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
+import org.bolabaden.outrider.fleet.discovery.routes.Offers;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
-import org.bolabaden.outrider.support.names.HostNameOrWildcard;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /** A node's labels and Outrider's routers together choose the container that one Traefik with all labels would choose. */
 @Tag("untimed")
@@ -42,7 +42,7 @@ class RanksAsOnOneHostTest {
             return "Host(`" + HOST + "`)" + (path.equals("/") ? "" : " && PathPrefix(`" + path + "`)");
         }
 
-        AdvertisedRoute route() {
+        NodeRoute route() {
             return Offers.route(HOST, rule(), "r" + PATHS.indexOf(path), 80, NOW, priority);
         }
     }
@@ -108,13 +108,13 @@ class RanksAsOnOneHostTest {
     }
 
     private static List<Written> written(List<Label> labels) {
-        Map<NodeName, NodeRouteAdvertisement> offers = new TreeMap<>(Map.of(
+        Map<NodeName, NodeRoutes> offers = new TreeMap<>(Map.of(
                 Offers.HERE, Offers.at("10.8.0.1", routes(labels, Place.THERE)),
                 Offers.OTHER, Offers.at("10.8.0.2", routes(labels, Place.HERE))));
         RouterPriorities priorities = RouterPriorities.of(
                 Offers.HERE,
                 EntryPointScheme.HTTPS,
-                FleetRoutersForHostName.byHost(Offers.HERE, offers).get(new HostNameOrWildcard(HOST)));
+                FleetRoutersForHostName.byHost(Offers.HERE, offers).get(new ClaimedHost(HOST)));
         List<Written> routers = new ArrayList<>();
         for (FleetWideRoute shared : RouterPrioritiesTest.shared(offers)) {
             Label label = labels.stream()
@@ -132,11 +132,11 @@ class RanksAsOnOneHostTest {
         return routers;
     }
 
-    private static AdvertisedRoute[] routes(List<Label> labels, Place except) {
+    private static NodeRoute[] routes(List<Label> labels, Place except) {
         return labels.stream()
                 .filter(label -> label.place() != except)
                 .map(Label::route)
-                .toArray(AdvertisedRoute[]::new);
+                .toArray(NodeRoute[]::new);
     }
 
     private static boolean isTaken(String rule, String path) {

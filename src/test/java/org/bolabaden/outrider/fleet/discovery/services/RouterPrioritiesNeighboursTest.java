@@ -1,8 +1,8 @@
 package org.bolabaden.outrider.fleet.discovery.services;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.HERE;
-import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.NOW;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.HERE;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.NOW;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.ADMIN;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.API;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.SHOP;
@@ -20,14 +20,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
+import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
-import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
-import org.bolabaden.outrider.fleet.discovery.advertised.WildcardRouter;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
+import org.bolabaden.outrider.fleet.discovery.routes.Offers;
+import org.bolabaden.outrider.fleet.discovery.routes.WildcardRouter;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.Report;
-import org.bolabaden.outrider.support.names.HostNameOrWildcard;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,8 +35,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** How node1 ranks its routers for a route when other routers have the same priority or one next to it. */
 class RouterPrioritiesNeighboursTest {
-    private static final AdvertisedRoute PAGES = label("pages", WHOLE, 10);
-    private static final AdvertisedRoute LISTED = Offers.allowing(PAGES, "10.8.0.0/24");
+    private static final NodeRoute PAGES = label("pages", WHOLE, 10);
+    private static final NodeRoute LISTED = Offers.allowing(PAGES, "10.8.0.0/24");
 
     /** Node1's ranking of the shared route whose owners include the router pages@docker. */
     private record Ranking(RouterPriorities priorities, FleetWideRoute pages) {
@@ -58,12 +58,12 @@ class RouterPrioritiesNeighboursTest {
     }
 
     private static Ranking ranking(Report... reports) {
-        Map<NodeName, NodeRouteAdvertisement> offers = fleet(reports);
+        Map<NodeName, NodeRoutes> offers = fleet(reports);
         return new Ranking(
                 RouterPriorities.of(
                         HERE,
                         EntryPointScheme.HTTPS,
-                        FleetRoutersForHostName.byHost(HERE, offers).get(new HostNameOrWildcard(SHOP))),
+                        FleetRoutersForHostName.byHost(HERE, offers).get(new ClaimedHost(SHOP))),
                 Offers.shared(offers, NOW).stream()
                         .filter(shared -> shared.owners().values().stream()
                                 .anyMatch(route -> route.router().equals(PAGES.router())))
@@ -147,9 +147,9 @@ class RouterPrioritiesNeighboursTest {
 
     @Test
     void aSickCopyIsBypassedEvenIfTheFirstCopyHasAnotherName() {
-        AdvertisedRoute spare = Offers.since(label("spare", WHOLE, 10), NOW).with(ReplicaTrafficPolicy.ONE_AT_A_TIME);
+        NodeRoute spare = Offers.since(label("spare", WHOLE, 10), NOW).with(CopyPolicy.ONE_AT_A_TIME);
 
-        assertThat(ranking(node1(spare), node2(PAGES.with(ReplicaTrafficPolicy.ONE_AT_A_TIME)))
+        assertThat(ranking(node1(spare), node2(PAGES.with(CopyPolicy.ONE_AT_A_TIME)))
                         .above())
                 .hasValue(11);
     }

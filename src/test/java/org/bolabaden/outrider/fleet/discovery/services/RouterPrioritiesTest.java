@@ -1,9 +1,9 @@
 package org.bolabaden.outrider.fleet.discovery.services;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.NOW;
-import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.at;
-import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.route;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.NOW;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.at;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.route;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -16,12 +16,12 @@ import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 import org.bolabaden.outrider.config.registry.routes.ClientIpRequirements;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.ForwardingRouterSettings;
+import org.bolabaden.outrider.config.registry.routes.HopRouterSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
-import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
-import org.bolabaden.outrider.support.names.HostNameOrWildcard;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
+import org.bolabaden.outrider.fleet.discovery.routes.Offers;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 import org.junit.jupiter.api.Test;
 
 /** Our routers for a name among those of labels. */
@@ -30,17 +30,17 @@ class RouterPrioritiesTest {
     private static final NodeName HERE = new NodeName("node1");
     private static final NodeName OTHER = new NodeName("node2");
 
-    static List<FleetWideRoute> shared(Map<NodeName, NodeRouteAdvertisement> words) {
+    static List<FleetWideRoute> shared(Map<NodeName, NodeRoutes> words) {
         return Offers.shared(words, NOW);
     }
 
-    private static RouterPriorities here(NodeRouteAdvertisement own) {
+    private static RouterPriorities here(NodeRoutes own) {
         return here(Map.of(HERE, own));
     }
 
-    private static RouterPriorities here(Map<NodeName, NodeRouteAdvertisement> offers) {
+    private static RouterPriorities here(Map<NodeName, NodeRoutes> offers) {
         FleetRoutersForHostName host = FleetRoutersForHostName.byHost(HERE, offers)
-                .getOrDefault(new HostNameOrWildcard(HOST), new FleetRoutersForHostName(Map.of(), Map.of(), List.of()));
+                .getOrDefault(new ClaimedHost(HOST), new FleetRoutersForHostName(Map.of(), Map.of(), List.of()));
         return RouterPriorities.of(HERE, EntryPointScheme.HTTPS, host);
     }
 
@@ -55,11 +55,11 @@ class RouterPrioritiesTest {
 
     @Test
     void aListOfAddressesIsGuardedJustAboveItsLabel() {
-        NodeRouteAdvertisement here = at("10.8.0.1", Offers.allowing(route(HOST), "10.8.0.0/24"));
+        NodeRoutes here = at("10.8.0.1", Offers.allowing(route(HOST), "10.8.0.0/24"));
         FleetWideRoute shop = shared(Map.of(HERE, here)).getFirst();
 
         assertThat(here(here).guard(shop))
-                .hasValue(new ForwardingRouterSettings.Guard(
+                .hasValue(new HopRouterSettings.Guard(
                         Offers.priority(shop.route()) + 1,
                         new ClientIpRequirements(List.of("10.8.0.0/24"), false, false),
                         List.of()));
@@ -68,7 +68,7 @@ class RouterPrioritiesTest {
 
     @Test
     void whileItsContainerIsSickTheyStandJustAboveTheLabelOfThisNodeAlone() {
-        NodeRouteAdvertisement here = at("10.8.0.1", route(HOST));
+        NodeRoutes here = at("10.8.0.1", route(HOST));
         List<FleetWideRoute> all = shared(Map.of(HERE, here, OTHER, at("10.8.0.2", route(HOST))));
         FleetWideRoute shop = all.getFirst();
         int label = Offers.priority(shop.route());
@@ -80,7 +80,7 @@ class RouterPrioritiesTest {
 
     @Test
     void theyStayThereWhenItLeavesSoThatAContainerThatComesBackIsCheckedBeforeItServes() {
-        NodeRouteAdvertisement here = at("10.8.0.1", route(HOST).gone(NOW));
+        NodeRoutes here = at("10.8.0.1", route(HOST).gone(NOW));
         List<FleetWideRoute> all = shared(Map.of(HERE, here, OTHER, at("10.8.0.2", route(HOST))));
 
         assertThat(here(here).above(all.getFirst()))
@@ -89,7 +89,7 @@ class RouterPrioritiesTest {
 
     @Test
     void anotherApplicationUnderTheSameRuleKeepsItsVisitors() {
-        NodeRouteAdvertisement here = at("10.8.0.1", route(HOST, "Host(`" + HOST + "`)", "other", 3000, NOW));
+        NodeRoutes here = at("10.8.0.1", route(HOST, "Host(`" + HOST + "`)", "other", 3000, NOW));
         List<FleetWideRoute> all = shared(Map.of(HERE, here, OTHER, at("10.8.0.2", route(HOST))));
 
         assertThat(here(here).above(all.getFirst())).isEmpty();
@@ -98,8 +98,8 @@ class RouterPrioritiesTest {
     @Test
     void aRouterAtHomeForOtherRequestsOfTheHostDoesNotOutrankAHigherLabelOfAnotherNode() {
         String admin = "Host(`" + HOST + "`) && PathPrefix(`/admin`)";
-        NodeRouteAdvertisement there = at("10.8.0.2", route(HOST, admin, "admin", 80, NOW, 100));
-        NodeRouteAdvertisement own = Offers.keeping(at("10.8.0.1"), HOST, "Host(`" + HOST + "`)", 20);
+        NodeRoutes there = at("10.8.0.2", route(HOST, admin, "admin", 80, NOW, 100));
+        NodeRoutes own = Offers.keeping(at("10.8.0.1"), HOST, "Host(`" + HOST + "`)", 20);
 
         assertThat(here(own).below(shared(Map.of(OTHER, there)).getFirst())).isEqualTo(99);
     }
@@ -107,15 +107,15 @@ class RouterPrioritiesTest {
     @Property
     void routesOfAnotherNodeKeepTheirOrderAmongThoseOfThisNode(
             @ForAll @Size(min = 2, max = 6) Set<@IntRange(min = 3, max = 12) Integer> priorities) {
-        Map<NodeName, List<AdvertisedRoute>> routes = Map.of(HERE, new ArrayList<>(), OTHER, new ArrayList<>());
+        Map<NodeName, List<NodeRoute>> routes = Map.of(HERE, new ArrayList<>(), OTHER, new ArrayList<>());
         int index = 0;
         for (int priority : priorities) {
             String rule = "Host(`" + HOST + "`) && PathPrefix(`/" + priority + "`)";
             routes.get(index++ % 2 == 0 ? OTHER : HERE).add(route(HOST, rule, "r" + priority, 80, NOW, priority));
         }
-        Map<NodeName, NodeRouteAdvertisement> offers = Map.of(
-                HERE, at("10.8.0.1", routes.get(HERE).toArray(AdvertisedRoute[]::new)),
-                OTHER, at("10.8.0.2", routes.get(OTHER).toArray(AdvertisedRoute[]::new)));
+        Map<NodeName, NodeRoutes> offers = Map.of(
+                HERE, at("10.8.0.1", routes.get(HERE).toArray(NodeRoute[]::new)),
+                OTHER, at("10.8.0.2", routes.get(OTHER).toArray(NodeRoute[]::new)));
 
         List<Integer> asOnOneHost = shared(offers).stream()
                 .sorted(Comparator.comparingInt(route -> Offers.priority(route.route())))

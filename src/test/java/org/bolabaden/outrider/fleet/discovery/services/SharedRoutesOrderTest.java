@@ -1,9 +1,9 @@
 package org.bolabaden.outrider.fleet.discovery.services;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.HERE;
-import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.NOW;
-import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.OTHER;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.HERE;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.NOW;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.OTHER;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.SHOP;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.WHOLE;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.fleet;
@@ -14,24 +14,24 @@ import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixt
 
 import java.util.List;
 import java.util.Map;
-import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
+import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
-import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
+import org.bolabaden.outrider.fleet.discovery.routes.Offers;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.Report;
-import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
+import org.bolabaden.outrider.fleet.ownership.AbsentNodes;
 import org.junit.jupiter.api.Test;
 
 /** The names and the order of shared routes, and which nodes count as their rivals. */
 class SharedRoutesOrderTest {
-    private static final AdvertisedRoute PAGES = label("pages", WHOLE, 10);
-    private static final AdvertisedRoute LATE = Offers.since(label("late", WHOLE, 10), NOW);
+    private static final NodeRoute PAGES = label("pages", WHOLE, 10);
+    private static final NodeRoute LATE = Offers.since(label("late", WHOLE, 10), NOW);
 
     private static List<FleetWideRoute> shared(Report... reports) {
         return Offers.shared(fleet(reports), NOW);
     }
 
-    private static List<NodeName> ownersIfNode2IsOlder(ReplicaTrafficPolicy copies) {
+    private static List<NodeName> ownersIfNode2IsOlder(CopyPolicy copies) {
         return shared(node1(Offers.since(PAGES, NOW).with(copies)), node2(PAGES.with(copies)))
                 .getFirst()
                 .nodes();
@@ -39,8 +39,8 @@ class SharedRoutesOrderTest {
 
     @Test
     void copiesTakeTurnsByAgeAndAPoolIsListedByName() {
-        assertThat(ownersIfNode2IsOlder(ReplicaTrafficPolicy.ONE_AT_A_TIME)).containsExactly(OTHER, HERE);
-        assertThat(ownersIfNode2IsOlder(ReplicaTrafficPolicy.UNSAID)).containsExactly(HERE, OTHER);
+        assertThat(ownersIfNode2IsOlder(CopyPolicy.ONE_AT_A_TIME)).containsExactly(OTHER, HERE);
+        assertThat(ownersIfNode2IsOlder(CopyPolicy.UNSAID)).containsExactly(HERE, OTHER);
     }
 
     @Test
@@ -66,7 +66,7 @@ class SharedRoutesOrderTest {
 
     @Test
     void aDeadNodeDoesNotContestTheContainerThatReplacedIt() {
-        DeadAndRenamedNodes dead = new DeadAndRenamedNodes(Map.of(OTHER, NOW.minusSeconds(60)), Map.of());
+        AbsentNodes dead = new AbsentNodes(Map.of(OTHER, NOW.minusSeconds(60)), Map.of());
 
         assertThat(Offers.shared(fleet(node1(LATE), node2(PAGES)), dead, NOW))
                 .singleElement()

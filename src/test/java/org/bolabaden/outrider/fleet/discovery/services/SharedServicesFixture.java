@@ -1,8 +1,8 @@
 package org.bolabaden.outrider.fleet.discovery.services;
 
-import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.HERE;
-import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.NOW;
-import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.OTHER;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.HERE;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.NOW;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.OTHER;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -23,21 +23,21 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.fleet.discovery.ConfigWithDiscoveredServices;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedTraefikCapabilities;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement.HomeRouter;
-import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
-import org.bolabaden.outrider.fleet.discovery.advertised.WildcardRouter;
-import org.bolabaden.outrider.fleet.discovery.advertised.XForwardedForHopRequirements;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
+import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes.HomeRouter;
+import org.bolabaden.outrider.fleet.discovery.routes.Offers;
+import org.bolabaden.outrider.fleet.discovery.routes.WildcardRouter;
+import org.bolabaden.outrider.fleet.discovery.routes.HeaderHopRequirements;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
-import org.bolabaden.outrider.fleet.discovery.hops.HopProtocolSelector;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughAdvertisementJson;
-import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
+import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughReportJson;
+import org.bolabaden.outrider.fleet.ownership.AbsentNodes;
 import org.bolabaden.outrider.fleet.routing.services.HostNameOwners;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
-import org.bolabaden.outrider.support.names.HostNameOrWildcard;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /** Builds what three nodes report for shop.example.org, and what node1 makes of it. */
 public final class SharedServicesFixture {
@@ -50,7 +50,7 @@ public final class SharedServicesFixture {
     private SharedServicesFixture() {}
 
     /** The report of one node. */
-    public record Report(NodeName node, NodeRouteAdvertisement offers) {
+    public record Report(NodeName node, NodeRoutes offers) {
         public Report keeping(HomeRouter... routers) {
             return with(List.of(routers), offers.facts());
         }
@@ -78,20 +78,20 @@ public final class SharedServicesFixture {
                     .put("entry_point", "websecure")
                     .put("internal", false)
                     .put("since", NOW.toEpochMilli());
-            return new Report(node, offers.with(PassthroughAdvertisementJson.read(passed)));
+            return new Report(node, offers.with(PassthroughReportJson.read(passed)));
         }
 
         private Report with(List<WildcardRouter> wide, NodeLinkReport links) {
             return with(
                     offers.home(),
                     Optional.of(
-                            new AdvertisedTraefikCapabilities(true, true, false, wide, List.of(), Map.of(), links)));
+                            new TraefikCapabilities(true, true, false, wide, List.of(), Map.of(), links)));
         }
 
-        private Report with(List<HomeRouter> home, Optional<AdvertisedTraefikCapabilities> facts) {
+        private Report with(List<HomeRouter> home, Optional<TraefikCapabilities> facts) {
             return new Report(
                     node,
-                    new NodeRouteAdvertisement(
+                    new NodeRoutes(
                             offers.edge(),
                             offers.plainEdge(),
                             offers.entryPoints(),
@@ -104,30 +104,30 @@ public final class SharedServicesFixture {
         }
     }
 
-    public static Report node1(AdvertisedRoute... routes) {
+    public static Report node1(NodeRoute... routes) {
         return new Report(HERE, Offers.at("10.8.0.1", routes));
     }
 
-    public static Report node2(AdvertisedRoute... routes) {
+    public static Report node2(NodeRoute... routes) {
         return new Report(OTHER, Offers.at("10.8.0.2", routes));
     }
 
-    public static Report node3(AdvertisedRoute... routes) {
+    public static Report node3(NodeRoute... routes) {
         return new Report(THIRD, Offers.at("10.8.0.3", routes));
     }
 
-    static Map<NodeName, NodeRouteAdvertisement> fleet(Report... reports) {
+    static Map<NodeName, NodeRoutes> fleet(Report... reports) {
         return Stream.of(reports).collect(Collectors.toMap(Report::node, Report::offers));
     }
 
     /** A route over HTTPS that has been there for an hour. */
-    public static AdvertisedRoute label(String router, String rule, int priority) {
+    public static NodeRoute label(String router, String rule, int priority) {
         return Offers.route(SHOP, rule, router, 80, NOW.minusSeconds(3600), priority);
     }
 
     /** The same route over HTTP alone. */
-    static AdvertisedRoute plain(AdvertisedRoute route) {
-        return new AdvertisedRoute(
+    static NodeRoute plain(NodeRoute route) {
+        return new NodeRoute(
                 route.router(),
                 route.service(),
                 route.port(),
@@ -146,9 +146,9 @@ public final class SharedServicesFixture {
     }
 
     /** The same route behind a guard that must see the visitor's address. */
-    public static AdvertisedRoute guarded(AdvertisedRoute route, String cause) {
+    public static NodeRoute guarded(NodeRoute route, String cause) {
         return Offers.needing(
-                route, XForwardedForHopRequirements.of(XForwardedForHopRequirements.Level.ADDRESS, cause, true));
+                route, HeaderHopRequirements.of(HeaderHopRequirements.Level.ADDRESS, cause, true));
     }
 
     /** A router for HTTPS that stays at home. */
@@ -157,7 +157,7 @@ public final class SharedServicesFixture {
     }
 
     public static HomeRouter kept(String rule, int priority, EntryPointScheme scheme) {
-        return new HomeRouter(new HostNameOrWildcard(SHOP), priority, rule, Set.of(scheme));
+        return new HomeRouter(new ClaimedHost(SHOP), priority, rule, Set.of(scheme));
     }
 
     /** A router for HTTPS that takes every request for every host. */
@@ -184,12 +184,12 @@ public final class SharedServicesFixture {
         return state(
                 new Configuration(settings, files.registry(settings), NOW),
                 new DiscoveredServicesMergeResult.Input(
-                        fleet(reports), Map.of(), HopProbeSnapshot.NOTHING, "", DeadAndRenamedNodes.ALL_ALIVE));
+                        fleet(reports), Map.of(), HopProbeSnapshot.NOTHING, "", AbsentNodes.ALL_ALIVE));
     }
 
     public static ConfigWithDiscoveredServices state(Configuration files, DiscoveredServicesMergeResult.Input known) {
-        HopProtocolSelector choices =
-                HopProtocolSelector.of(files.settings(), files.registry(), known.offers(), known.hops());
+        HopChoices choices =
+                HopChoices.of(files.settings(), files.registry(), known.offers(), known.hops());
         return ConfigWithDiscoveredServices.of(
                 files, known, choices, shared(files.settings(), files.registry(), known, NOW), Optional.empty(), NOW);
     }
@@ -197,7 +197,7 @@ public final class SharedServicesFixture {
     /** Takes the steps of the routing decision that concern Traefik's labels. */
     public static DiscoveredServicesMergeResult shared(
             NodeSettings settings, Registry files, DiscoveredServicesMergeResult.Input known, Instant now) {
-        HopProtocolSelector choices = HopProtocolSelector.of(settings, files, known.offers(), known.hops());
+        HopChoices choices = HopChoices.of(settings, files, known.offers(), known.hops());
         HostNameOwners owners = Offers.owners(files, choices.offers(), Map.of(), known.nodes(), now);
         FleetWideRoutes routes = FleetWideRoutes.of(owners.routes(), owners.ownership(), files);
         return DiscoveredServicesMergeResult.of(

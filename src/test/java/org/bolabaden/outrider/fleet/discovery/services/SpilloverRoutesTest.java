@@ -11,37 +11,37 @@ import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.load.ConfigurationFiles;
 import org.bolabaden.outrider.config.registry.routes.AuthMiddlewarePresence;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
-import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
+import org.bolabaden.outrider.config.registry.routes.HopConfig;
+import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedTraefikCapabilities;
-import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
-import org.bolabaden.outrider.fleet.discovery.advertised.XForwardedForHopRequirements;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
+import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
+import org.bolabaden.outrider.fleet.discovery.routes.Offers;
+import org.bolabaden.outrider.fleet.discovery.routes.HeaderHopRequirements;
 import org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet;
-import org.bolabaden.outrider.fleet.discovery.localroutes.RouteUpstreamContainer;
-import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
+import org.bolabaden.outrider.fleet.discovery.localroutes.RouteContainer;
+import org.bolabaden.outrider.fleet.ownership.AbsentNodes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Which copies on node1 may share their visitors with a twin on node2. */
 class SpilloverRoutesTest {
-    private static final AdvertisedRoute ROUTE = Offers.route(SHOP);
-    private static final AdvertisedTraefikCapabilities.OfEntryPoint BY_PROXY = Offers.entryPoint(HopChoicesFleet.NODES);
-    private static final AdvertisedTraefikCapabilities.OfEntryPoint BY_HEADERS =
-            new AdvertisedTraefikCapabilities.OfEntryPoint(
+    private static final NodeRoute ROUTE = Offers.route(SHOP);
+    private static final TraefikCapabilities.OfEntryPoint BY_PROXY = Offers.entryPoint(HopChoicesFleet.NODES);
+    private static final TraefikCapabilities.OfEntryPoint BY_HEADERS =
+            new TraefikCapabilities.OfEntryPoint(
                     List.of(HopChoicesFleet.NODES), List.of(), List.of(), List.of(), "");
 
     @TempDir
     Path directory;
 
-    private AdvertisedTraefikCapabilities.OfEntryPoint here = BY_PROXY;
-    private AdvertisedTraefikCapabilities.OfEntryPoint there = BY_PROXY;
+    private TraefikCapabilities.OfEntryPoint here = BY_PROXY;
+    private TraefikCapabilities.OfEntryPoint there = BY_PROXY;
     private boolean provenHere = true;
     private boolean remembers;
 
-    private NodeForwardingConfig forwarding(AdvertisedRoute own, AdvertisedRoute twin) throws ConfigurationException {
+    private HopConfig forwarding(NodeRoute own, NodeRoute twin) throws ConfigurationException {
         HopChoicesFleet fleet = new HopChoicesFleet();
         fleet.has(1, here, own);
         fleet.has(2, there, twin);
@@ -53,21 +53,21 @@ class SpilloverRoutesTest {
                 .with("watcher.yaml", "node: node1", "discovery: {}")
                 .with("services.yaml", "version: 1", "nodes: {node1: {address: 10.8.0.1}, node2: {address: 10.8.0.2}}")
                 .read();
-        RouteUpstreamContainer container = new RouteUpstreamContainer(
-                RouteUpstreamContainer.Kind.SERVERS, List.of(), false, false, "", false, remembers);
+        RouteContainer container = new RouteContainer(
+                RouteContainer.Kind.SERVERS, List.of(), false, false, "", false, remembers);
         DiscoveredServicesMergeResult.Input known = new DiscoveredServicesMergeResult.Input(
-                fleet.offers, Map.of(own.key(), container), fleet.choices().known(), "", DeadAndRenamedNodes.ALL_ALIVE);
+                fleet.offers, Map.of(own.key(), container), fleet.choices().known(), "", AbsentNodes.ALL_ALIVE);
         return SharedServicesFixture.shared(files.settings(), files.registry(files.settings()), known, Offers.NOW)
                 .registry()
                 .forwarding();
     }
 
-    private boolean shares(AdvertisedRoute own, AdvertisedRoute twin) throws ConfigurationException {
+    private boolean shares(NodeRoute own, NodeRoute twin) throws ConfigurationException {
         return !forwarding(own, twin).waysBack().isEmpty();
     }
 
-    private static AdvertisedRoute with(AuthMiddlewarePresence guard, boolean sticky) {
-        return new AdvertisedRoute(
+    private static NodeRoute with(AuthMiddlewarePresence guard, boolean sticky) {
+        return new NodeRoute(
                 ROUTE.router(),
                 ROUTE.service(),
                 ROUTE.port(),
@@ -85,7 +85,7 @@ class SpilloverRoutesTest {
 
     @Test
     void aCopyOfAPoolHasAWayBackWithoutAnyChangeOfHaproxysFile() throws Exception {
-        NodeForwardingConfig forwarding = forwarding(ROUTE, ROUTE);
+        HopConfig forwarding = forwarding(ROUTE, ROUTE);
 
         assertThat(forwarding.wayBack(new ServiceName(SHOP), EntryPointScheme.HTTPS))
                 .hasValueSatisfying(own -> assertThat(own.address()).hasToString("10.8.0.1:443"));
@@ -101,15 +101,15 @@ class SpilloverRoutesTest {
 
     @Test
     void copiesThatTakeTurnsOrKeepSessionsNeverShare() throws Exception {
-        assertThat(shares(ROUTE, ROUTE.with(ReplicaTrafficPolicy.ONE_AT_A_TIME)))
+        assertThat(shares(ROUTE, ROUTE.with(CopyPolicy.ONE_AT_A_TIME)))
                 .isFalse();
-        assertThat(shares(ROUTE.with(ReplicaTrafficPolicy.SINGLE), ROUTE)).isFalse();
+        assertThat(shares(ROUTE.with(CopyPolicy.SINGLE), ROUTE)).isFalse();
         assertThat(shares(ROUTE, with(AuthMiddlewarePresence.NONE, true))).isFalse();
     }
 
     @Test
     void noGuardBecomesEasier() throws Exception {
-        AdvertisedRoute login = with(AuthMiddlewarePresence.LOGIN, false);
+        NodeRoute login = with(AuthMiddlewarePresence.LOGIN, false);
 
         assertThat(shares(login, login)).isTrue();
         assertThat(shares(login, ROUTE)).isFalse();
@@ -120,8 +120,8 @@ class SpilloverRoutesTest {
 
     @Test
     void theHopByHeadersSharesOnlyWhereBothNodesBelieveTheVisitorsAddress() throws Exception {
-        AdvertisedRoute judging = Offers.needing(
-                ROUTE, XForwardedForHopRequirements.of(XForwardedForHopRequirements.Level.FORWARDED, "a login", false));
+        NodeRoute judging = Offers.needing(
+                ROUTE, HeaderHopRequirements.of(HeaderHopRequirements.Level.FORWARDED, "a login", false));
         here = BY_HEADERS;
         there = BY_HEADERS;
 

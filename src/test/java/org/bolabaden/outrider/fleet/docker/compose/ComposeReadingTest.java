@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.bolabaden.outrider.cli.importing.ServiceImporter;
-import org.bolabaden.outrider.cli.importing.draft.ServicesYamlWriter;
+import org.bolabaden.outrider.cli.importing.draft.ImportedRegistryWriter;
 import org.bolabaden.outrider.cli.importing.traefik.RunningTraefikConfig;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.yaml.SourceFile;
@@ -72,7 +72,7 @@ class ComposeReadingTest {
     }
 
     private static String imported(SourceFile file, ComposeConfigRunner compose) throws Exception {
-        return ServicesYamlWriter.of(
+        return ImportedRegistryWriter.of(
                 new ServiceImporter("node1", RunningTraefikConfig.NONE).ofFiles(List.of(file), Map.of(), compose),
                 Registry.EMPTY);
     }

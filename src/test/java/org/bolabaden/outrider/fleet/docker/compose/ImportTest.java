@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.cli.importing.ServiceImporter;
-import org.bolabaden.outrider.cli.importing.draft.ServicesYamlWriter;
+import org.bolabaden.outrider.cli.importing.draft.ImportedRegistryWriter;
 import org.bolabaden.outrider.cli.importing.traefik.RunningTraefikConfig;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
@@ -43,7 +43,7 @@ class ImportTest {
 
     private static String written(
             List<Container> containers, org.bolabaden.outrider.config.registry.Registry existing) {
-        return ServicesYamlWriter.of(
+        return ImportedRegistryWriter.of(
                 new ServiceImporter("node1", RunningTraefikConfig.NONE).ofContainers(containers), existing);
     }
 
@@ -223,7 +223,7 @@ class ImportTest {
                 false,
                 java.util.Optional.empty());
 
-        String text = ServicesYamlWriter.of(
+        String text = ImportedRegistryWriter.of(
                 new ServiceImporter("node1", routers).ofContainers(List.of(shop)),
                 org.bolabaden.outrider.config.registry.Registry.EMPTY);
 

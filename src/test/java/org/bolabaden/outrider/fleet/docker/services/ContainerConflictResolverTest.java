@@ -17,7 +17,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.docker.ContainerListParser;
 import org.bolabaden.outrider.fleet.docker.OutriderLabels;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
-import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
+import org.bolabaden.outrider.fleet.ownership.AbsentNodes;
 import org.bolabaden.outrider.fleet.routing.SimulatedDecisions;
 import org.junit.jupiter.api.Test;
 
@@ -26,7 +26,7 @@ class ContainerConflictResolverTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Map<NodeName, List<PublishedPortService>> offers = new TreeMap<>();
-    private final DeadAndRenamedNodes nodes = DeadAndRenamedNodes.ALL_ALIVE;
+    private final AbsentNodes nodes = AbsentNodes.ALL_ALIVE;
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");
 
     private static String db(String project, String label, int published) {

@@ -14,9 +14,9 @@ import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
-import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
+import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.docker.Container;
@@ -141,7 +141,7 @@ class ContainerServiceRegistrarTest {
                 .service(new ServiceName("cache"))
                 .orElseThrow();
 
-        assertThat(service.copies()).isEqualTo(ReplicaTrafficPolicy.ONE_AT_A_TIME);
+        assertThat(service.copies()).isEqualTo(CopyPolicy.ONE_AT_A_TIME);
         assertThat(service.backends()).extracting(Backend::node).containsExactly(TWO, ONE);
     }
 
@@ -153,7 +153,7 @@ class ContainerServiceRegistrarTest {
         "pool, POOL, 1, 0"
     })
     void theWordForCopiesHoldsForAllThatAContainerServesAndAnUnknownOneKeepsItAtHome(
-            String word, ReplicaTrafficPolicy meant, int offers, int refused) {
+            String word, CopyPolicy meant, int offers, int refused) {
         Map<String, String> labels = Map.of(
                 "outrider.copies", word,
                 "outrider.tcp", "6379",
@@ -187,9 +187,9 @@ class ContainerServiceRegistrarTest {
                                 ONE,
                                 List.of(
                                         new PublishedPortService(
-                                                ServicesYamlSection.TCP, "MAIL", 26, 1026, Optional.empty()),
+                                                RegistrySection.TCP, "MAIL", 26, 1026, Optional.empty()),
                                         new PublishedPortService(
-                                                ServicesYamlSection.TCP, "other", 25, 1025, Optional.empty()))))
+                                                RegistrySection.TCP, "other", 25, 1025, Optional.empty()))))
                         .services())
                 .hasSize(1);
     }
@@ -204,7 +204,7 @@ class ContainerServiceRegistrarTest {
                 .service(new ServiceName("shop.example.org"))
                 .orElseThrow();
 
-        assertThat(service.section()).isEqualTo(ServicesYamlSection.HTTP);
+        assertThat(service.section()).isEqualTo(RegistrySection.HTTP);
         assertThat(service.backends()).singleElement().hasToString("shop.example.org/node2:8080");
     }
 

@@ -6,13 +6,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
+import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
+import org.bolabaden.outrider.fleet.discovery.routes.Offers;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
-import org.bolabaden.outrider.fleet.election.ElectionOutcome;
-import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
+import org.bolabaden.outrider.fleet.holders.HolderOutcome;
+import org.bolabaden.outrider.fleet.ownership.AbsentNodes;
 
 /** Takes the steps of the routing decision that concern Outrider's own labels. */
 final class Contests {
@@ -20,22 +20,22 @@ final class Contests {
     private Contests() {}
 
     static ContainerConflictResolver of(
-            Registry files, Map<NodeName, List<PublishedPortService>> offers, DeadAndRenamedNodes nodes) {
+            Registry files, Map<NodeName, List<PublishedPortService>> offers, AbsentNodes nodes) {
         return ContainerConflictResolver.of(
                 files,
                 offers,
                 Offers.owners(files, Map.of(), offers, nodes, Instant.EPOCH).ownership(),
-                ElectionOutcome.NONE);
+                HolderOutcome.NONE);
     }
 
     /** Returns the host names, and routers with their provider, that the labels keep to their node. */
     static Set<String> withheld(LocalPublishedServices own) {
         return own.routers().keySet().stream()
-                .filter(name -> own.routers().get(name) == ReplicaTrafficPolicy.THIS_NODE_ONLY)
+                .filter(name -> own.routers().get(name) == CopyPolicy.THIS_NODE_ONLY)
                 .collect(Collectors.toSet());
     }
 
     static Registry served(ContainerServiceRegistrar services, Map<NodeName, List<PublishedPortService>> offers) {
-        return services.with(of(services.registry(), offers, DeadAndRenamedNodes.ALL_ALIVE));
+        return services.with(of(services.registry(), offers, AbsentNodes.ALL_ALIVE));
     }
 }

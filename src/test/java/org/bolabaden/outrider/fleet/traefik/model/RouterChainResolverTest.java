@@ -20,12 +20,12 @@ class RouterChainResolverTest {
             - {name: loop@file, chain: {middlewares: [loop, loop, loop, loop, loop, loop, loop, loop]}}
             """;
 
-    private static List<RouterMiddlewareServiceChain> passages(String entryPoint, String routers, String services) {
+    private static List<RouterChain> passages(String entryPoint, String routers, String services) {
         TraefikConfig config = Configs.api(ENTRY_POINTS, routers, services, MIDDLEWARES);
         return new RouterChainResolver(config).passages(config.http().routers().get("root@file"), entryPoint);
     }
 
-    private static String described(RouterMiddlewareServiceChain passage) {
+    private static String described(RouterChain passage) {
         return Stream.of(
                         passage.routers().stream().map(Router::name),
                         passage.steps().stream()
@@ -40,7 +40,7 @@ class RouterChainResolverTest {
     @ParameterizedTest
     @ValueSource(strings = {"ban@file, outer@docker", "outer@docker"})
     void theEntryPointsMiddlewaresComeFirstAndChainsAreFlattened(String listed) {
-        List<RouterMiddlewareServiceChain> passages =
+        List<RouterChain> passages =
                 passages("secure", "[{name: root@file, service: gone, middlewares: [%s]}]".formatted(listed), "");
 
         assertThat(passages)
@@ -48,7 +48,7 @@ class RouterChainResolverTest {
                 .containsExactly(
                         "root | ENTRY_POINT:plugin ROUTER:compress ROUTER:basicauth ROUTER:unknown | gone:unknown");
         assertThat(passages.getFirst().steps())
-                .extracting(RouterMiddlewareServiceChain.Step::listedAs)
+                .extracting(RouterChain.Step::listedAs)
                 .containsOnly("ban@file", "outer@docker");
         assertThat(passages.getFirst().middlewares())
                 .extracting(Middleware::guards)
@@ -115,7 +115,7 @@ class RouterChainResolverTest {
                   services: {db: {loadBalancer: {servers: [{address: "db:5432"}]}}}
                 """));
 
-        List<RouterMiddlewareServiceChain> passages =
+        List<RouterChain> passages =
                 new RouterChainResolver(config).passages(config.tcp().routers().get("root@file"), "secure");
 
         assertThat(passages)

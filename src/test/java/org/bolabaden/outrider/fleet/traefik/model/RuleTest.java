@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Random;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
-import org.bolabaden.outrider.support.names.HostNameOrWildcard;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -187,9 +187,9 @@ class RuleTest {
 
         Rule restricted = Rule.asWritten(rule.restrictedTo("a.org").text());
 
-        assertThat(HostPatterns.isRestricted(restricted, new HostNameOrWildcard("a.org")))
+        assertThat(HostPatterns.isRestricted(restricted, new ClaimedHost("a.org")))
                 .isTrue();
-        assertThat(HostPatterns.isRestricted(restricted, new HostNameOrWildcard("b.org")))
+        assertThat(HostPatterns.isRestricted(restricted, new ClaimedHost("b.org")))
                 .isFalse();
         assertThat(restricted.text()).doesNotContain("b.org", "*", "HostRegexp", "PathPrefix");
         for (String path : List.of("/", "/x")) {

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.UpstreamTls;
+import org.bolabaden.outrider.config.registry.BackendTls;
 import org.bolabaden.outrider.config.registry.checks.EscapedBytes;
 import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.checks.HttpStatusRanges;
@@ -47,7 +47,7 @@ final class Backends {
     private Duration timeout = Duration.ofMillis(500);
     private HttpStatusRanges status = HttpStatusRanges.DEFAULT;
     private Weight weight = Weight.DEFAULT;
-    private UpstreamTls tls = UpstreamTls.DEFAULT;
+    private BackendTls tls = BackendTls.DEFAULT;
 
     private Backends(String host, int port) {
         this.host = host;
@@ -185,12 +185,12 @@ final class Backends {
     }
 
     Backends authorities(Path file) {
-        tls = new UpstreamTls(Optional.of(file), tls.serverName());
+        tls = new BackendTls(Optional.of(file), tls.serverName());
         return this;
     }
 
     Backends serverName(String name) {
-        tls = new UpstreamTls(tls.ca(), Optional.of(name));
+        tls = new BackendTls(tls.ca(), Optional.of(name));
         return this;
     }
 

@@ -30,7 +30,7 @@ public final class FailoverFixture {
     static final Endpoint STRANGER = new Endpoint("node9", 6379);
 
     private final Map<SentinelId, Endpoint> sentinels = new HashMap<>();
-    private SentinelPrimaryDetector follower;
+    private SentinelPrimaryState follower;
     private Instant now = START;
 
     private FailoverFixture(int count, Optional<Duration> isolation, LastPrimaryDecision standing) {
@@ -40,8 +40,8 @@ public final class FailoverFixture {
     private FailoverFixture(
             List<Endpoint> places, Set<String> ownHosts, Optional<Duration> isolation, LastPrimaryDecision standing) {
         IntStream.rangeClosed(1, places.size()).forEach(i -> sentinels.put(sentinel(i), places.get(i - 1)));
-        follower = SentinelPrimaryDetector.begin(
-                new PrimaryTrackingConfig(
+        follower = SentinelPrimaryState.begin(
+                new TrackedService(
                         SERVICE, MASTER, List.copyOf(sentinels.values()), listed(), isolation, ownHosts),
                 standing,
                 FailoverHistory.NONE,
@@ -101,7 +101,7 @@ public final class FailoverFixture {
         return now;
     }
 
-    public SentinelPrimaryDetector follower() {
+    public SentinelPrimaryState follower() {
         return follower;
     }
 

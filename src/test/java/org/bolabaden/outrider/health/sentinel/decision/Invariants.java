@@ -57,7 +57,7 @@ final class Invariants implements SimulatedOutrider.Witness {
         return seen;
     }
 
-    private void note(SentinelPrimaryDetector before, SentinelPrimaryDetector after) {
+    private void note(SentinelPrimaryState before, SentinelPrimaryState after) {
         if (after.isolated()) {
             seen.add(Seen.ISOLATED);
         }
@@ -75,8 +75,8 @@ final class Invariants implements SimulatedOutrider.Witness {
     public void stepped(
             SimulatedOutrider outrider,
             SentinelObservation signal,
-            SentinelPrimaryDetector before,
-            SentinelPrimaryDetector after) {
+            SentinelPrimaryState before,
+            SentinelPrimaryState after) {
         note(before, after);
         offersOnlyWhatIsListed(outrider, after);
         if (!byEpochs) {
@@ -97,20 +97,20 @@ final class Invariants implements SimulatedOutrider.Witness {
         }
     }
 
-    private static void require(boolean holds, String what, SentinelPrimaryDetector after) {
+    private static void require(boolean holds, String what, SentinelPrimaryState after) {
         if (!holds) {
             throw new Violation(what + ": " + after.standing() + "; " + after.ruling());
         }
     }
 
-    private static void offersOnlyWhatIsListed(SimulatedOutrider outrider, SentinelPrimaryDetector after) {
+    private static void offersOnlyWhatIsListed(SimulatedOutrider outrider, SentinelPrimaryState after) {
         after.primary()
                 .offered()
                 .ifPresent(backend ->
                         require(outrider.listed().containsValue(backend), "1 offers who is not listed", after));
     }
 
-    private static void neverStepsBackInEpoch(SentinelPrimaryDetector before, SentinelPrimaryDetector after) {
+    private static void neverStepsBackInEpoch(SentinelPrimaryState before, SentinelPrimaryState after) {
         LastPrimaryDecision then = before.standing();
         LastPrimaryDecision now = after.standing();
         boolean setUpAnew = after.ruling() instanceof FailoverDecision.Confirm
@@ -119,7 +119,7 @@ final class Invariants implements SimulatedOutrider.Witness {
     }
 
     /** The rule of succession, in truth: the last one followed this one, which a majority names. */
-    private boolean gaveWay(SentinelPrimaryDetector before, Endpoint primary) {
+    private boolean gaveWay(SentinelPrimaryState before, Endpoint primary) {
         Optional<Integer> last = before.standing().primary().map(World::redisOf);
         int next = World.redisOf(primary);
         return last.filter(old -> world.redis().get(old).followedSince(next, world.now() - FRESH))
@@ -128,7 +128,7 @@ final class Invariants implements SimulatedOutrider.Witness {
     }
 
     /** What was voted for came to nothing: the one that it promoted has not answered for long, and a majority names this one. */
-    private boolean givenUp(SimulatedOutrider outrider, SentinelPrimaryDetector before, Endpoint primary) {
+    private boolean givenUp(SimulatedOutrider outrider, SentinelPrimaryState before, Endpoint primary) {
         return before.standing().byVotes()
                 && before.standing()
                         .primary()
@@ -139,7 +139,7 @@ final class Invariants implements SimulatedOutrider.Witness {
     }
 
     private void isProven(
-            SentinelPrimaryDetector before, SentinelPrimaryDetector after, Endpoint primary, boolean gaveWay) {
+            SentinelPrimaryState before, SentinelPrimaryState after, Endpoint primary, boolean gaveWay) {
         int chosen = World.redisOf(primary);
         long epoch = after.standing().epoch().value();
         boolean elected = world.truth().isNamed(chosen, epoch) || world.truth().isVoted(chosen, epoch);
@@ -151,14 +151,14 @@ final class Invariants implements SimulatedOutrider.Witness {
     }
 
     private void isNotStale(
-            SimulatedOutrider outrider, SentinelPrimaryDetector after, Endpoint primary, boolean gaveWay) {
+            SimulatedOutrider outrider, SentinelPrimaryState after, Endpoint primary, boolean gaveWay) {
         long floor = floors.getOrDefault(outrider.id, -1L);
         long elected = world.truth()
                 .elected(World.redisOf(primary), after.standing().epoch().value());
         require(elected >= floor || gaveWay, "4 " + primary + " is stale: one was confirmed at epoch " + floor, after);
     }
 
-    private void raiseFloor(SimulatedOutrider outrider, SentinelPrimaryDetector after) {
+    private void raiseFloor(SimulatedOutrider outrider, SentinelPrimaryState after) {
         after.standing()
                 .primary()
                 .map(World::redisOf)
@@ -167,7 +167,7 @@ final class Invariants implements SimulatedOutrider.Witness {
                 .ifPresent(confirmed -> floors.merge(outrider.id, confirmed, Math::max));
     }
 
-    private void isTheSameForAll(SentinelPrimaryDetector after) {
+    private void isTheSameForAll(SentinelPrimaryState after) {
         LastPrimaryDecision standing = after.standing();
         long epoch = standing.epoch().value();
         boolean settled =

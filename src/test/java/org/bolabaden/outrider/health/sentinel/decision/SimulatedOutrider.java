@@ -20,8 +20,8 @@ final class SimulatedOutrider {
         void stepped(
                 SimulatedOutrider outrider,
                 SentinelObservation signal,
-                SentinelPrimaryDetector before,
-                SentinelPrimaryDetector after);
+                SentinelPrimaryState before,
+                SentinelPrimaryState after);
     }
 
     private static final Instant START = Instant.parse("2026-11-28T10:00:00Z");
@@ -32,7 +32,7 @@ final class SimulatedOutrider {
     final int id;
     private final World world;
     private final Directory directory;
-    private final PrimaryTrackingConfig followed;
+    private final TrackedService followed;
     private final BiFunction<FailoverInput, Set<Endpoint>, FailoverDecision> election;
     private final Witness witness;
     private final List<SentinelLink> links = new ArrayList<>();
@@ -41,13 +41,13 @@ final class SimulatedOutrider {
     private long offset;
     private long nextTick;
     private int life;
-    private SentinelPrimaryDetector follower;
+    private SentinelPrimaryState follower;
 
     SimulatedOutrider(
             int id,
             World world,
             Directory directory,
-            PrimaryTrackingConfig followed,
+            TrackedService followed,
             BiFunction<FailoverInput, Set<Endpoint>, FailoverDecision> election,
             Witness witness) {
         this.id = id;
@@ -58,7 +58,7 @@ final class SimulatedOutrider {
         this.witness = witness;
         asked = new long[world.redis().size()];
         answered = new long[world.redis().size()];
-        follower = SentinelPrimaryDetector.begin(followed, LastPrimaryDecision.NONE, FailoverHistory.NONE, at());
+        follower = SentinelPrimaryState.begin(followed, LastPrimaryDecision.NONE, FailoverHistory.NONE, at());
         followed.sentinels().forEach(this::link);
         world.time().in(1L + id, () -> world.time().every(PULSE, this::pulse));
     }
@@ -67,7 +67,7 @@ final class SimulatedOutrider {
         links.add(new SentinelLink(address, directory.nodeAt(address), this, world, directory));
     }
 
-    SentinelPrimaryDetector follower() {
+    SentinelPrimaryState follower() {
         return follower;
     }
 
@@ -95,7 +95,7 @@ final class SimulatedOutrider {
         life++;
         Arrays.fill(answered, world.now());
         links.forEach(SentinelLink::drop);
-        follower = SentinelPrimaryDetector.begin(followed, disk, FailoverHistory.NONE, at());
+        follower = SentinelPrimaryState.begin(followed, disk, FailoverHistory.NONE, at());
     }
 
     /** {@code outrider forget-primary}. */
@@ -113,7 +113,7 @@ final class SimulatedOutrider {
     }
 
     void step(SentinelObservation signal) {
-        SentinelPrimaryDetector before = follower;
+        SentinelPrimaryState before = follower;
         follower = follower.next(signal, election);
         witness.stepped(this, signal, before, follower);
         if (signal instanceof SentinelObservation.Viewed seen) {

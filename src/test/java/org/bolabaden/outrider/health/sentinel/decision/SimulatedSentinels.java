@@ -53,7 +53,7 @@ public final class SimulatedSentinels {
         for (int i = 0; i < schedule.redis(); i++) {
             listed.put(World.redisAt(i), new BackendId(SERVICE, World.redisAt(i)));
         }
-        PrimaryTrackingConfig followed = new PrimaryTrackingConfig(
+        TrackedService followed = new TrackedService(
                 SERVICE, World.MASTER, directory.configured(), listed, schedule.isolationTime());
         for (int i = 0; i < nodes; i++) {
             world.outriders()

@@ -38,7 +38,7 @@ final class Simulation {
         world = new World(schedule, random);
         invariants = new Invariants(world);
         Directory directory = new Directory(schedule, random);
-        PrimaryTrackingConfig followed = new PrimaryTrackingConfig(
+        TrackedService followed = new TrackedService(
                 SERVICE, World.MASTER, directory.configured(), listed(), schedule.isolationTime());
         for (int i = 0; i < schedule.outriders(); i++) {
             world.outriders().add(new SimulatedOutrider(i, world, directory, followed, election, invariants));

@@ -15,11 +15,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.health.sentinel.decision.PrimaryTrackingConfig;
+import org.bolabaden.outrider.health.sentinel.decision.TrackedService;
 import org.bolabaden.outrider.health.sentinel.replies.AttachedReplicas;
 import org.bolabaden.outrider.health.sentinel.replies.Epoch;
 import org.bolabaden.outrider.health.sentinel.replies.MinReplicas;
-import org.bolabaden.outrider.health.sentinel.replies.PrimarySettingsAndState;
+import org.bolabaden.outrider.health.sentinel.replies.PrimaryInfo;
 import org.bolabaden.outrider.health.sentinel.replies.RedisRole;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelId;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelMasterReply;
@@ -51,7 +51,7 @@ class FailoverRisksTest {
     private boolean refusingLogins;
     private final List<Endpoint> lagging = new ArrayList<>();
     private long fullCopies;
-    private PrimarySettingsAndState facts = PrimarySettingsAndState.NONE;
+    private PrimaryInfo facts = PrimaryInfo.NONE;
 
     @BeforeEach
     void threeHosts() {
@@ -118,7 +118,7 @@ class FailoverRisksTest {
         Map<Endpoint, BackendId> listed = new HashMap<>();
         servers.forEach(server -> listed.put(server, new BackendId(SERVICE, server)));
         return new FailoverReadiness(
-                new PrimaryTrackingConfig(SERVICE, "cache", List.copyOf(ids.keySet()), listed, Optional.empty()),
+                new TrackedService(SERVICE, "cache", List.copyOf(ids.keySet()), listed, Optional.empty()),
                 Optional.of(redis(1)).filter(roles::containsKey),
                 ids.keySet().stream().map(this::status).toList(),
                 said,

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
-import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
+import org.bolabaden.outrider.config.registry.RegistrySection;
+import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.config.registry.settings.TcpBindAddresses;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.support.cause.Cause;
@@ -20,10 +20,10 @@ import org.junit.jupiter.api.Test;
 class ContainerAccessFactoryTest {
     private static final Service DB = Service.ofContainers(
             new ServiceName("db"),
-            ServicesYamlSection.TCP,
+            RegistrySection.TCP,
             OptionalInt.of(5432),
             List.of(),
-            ReplicaTrafficPolicy.UNSAID);
+            CopyPolicy.UNSAID);
 
     private static ContainerAccess access(List<String> bound, Cause... causes) {
         return new ContainerAccessFactory(

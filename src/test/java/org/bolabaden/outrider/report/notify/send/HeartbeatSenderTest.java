@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.bolabaden.outrider.config.registry.settings.HeartbeatSettings;
 import org.bolabaden.outrider.config.registry.settings.NotificationReceiver;
-import org.bolabaden.outrider.report.verdict.Verdict;
+import org.bolabaden.outrider.report.overview.Overview;
 import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.observe.Event;
 import org.junit.jupiter.api.AfterEach;
@@ -89,8 +89,8 @@ class HeartbeatSenderTest {
     @ParameterizedTest
     @CsvSource({"WELL,true", "PLANNED,true", "DOWN,false"})
     void aNodeServesUnlessAllItsServicesAreDown(Condition other, boolean serves) {
-        Verdict verdict =
-                new Verdict(Condition.DOWN, "", List.of(), Map.of("wiki", Condition.DOWN, "shop", other), Map.of());
+        Overview verdict =
+                new Overview(Condition.DOWN, "", List.of(), Map.of("wiki", Condition.DOWN, "shop", other), Map.of());
 
         assertThat(HeartbeatSender.showsService(verdict)).isEqualTo(serves);
     }

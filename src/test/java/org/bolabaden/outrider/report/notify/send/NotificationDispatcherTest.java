@@ -25,7 +25,7 @@ import org.bolabaden.outrider.config.registry.settings.NotificationReceiver.Pace
 import org.bolabaden.outrider.config.registry.settings.NotificationReceiver.Selection;
 import org.bolabaden.outrider.fleet.peers.AlertDeliveryReport;
 import org.bolabaden.outrider.plan.Plan;
-import org.bolabaden.outrider.report.verdict.LatestVerdict;
+import org.bolabaden.outrider.report.overview.LatestOverview;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventJson;
@@ -59,7 +59,7 @@ class NotificationDispatcherTest {
             Clock.systemUTC(),
             events,
             new DeliveryCounts(meters),
-            new LatestVerdict(),
+            new LatestOverview(),
             () -> Plan.EMPTY);
 
     @AfterEach

@@ -11,7 +11,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.apply.certificates.order.acme.OrderException.Kind;
 import org.bolabaden.outrider.config.registry.settings.CertificateSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
+import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 import org.shredzone.acme4j.RenewalInfo;
 import org.shredzone.acme4j.connector.Resource;
 import org.shredzone.acme4j.exception.AcmeException;
@@ -66,7 +66,7 @@ public record AcmeClient(
      * @param earlier an order of these names, which is taken up in place of a new one if the authority still works on it
      */
     public AcmeOrder order(
-            CertificateDomains names, ChallengeSolver answers, Optional<String> replaces, Optional<OrderHandle> earlier)
+            CertificateNames names, ChallengeSolver answers, Optional<String> replaces, Optional<OrderHandle> earlier)
             throws OrderException, InterruptedException {
         return AcmeOrder.place(
                 new AcmeSession(directory, caFile, LONGEST_ORDER), this, names, replaces, earlier, answers);

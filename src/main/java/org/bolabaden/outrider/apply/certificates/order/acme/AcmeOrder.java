@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 import org.bolabaden.outrider.apply.certificates.CertificateWithKey;
 import org.bolabaden.outrider.apply.certificates.order.acme.OrderException.Kind;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
+import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 import org.bolabaden.outrider.fleet.certificates.CertificateOrigin;
 import org.bolabaden.outrider.fleet.certificates.UnusableCertificateException;
 import org.bolabaden.outrider.support.time.Deadline;
@@ -43,7 +43,7 @@ public final class AcmeOrder {
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(10);
 
     private final AcmeSession open;
-    private final CertificateDomains names;
+    private final CertificateNames names;
     private final Order order;
     private final KeyPair key;
     private final List<Challenge> challenges = new ArrayList<>();
@@ -55,7 +55,7 @@ public final class AcmeOrder {
      */
     public record Issued(CertificateWithKey certificate, boolean replaces) {}
 
-    private AcmeOrder(AcmeSession open, CertificateDomains names, Order order, KeyPair key) {
+    private AcmeOrder(AcmeSession open, CertificateNames names, Order order, KeyPair key) {
         this.open = open;
         this.key = key;
         this.names = names;
@@ -66,7 +66,7 @@ public final class AcmeOrder {
     static AcmeOrder place(
             AcmeSession open,
             AcmeClient authority,
-            CertificateDomains names,
+            CertificateNames names,
             Optional<String> replaces,
             Optional<OrderHandle> earlier,
             ChallengeSolver answers)
@@ -160,7 +160,7 @@ public final class AcmeOrder {
         }
     }
 
-    private static Order create(AcmeSession open, Login login, CertificateDomains names, Optional<String> replaces)
+    private static Order create(AcmeSession open, Login login, CertificateNames names, Optional<String> replaces)
             throws AcmeException {
         if (replaces.isEmpty()
                 || open.session().resourceUrlOptional(Resource.RENEWAL_INFO).isEmpty()) {

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.config.registry.load.checks;
 
 import java.util.List;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 
 /** The list of all kinds of check. A new kind needs one more line here. */
@@ -29,7 +29,7 @@ public final class CheckKinds {
     private CheckKinds() {}
 
     /** Returns the default kind of check for a section. */
-    public static CheckKind of(ServicesYamlSection section) {
+    public static CheckKind of(RegistrySection section) {
         return switch (section) {
             case HTTP -> HTTP;
             case TCP -> TCP;

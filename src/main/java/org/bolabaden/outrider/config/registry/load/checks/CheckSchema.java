@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
-import org.bolabaden.outrider.config.registry.load.common.RestrictedFileHostOrCommandSchema;
+import org.bolabaden.outrider.config.registry.load.common.RestrictedSchema;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.yaml.DecodedMapping;
 import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
@@ -34,7 +34,7 @@ public final class CheckSchema {
             "The timeout for the whole check, including the DNS lookup. Default: health_checks.timeout.");
     static final Key<String> ADDRESS = Key.optional(
             "address",
-            RestrictedFileHostOrCommandSchema.host(ScalarSchemas.HOST),
+            RestrictedSchema.host(ScalarSchemas.HOST),
             "The host to check, if not the one that gets the traffic.");
     static final Key<Integer> PORT =
             Key.optional("port", ScalarSchemas.PORT, "The port to check, if not the one that gets the traffic.");

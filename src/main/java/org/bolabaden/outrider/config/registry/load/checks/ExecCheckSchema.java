@@ -2,7 +2,7 @@ package org.bolabaden.outrider.config.registry.load.checks;
 
 import java.util.List;
 import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
-import org.bolabaden.outrider.config.registry.load.common.RestrictedFileHostOrCommandSchema;
+import org.bolabaden.outrider.config.registry.load.common.RestrictedSchema;
 import org.bolabaden.outrider.config.registry.yaml.DecodedValuesByKey;
 import org.bolabaden.outrider.config.registry.yaml.ExecCommandSchema;
 import org.bolabaden.outrider.config.registry.yaml.Key;
@@ -11,7 +11,7 @@ import org.bolabaden.outrider.config.registry.yaml.Key;
 final class ExecCheckSchema implements CheckKind {
     private static final Key<List<String>> COMMAND = Key.optional(
             "command",
-            RestrictedFileHostOrCommandSchema.command(
+            RestrictedSchema.command(
                     ExecCommandSchema.such("[\"/usr/lib/nagios/plugins/check_ntp\", \"-H\", \"node1\"]")),
             "The program and its arguments, run without a shell. Exit status 0 passes.");
     // A placeholder for a missing command. The mistake was reported, so this registry never takes effect.

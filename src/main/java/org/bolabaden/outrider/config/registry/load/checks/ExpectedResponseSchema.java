@@ -16,7 +16,7 @@ import org.bolabaden.outrider.config.registry.yaml.DecodedValuesByKey;
 import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.InheritableSetting;
 import org.bolabaden.outrider.config.registry.yaml.Key;
-import org.bolabaden.outrider.config.registry.yaml.ScalarOrMappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.ShorthandSchema;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
 import org.bolabaden.outrider.config.registry.yaml.ValueWithPosition;
@@ -89,7 +89,7 @@ final class ExpectedResponseSchema {
             List.of(STATUS, BODY, BODY_REGEX, HEADERS, JSON, IDENTITY),
             fields -> new Expected(Optional.of(fields), Optional.empty()));
     private static final Schema<Expected> EITHER =
-            new ScalarOrMappingSchema<>(IN_A_WORD, IN_FULL).then((written, where) -> Optional.of(withStatus(written)));
+            new ShorthandSchema<>(IN_A_WORD, IN_FULL).then((written, where) -> Optional.of(withStatus(written)));
 
     /** Accepts a mapping, a single value, or for HTTP a list of status codes. */
     private static final Schema<Expected> ANY = new Schema<>() {

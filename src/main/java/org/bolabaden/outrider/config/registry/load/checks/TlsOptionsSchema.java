@@ -8,7 +8,7 @@ import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.yaml.DecodedMapping;
 import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.Key;
-import org.bolabaden.outrider.config.registry.yaml.ScalarOrMappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.ShorthandSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
 import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 
@@ -30,7 +30,7 @@ public final class TlsOptionsSchema {
             fields -> new HealthCheckTlsSettings(
                     true, fields.get(CA), fields.get(SERVER_NAME), credentials(fields, CERTIFICATE, KEY)));
 
-    public static final Schema<HealthCheckTlsSettings> FORM = new ScalarOrMappingSchema<>(
+    public static final Schema<HealthCheckTlsSettings> FORM = new ShorthandSchema<>(
             ScalarSchemas.truth("a TLS setting")
                     .map(wanted -> wanted ? HealthCheckTlsSettings.ON : HealthCheckTlsSettings.OFF),
             IN_FULL);

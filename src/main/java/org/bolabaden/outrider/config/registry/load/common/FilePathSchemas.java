@@ -48,6 +48,6 @@ public final class FilePathSchemas {
      * Returns an optional key for a file in the registry, which may name only files that {@code registry_may} allows.
      */
     public static Key<Path> limited(String name, String documentation) {
-        return Key.optional(name, RestrictedFileHostOrCommandSchema.file(FORM), documentation);
+        return Key.optional(name, RestrictedSchema.file(FORM), documentation);
     }
 }

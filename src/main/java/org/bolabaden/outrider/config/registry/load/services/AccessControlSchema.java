@@ -12,7 +12,7 @@ import org.bolabaden.outrider.config.registry.NodeLookup;
 import org.bolabaden.outrider.config.registry.Site;
 import org.bolabaden.outrider.config.registry.load.common.FilePathSchemas;
 import org.bolabaden.outrider.config.registry.load.common.HeadersSchema;
-import org.bolabaden.outrider.config.registry.load.common.RestrictedFileHostOrCommandSchema;
+import org.bolabaden.outrider.config.registry.load.common.RestrictedSchema;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.load.common.UrlSchemas;
 import org.bolabaden.outrider.config.registry.values.AddressRange;
@@ -21,7 +21,7 @@ import org.bolabaden.outrider.config.registry.yaml.DurationText;
 import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ListSchema;
-import org.bolabaden.outrider.config.registry.yaml.ScalarOrMappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.ShorthandSchema;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -56,8 +56,8 @@ public final class AccessControlSchema {
             "The headers of the auth server's response that the backend gets, such as Remote-User.");
     static final Key<Site.ForwardAuth> FORWARD_AUTH = Key.optional(
             "forward_auth",
-            new RestrictedFileHostOrCommandSchema<>(
-                    new ScalarOrMappingSchema<>(
+            new RestrictedSchema<>(
+                    new ShorthandSchema<>(
                             ASKED.map(url -> new Site.ForwardAuth(url, List.of())),
                             FixedKeyMappingSchema.of(
                                     "a mapping with url and headers",

@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.BackendProtocol;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
-import org.bolabaden.outrider.config.registry.UpstreamTls;
+import org.bolabaden.outrider.config.registry.RegistrySection;
+import org.bolabaden.outrider.config.registry.BackendTls;
 import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.load.common.FilePathSchemas;
-import org.bolabaden.outrider.config.registry.load.common.RestrictedFileHostOrCommandSchema;
+import org.bolabaden.outrider.config.registry.load.common.RestrictedSchema;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
 import org.bolabaden.outrider.config.registry.yaml.DecodedValuesByKey;
@@ -49,7 +49,7 @@ final class BackendProtocolSchema {
 
     private static final Key<Path> CA = Key.optional(
             "ca",
-            RestrictedFileHostOrCommandSchema.file(FilePathSchemas.PLAIN_FORM),
+            RestrictedSchema.file(FilePathSchemas.PLAIN_FORM),
             "PEM file with the CAs to trust, instead of the system's.");
     private static final Key<String> SERVER_NAME = Key.optional(
             "server_name",
@@ -89,7 +89,7 @@ final class BackendProtocolSchema {
      * Returns how the backends' certificates are verified: as configured, else as the check does, else by the name that
      * clients ask for.
      */
-    static UpstreamTls tls(DecodedServiceEntry service, HealthCheckDefinition check, BackendProtocol wire) {
+    static BackendTls tls(DecodedServiceEntry service, HealthCheckDefinition check, BackendProtocol wire) {
         DecodedValuesByKey written = service.keys().get(TLS).orElse(DecodedValuesByKey.NONE);
         boolean direct = wire.tls()
                 && service.keys().list(ServiceSchema.BACKENDS).stream()
@@ -98,7 +98,7 @@ final class BackendProtocolSchema {
         Optional<String> name = written.get(SERVER_NAME)
                 .or(() -> checked.flatMap(HealthCheckDefinition::tls).flatMap(HealthCheckTlsSettings::serverName))
                 .or(() -> checked.flatMap(HealthCheckDefinition::askedHost));
-        return new UpstreamTls(
+        return new BackendTls(
                 written.get(CA)
                         .or(() -> checked.flatMap(HealthCheckDefinition::tls).flatMap(HealthCheckTlsSettings::ca)),
                 direct && checked.isEmpty()
@@ -121,7 +121,7 @@ final class BackendProtocolSchema {
     private static Stream<HealthCheckDefinition> checksOfTrafficPort(
             DecodedServiceEntry service, HealthCheckDefinition check) {
         return (check instanceof HealthCheckDefinition.Several several ? several.parts().stream() : Stream.of(check))
-                .filter(one -> service.section() == ServicesYamlSection.HTTP
+                .filter(one -> service.section() == RegistrySection.HTTP
                         && !one.common().elsewhere());
     }
 }

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.config.registry.values.Weight;
 import org.bolabaden.outrider.config.registry.yaml.DecodedMapping;
 import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.Key;
-import org.bolabaden.outrider.config.registry.yaml.ScalarOrMappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.ShorthandSchema;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
 import org.bolabaden.outrider.config.registry.yaml.SourcePosition;
@@ -54,7 +54,7 @@ public final class BackendSchema {
                     "pattern", "^(\\[[0-9A-Fa-f:.]+\\]|[A-Za-z0-9_.-]+):[0-9]{1,5}$|^[Hh][Tt][Tt][Pp][Ss]?://.+$"));
 
     static final Schema<RawBackend> FORM =
-            new ScalarOrMappingSchema<>(IN_A_WORD, IN_FULL.preparedBy(BackendSchema::split));
+            new ShorthandSchema<>(IN_A_WORD, IN_FULL.preparedBy(BackendSchema::split));
 
     private BackendSchema() {}
 

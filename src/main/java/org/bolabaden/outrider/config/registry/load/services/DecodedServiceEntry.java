@@ -3,7 +3,7 @@ package org.bolabaden.outrider.config.registry.load.services;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalInt;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.yaml.DecodedValuesByKey;
 import org.bolabaden.outrider.config.registry.yaml.ValueWithPosition;
@@ -17,7 +17,7 @@ import org.bolabaden.outrider.config.registry.yaml.ValueWithPosition;
  */
 public record DecodedServiceEntry(
         ValueWithPosition<ServiceName> name,
-        ServicesYamlSection section,
+        RegistrySection section,
         Optional<ValueWithPosition<Integer>> port,
         DecodedValuesByKey keys,
         Optional<ReadsOf> readsOf) {

@@ -8,12 +8,12 @@ import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.DiscoveredHostnameSettings;
 import org.bolabaden.outrider.config.registry.NodeLookup;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.ValueWithPosition;
-import org.bolabaden.outrider.support.names.HostNameOrWildcard;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
  * Collects the entries under {@code http:} that have no {@code backends}. Container labels say where these services
@@ -39,7 +39,7 @@ final class DiscoveredServiceOverrides {
     }
 
     static boolean has(DecodedServiceEntry service) {
-        return service.section() == ServicesYamlSection.HTTP && !service.keys().has(ServiceSchema.BACKENDS);
+        return service.section() == RegistrySection.HTTP && !service.keys().has(ServiceSchema.BACKENDS);
     }
 
     /** Adds an entry without backends, with its check if it has one. */
@@ -50,9 +50,9 @@ final class DiscoveredServiceOverrides {
                     "'backends' is missing, expected a list of at least one backend, or 'discovery: {}' in this file if"
                             + " containers' labels say where it runs");
         }
-        Optional<HostNameOrWildcard> pattern = service.keys().list(SiteSchema.HOSTS).stream()
+        Optional<ClaimedHost> pattern = service.keys().list(SiteSchema.HOSTS).stream()
                 .filter(host -> host.place().equals(service.name().place()))
-                .map(host -> new HostNameOrWildcard(NodeLookup.lower(host.value())))
+                .map(host -> new ClaimedHost(NodeLookup.lower(host.value())))
                 .findFirst();
         if (pattern.filter(host -> !host.isPattern() || !host.isFull()).isPresent()) {
             mistakes.add(
@@ -61,7 +61,7 @@ final class DiscoveredServiceOverrides {
                             + " its domain, as in \"*.apps.example.org\"");
         }
         all.put(
-                pattern.map(HostNameOrWildcard::text)
+                pattern.map(ClaimedHost::text)
                         .orElse(NodeLookup.lower(service.name().value().value())),
                 new DiscoveredHostnameSettings(
                         service.keys().value(ServiceSchema.BALANCE),

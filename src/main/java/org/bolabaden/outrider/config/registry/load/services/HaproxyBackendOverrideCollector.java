@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import org.bolabaden.outrider.config.registry.HaproxyBackendOverride;
 import org.bolabaden.outrider.config.registry.NodeLookup;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.yaml.DecodedValuesByKey;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
@@ -40,7 +40,7 @@ final class HaproxyBackendOverrideCollector {
         if (bare && followed) {
             return true;
         }
-        if (bare && service.section() == ServicesYamlSection.TCP) {
+        if (bare && service.section() == RegistrySection.TCP) {
             mistakes.add(
                     service.name(),
                     "'backends' is missing, expected a port and a list of at least one backend, or haproxy.follow in watcher.yaml");
@@ -64,7 +64,7 @@ final class HaproxyBackendOverrideCollector {
 
     void add(DecodedServiceEntry service, HealthCheckDefinition check, NodeLookup lookup) {
         DecodedValuesByKey keys = service.keys();
-        (service.section() == ServicesYamlSection.HTTP ? ServiceSchema.HTTP : ServiceSchema.TCP)
+        (service.section() == RegistrySection.HTTP ? ServiceSchema.HTTP : ServiceSchema.TCP)
                 .keys().stream()
                         .filter(key -> !ALLOWED.contains(key))
                         .forEach(key -> keys.located(key)

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.settings.CertificatePaths;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Haproxy;
@@ -67,12 +67,12 @@ record ProxyLoopDetector(NodeSettings settings, Predicate<String> ownAddress, bo
     private List<String> binds(Service service) {
         Haproxy haproxy = settings.haproxy();
         List<String> binds = new ArrayList<>();
-        if (service.section() == ServicesYamlSection.TCP && bindsTcp) {
+        if (service.section() == RegistrySection.TCP && bindsTcp) {
             TcpBindAddresses addresses = service.hasPublicPort() ? TcpBindAddresses.ALL : haproxy.tcpBind();
             service.port()
                     .ifPresent(bound -> addresses.beforePort().forEach(address -> binds.add(address + ":" + bound)));
         }
-        if (service.section() == ServicesYamlSection.HTTP && rendered("builtin:haproxy-http")) {
+        if (service.section() == RegistrySection.HTTP && rendered("builtin:haproxy-http")) {
             binds.add(haproxy.httpBind());
             if (CertificatePaths.haproxyEndsTls(settings)) {
                 binds.add(haproxy.httpsBind());

@@ -18,15 +18,15 @@ import org.bolabaden.outrider.config.registry.Node;
 import org.bolabaden.outrider.config.registry.NodeLookup;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
-import org.bolabaden.outrider.config.registry.UpstreamTls;
+import org.bolabaden.outrider.config.registry.RegistrySection;
+import org.bolabaden.outrider.config.registry.BackendTls;
 import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.load.checks.CheckKind;
 import org.bolabaden.outrider.config.registry.load.checks.CheckKinds;
 import org.bolabaden.outrider.config.registry.load.checks.DeclaredHealthCheck;
 import org.bolabaden.outrider.config.registry.load.services.BackendSchema.RawBackend;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
-import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
+import org.bolabaden.outrider.config.registry.routes.HopConfig;
+import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
@@ -72,7 +72,7 @@ public final class RegistryAssembler {
         this.checkMemory = new HealthCheckMemoryLimit(mistakes);
     }
 
-    public void add(DecodedServicesYamlFile file) {
+    public void add(DecodedRegistryFile file) {
         defaults = file.keys().get(RegistrySchema.DEFAULTS).orElse(defaults);
         discovered = file.keys().get(RegistrySchema.DISCOVERY).orElse(discovered);
         discovers |= file.keys().has(RegistrySchema.DISCOVERY);
@@ -127,7 +127,7 @@ public final class RegistryAssembler {
         NodeLookup lookup = new NodeLookup(nodes.values(), directHosts(), settings.node(), machine::has);
         ProxyLoopDetector binds = ProxyLoopDetector.here(settings, machine::has);
         Map<ServiceName, Service> built = new LinkedHashMap<>();
-        for (ServicesYamlSection section : ServicesYamlSection.values()) {
+        for (RegistrySection section : RegistrySection.values()) {
             services.stream()
                     .filter(service ->
                             service.section() == section && service.keys().has(ServiceSchema.BACKENDS))
@@ -140,7 +140,7 @@ public final class RegistryAssembler {
                                 built.putIfAbsent(made.name(), shared.apply(made));
                             }));
         }
-        HealthCheckDefinition.Schedule schedule = RegistrySchema.inherited(defaults, ServicesYamlSection.HTTP)
+        HealthCheckDefinition.Schedule schedule = RegistrySchema.inherited(defaults, RegistrySection.HTTP)
                 .common(settings.healthChecks().schedule(), lookup::addressOf)
                 .schedule();
         return new Registry(
@@ -149,7 +149,7 @@ public final class RegistryAssembler {
                 built,
                 allowShrink,
                 new DiscoveryRules(discovered.names(), discovered.harmless(), schedule, hosts(lookup)),
-                NodeForwardingConfig.NONE,
+                HopConfig.NONE,
                 entries(lookup),
                 ActionsSchema.of(defaults));
     }
@@ -202,7 +202,7 @@ public final class RegistryAssembler {
         DecodedValuesByKey keys = service.keys();
         HealthCheckDefinition check = check(service, lookup);
         BackendProtocol wire = BackendProtocolSchema.of(service, check);
-        UpstreamTls tls = BackendProtocolSchema.tls(service, check, wire);
+        BackendTls tls = BackendProtocolSchema.tls(service, check, wire);
         DuplicateNameChecker endpoints = new DuplicateNameChecker("duplicate backend", mistakes);
         List<Backend> backends = new ArrayList<>();
         for (ValueWithPosition<RawBackend> written : keys.list(ServiceSchema.BACKENDS)) {
@@ -234,7 +234,7 @@ public final class RegistryAssembler {
                 keys.get(ServiceSchema.MIDDLEWARES),
                 Optional.empty(),
                 SiteSchema.of(keys, lookup),
-                ReplicaTrafficPolicy.UNSAID,
+                CopyPolicy.UNSAID,
                 Optional.empty(),
                 keys.has(ServiceSchema.BALANCE),
                 keys.get(ServiceSchema.STANDBYS),
@@ -291,7 +291,7 @@ public final class RegistryAssembler {
     private static Backend backend(
             BackendId id,
             RawBackend written,
-            UpstreamTls tls,
+            BackendTls tls,
             HealthCheckDefinition check,
             BackendProtocol wire,
             NodeLookup lookup) {

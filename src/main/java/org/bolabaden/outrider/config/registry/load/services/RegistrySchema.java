@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.load.checks.CheckSchema;
 import org.bolabaden.outrider.config.registry.load.checks.DeclaredHealthCheck;
-import org.bolabaden.outrider.config.registry.load.common.RestrictedFileHostOrCommandSchema;
+import org.bolabaden.outrider.config.registry.load.common.RestrictedSchema;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
@@ -33,7 +33,7 @@ public final class RegistrySchema {
             "More files with the same keys, relative to this one. `*`, `?`, `[]` and `**` are allowed.");
     static final Key<String> ADDRESS = Key.optional(
             "address",
-            RestrictedFileHostOrCommandSchema.host(ScalarSchemas.HOST),
+            RestrictedSchema.host(ScalarSchemas.HOST),
             "Where the node is reached, if not by its name.");
     static final Key<List<DictionarySchema.Row<String, DecodedValuesByKey>>> NODES = Key.optional(
             "nodes",
@@ -81,14 +81,14 @@ public final class RegistrySchema {
                     + " provider, or a DNS record for each node that has the service";
 
     /** The schema of services.yaml itself. */
-    public static final FixedKeyMappingSchema<DecodedServicesYamlFile> ROOT = FixedKeyMappingSchema.checked(
+    public static final FixedKeyMappingSchema<DecodedRegistryFile> ROOT = FixedKeyMappingSchema.checked(
                     "a file that begins with version: 1",
                     List.of(VERSION, INCLUDE, ALLOW_SHRINK, NODES, DEFAULTS, DISCOVERY, HTTP, TCP),
                     RegistrySchema::build)
             .refusing(Map.of("udp", NO_UDP));
 
     /** The schema of a file that services.yaml includes. */
-    public static final FixedKeyMappingSchema<DecodedServicesYamlFile> INCLUDED = FixedKeyMappingSchema.checked(
+    public static final FixedKeyMappingSchema<DecodedRegistryFile> INCLUDED = FixedKeyMappingSchema.checked(
                     "a mapping with http, tcp, nodes or include",
                     List.of(VERSION, INCLUDE, NODES, HTTP, TCP),
                     RegistrySchema::build)
@@ -108,7 +108,7 @@ public final class RegistrySchema {
     private RegistrySchema() {}
 
     /** What the checks of a section's services inherit. */
-    static DeclaredHealthCheck inherited(DecodedValuesByKey defaults, ServicesYamlSection section) {
+    static DeclaredHealthCheck inherited(DecodedValuesByKey defaults, RegistrySection section) {
         Key<DeclaredHealthCheck> own =
                 switch (section) {
                     case HTTP -> OF_HTTP;
@@ -119,22 +119,22 @@ public final class RegistrySchema {
                 .under(defaults.get(own).orElse(DeclaredHealthCheck.NOTHING));
     }
 
-    private static Optional<DecodedServicesYamlFile> build(DecodedMapping fields) {
+    private static Optional<DecodedRegistryFile> build(DecodedMapping fields) {
         List<DecodedServiceEntry> services = new ArrayList<>();
-        fields.list(HTTP).forEach(row -> services.add(service(ServicesYamlSection.HTTP, row)));
+        fields.list(HTTP).forEach(row -> services.add(service(RegistrySection.HTTP, row)));
         fields.list(TCP).forEach(row -> {
-            DecodedServiceEntry service = service(ServicesYamlSection.TCP, row);
+            DecodedServiceEntry service = service(RegistrySection.TCP, row);
             services.add(service);
             row.value()
                     .located(RedisPrimarySchema.READ_POOL)
                     .flatMap(pool -> readPool(service, pool, fields.where().mistakes()))
                     .ifPresent(services::add);
         });
-        return Optional.of(new DecodedServicesYamlFile(fields, List.copyOf(services)));
+        return Optional.of(new DecodedRegistryFile(fields, List.copyOf(services)));
     }
 
     private static DecodedServiceEntry service(
-            ServicesYamlSection section, DictionarySchema.Row<String, DecodedValuesByKey> row) {
+            RegistrySection section, DictionarySchema.Row<String, DecodedValuesByKey> row) {
         ValueWithPosition<String> name = row.name();
         // A wildcard cannot be a name in HAProxy, a metric or a URL. So it becomes the service's host, and the service
         // is named after an example host that matches it.
@@ -164,7 +164,7 @@ public final class RegistrySchema {
         }
         return Optional.of(new DecodedServiceEntry(
                 new ValueWithPosition<>(new ServiceName(name), pool.place(), pool.path()),
-                ServicesYamlSection.TCP,
+                RegistrySection.TCP,
                 pool.value().located(RedisPrimarySchema.PORT),
                 service.keys(),
                 Optional.of(

@@ -11,7 +11,7 @@ import org.bolabaden.outrider.config.registry.SentinelSettings;
 import org.bolabaden.outrider.config.registry.load.checks.RedisCheckSchema;
 import org.bolabaden.outrider.config.registry.load.checks.TlsOptionsSchema;
 import org.bolabaden.outrider.config.registry.load.common.FilePathSchemas;
-import org.bolabaden.outrider.config.registry.load.common.RestrictedFileHostOrCommandSchema;
+import org.bolabaden.outrider.config.registry.load.common.RestrictedSchema;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.yaml.DecodedMapping;
 import org.bolabaden.outrider.config.registry.yaml.DecodedValuesByKey;
@@ -35,7 +35,7 @@ final class SentinelSchema {
     private static final Key<List<ValueWithPosition<Endpoint>>> SENTINELS = Key.required(
             "sentinels",
             new ListSchema<>(
-                    new RestrictedFileHostOrCommandSchema<>(
+                    new RestrictedSchema<>(
                                     ScalarSchemas.ENDPOINT, (limits, sentinel) -> limits.ofHost(sentinel.host()))
                             .located(),
                     1,

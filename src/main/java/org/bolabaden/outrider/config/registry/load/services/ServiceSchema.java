@@ -9,7 +9,7 @@ import org.bolabaden.outrider.config.registry.BalanceAlgorithm;
 import org.bolabaden.outrider.config.registry.CachePolicy;
 import org.bolabaden.outrider.config.registry.load.checks.CheckSchema;
 import org.bolabaden.outrider.config.registry.load.checks.DeclaredHealthCheck;
-import org.bolabaden.outrider.config.registry.load.common.RestrictedFileHostOrCommandSchema;
+import org.bolabaden.outrider.config.registry.load.common.RestrictedSchema;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.load.common.TraefikNameSchemas;
 import org.bolabaden.outrider.config.registry.load.services.BackendSchema.RawBackend;
@@ -36,7 +36,7 @@ final class ServiceSchema {
             "[A-Za-z0-9][A-Za-z0-9._-]{0," + (LONGEST_NAME - 1) + "}");
 
     private static final Schema<List<ValueWithPosition<RawBackend>>> SOME_BACKENDS = new ListSchema<>(
-            new RestrictedFileHostOrCommandSchema<>(
+            new RestrictedSchema<>(
                             BackendSchema.FORM,
                             (limits, backend) ->
                                     limits.ofHost(backend.endpoint().host()))

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.Site;
 import org.bolabaden.outrider.config.registry.load.common.FilePathSchemas;
 import org.bolabaden.outrider.config.registry.load.common.HeadersSchema;
-import org.bolabaden.outrider.config.registry.load.common.RestrictedFileHostOrCommandSchema;
+import org.bolabaden.outrider.config.registry.load.common.RestrictedSchema;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.load.common.TraefikNameSchemas;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
@@ -119,7 +119,7 @@ public final class SiteSchema {
     private static final Key<List<Path>> ERROR_PAGES = Key.optional(
             "error_pages",
             new ListSchema<>(
-                    RestrictedFileHostOrCommandSchema.file(FilePathSchemas.PLAIN_FORM),
+                    RestrictedSchema.file(FilePathSchemas.PLAIN_FORM),
                     1,
                     "a list of files, such as [503.html]"),
             "Files that replace HAProxy's error pages, named by their status, such as 503.html. HAProxy only.");
@@ -147,7 +147,7 @@ public final class SiteSchema {
             "TLS towards clients.");
     private static final Key<Path> CERTIFICATE = Key.optional(
             "certificate",
-            RestrictedFileHostOrCommandSchema.file(FilePathSchemas.PLAIN_FORM),
+            RestrictedSchema.file(FilePathSchemas.PLAIN_FORM),
             "PEM file with a certificate and its key. With it, HAProxy terminates TLS for this service.");
     public static final Key<List<String>> ACCEPT_PROXY = Key.optional(
             "accept_proxy",

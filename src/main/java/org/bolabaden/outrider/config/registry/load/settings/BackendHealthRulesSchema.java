@@ -14,7 +14,7 @@ import org.bolabaden.outrider.config.registry.yaml.DurationText;
 import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ListSchema;
-import org.bolabaden.outrider.config.registry.yaml.ScalarOrMappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.ShorthandSchema;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.support.names.Endpoint;
 
@@ -57,7 +57,7 @@ final class BackendHealthRulesSchema {
             "The highest penalty. It limits how long a flapping backend stays out.");
     private static final Key<Optional<FlapDamping>> FLAP = Key.optional(
                     "flap",
-                    new ScalarOrMappingSchema<>(
+                    new ShorthandSchema<>(
                             ScalarSchemas.<Optional<FlapDamping>>onOrOff(
                                     HealthCheckDampingSettings.DEFAULT.flap(), Optional.empty()),
                             FixedKeyMappingSchema.checked(
@@ -74,7 +74,7 @@ final class BackendHealthRulesSchema {
             "More hosts to probe for a network partition, as host:port. A refused connection counts as reachable.");
     private static final Key<Optional<IsolationGuard>> ISOLATION = Key.optional(
                     "isolation",
-                    new ScalarOrMappingSchema<>(
+                    new ShorthandSchema<>(
                             ScalarSchemas.<Optional<IsolationGuard>>onOrOff(
                                     HealthCheckDampingSettings.DEFAULT.isolation(), Optional.empty()),
                             FixedKeyMappingSchema.of(

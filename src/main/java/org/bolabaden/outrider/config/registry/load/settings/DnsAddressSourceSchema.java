@@ -14,7 +14,7 @@ import org.bolabaden.outrider.config.registry.yaml.DecodedMapping;
 import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ListSchema;
-import org.bolabaden.outrider.config.registry.yaml.ScalarOrMappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.ShorthandSchema;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
 import org.bolabaden.outrider.support.names.HostName;
@@ -48,7 +48,7 @@ final class DnsAddressSourceSchema {
             2,
             "How many echo URLs must return the same address.");
 
-    static final Schema<AddressSource> FORM = new ScalarOrMappingSchema<>(
+    static final Schema<AddressSource> FORM = new ShorthandSchema<>(
             LITERAL.map(address -> new AddressSource.Static(List.of(address))),
             FixedKeyMappingSchema.checked(
                             "a mapping such as {interface: eth0}",

@@ -91,7 +91,7 @@ final class HealthChecksSchema {
                                     PASSIVE),
                             BackendHealthRulesSchema.KEYS,
                             LoadBalancingRulesSchema.KEYS,
-                            List.of(SiteProbeSettingsSchema.KEY))
+                            List.of(FrontDoorSchema.KEY))
                     .<Key<?>>flatMap(List::stream)
                     .toList(),
             fields -> new HealthChecks(
@@ -104,7 +104,7 @@ final class HealthChecksSchema {
                     fields.value(PASSIVE),
                     BackendHealthRulesSchema.build(fields),
                     LoadBalancingRulesSchema.build(fields),
-                    fields.value(SiteProbeSettingsSchema.KEY)));
+                    fields.value(FrontDoorSchema.KEY)));
 
     private HealthChecksSchema() {}
 

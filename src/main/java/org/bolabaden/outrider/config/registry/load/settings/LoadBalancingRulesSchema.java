@@ -10,7 +10,7 @@ import org.bolabaden.outrider.config.registry.values.Percent;
 import org.bolabaden.outrider.config.registry.yaml.DecodedMapping;
 import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.Key;
-import org.bolabaden.outrider.config.registry.yaml.ScalarOrMappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.ShorthandSchema;
 
 /** Describes the keys of {@code health_checks:} that judge a pool as a whole. */
 final class LoadBalancingRulesSchema {
@@ -25,7 +25,7 @@ final class LoadBalancingRulesSchema {
             "The smallest share of its weight that a slow backend keeps.");
     private static final Key<Optional<LatencyWeights>> LATENCY_WEIGHTS = Key.optional(
                     "latency_weights",
-                    new ScalarOrMappingSchema<>(
+                    new ShorthandSchema<>(
                             ScalarSchemas.<Optional<LatencyWeights>>onOrOff(
                                     Optional.of(LatencyWeights.DEFAULT), Optional.empty()),
                             FixedKeyMappingSchema.of(

@@ -20,7 +20,7 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings.Peers;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Traefik;
 import org.bolabaden.outrider.config.registry.settings.NotificationReceiver;
-import org.bolabaden.outrider.config.registry.settings.ServicesYamlSandboxPolicy;
+import org.bolabaden.outrider.config.registry.settings.RegistryRights;
 import org.bolabaden.outrider.config.registry.settings.StatusPageSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.yaml.DecodedMapping;
@@ -76,9 +76,9 @@ public final class NodeSettingsSchema {
                     + " certificates.");
     private static final Key<StatusPageSettings> STATUS_PAGE =
             Key.optional("status_page", StatusPageSchema.FORM, "A public status page and badges. Default: none.");
-    private static final Key<ServicesYamlSandboxPolicy> REGISTRY_MAY = Key.optional(
+    private static final Key<RegistryRights> REGISTRY_MAY = Key.optional(
             "registry_may",
-            ServicesYamlSandboxPolicySchema.FORM,
+            RegistryRightsSchema.FORM,
             "What services.yaml may do on this node besides naming services. Whatever is not listed is forbidden."
                     + " Default: everything.");
 

@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.settings.HaproxySchema;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.config.registry.settings.ServicesYamlSyncSettings;
+import org.bolabaden.outrider.config.registry.settings.DistributionSettings;
 import org.bolabaden.outrider.config.registry.values.LoopbackHostMatcher;
 import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.secret.PathWritableByOtherUsers;
@@ -35,12 +35,12 @@ public final class InsecureAccessWarnings {
      * Returns the warnings that follow from the configuration alone: who can reach this node's API, and what a
      * distributed registry may do.
      */
-    public static List<String> of(NodeSettings settings, Registry registry, ServicesYamlSyncSettings distribution) {
+    public static List<String> of(NodeSettings settings, Registry registry, DistributionSettings distribution) {
         InsecureAccessWarnings advice = new InsecureAccessWarnings(settings);
         advice.checkApi();
         advice.checkPeers(registry);
         advice.checkForwardedHeaders();
-        if (distribution.method() != ServicesYamlSyncSettings.Method.NONE
+        if (distribution.method() != DistributionSettings.Method.NONE
                 && settings.registryMay().isEmpty()) {
             advice.warn(
                     "registry_may",
@@ -49,7 +49,7 @@ public final class InsecureAccessWarnings {
                             + ") may run commands and read files on this node; expected 'registry_may: nothing' in watcher.yaml,"
                             + " or only the permissions that services.yaml needs");
         }
-        if (distribution.method() == ServicesYamlSyncSettings.Method.PEERS
+        if (distribution.method() == DistributionSettings.Method.PEERS
                 && settings.peers().tokenFile().isEmpty()) {
             advice.warn(
                     "peers.token_file",

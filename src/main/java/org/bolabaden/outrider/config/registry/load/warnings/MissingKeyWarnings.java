@@ -8,7 +8,7 @@ import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.NodeLookup;
 import org.bolabaden.outrider.config.registry.PeerList;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.config.registry.values.LoopbackHostMatcher;
@@ -91,7 +91,7 @@ public final class MissingKeyWarnings {
         boolean byTraefik = settings.templates().stream().anyMatch(one -> ProxyKind.of(one) == ProxyKind.TRAEFIK)
                 && settings.templates().stream().noneMatch(one -> one.kind().equals("builtin:haproxy-http"));
         boolean sites = registry.services().values().stream()
-                .anyMatch(service -> service.section() == ServicesYamlSection.HTTP);
+                .anyMatch(service -> service.section() == RegistrySection.HTTP);
         if (!byTraefik || !sites || settings.traefik().metrics().isPresent()) {
             return Optional.empty();
         }

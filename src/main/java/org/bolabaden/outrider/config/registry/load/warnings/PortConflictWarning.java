@@ -2,7 +2,7 @@ package org.bolabaden.outrider.config.registry.load.warnings;
 
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.config.registry.RegistrySection;
 
 /**
  * The warning that a local backend has the port that HAProxy would bind, and what this node loses by that. {@code lint}
@@ -16,7 +16,7 @@ public final class PortConflictWarning {
         return service.ownBinds().stream()
                 .findFirst()
                 .map(
-                        backend -> service.section() == ServicesYamlSection.TCP
+                        backend -> service.section() == RegistrySection.TCP
                                 ? "port " + service.port().orElseThrow() + " is used by the local server "
                                         + backend.endpoint()
                                         + ", so this node has no failover: its clients can reach only that server"

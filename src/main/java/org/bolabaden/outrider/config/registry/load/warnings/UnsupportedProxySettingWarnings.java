@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.Site;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 
@@ -25,7 +25,7 @@ final class UnsupportedProxySettingWarnings {
         for (Service service : services) {
             BiConsumer<String, String> of =
                     (key, what) -> say.accept(service.section().key() + "." + service.name() + key, what);
-            boolean http = service.section() == ServicesYamlSection.HTTP;
+            boolean http = service.section() == RegistrySection.HTTP;
             if (http && inputs.contains("builtin:haproxy-http")) {
                 ofHaproxy(service.site(), of);
             }

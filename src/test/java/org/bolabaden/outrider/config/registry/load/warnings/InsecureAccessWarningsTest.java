@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.load.ConfigurationFiles;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.config.registry.settings.ServicesYamlSyncSettings;
+import org.bolabaden.outrider.config.registry.settings.DistributionSettings;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.support.secret.PathWritableByOtherUsers;
 import org.junit.jupiter.api.Test;
@@ -24,8 +24,8 @@ class InsecureAccessWarningsTest {
         ConfigurationFiles files = new ConfigurationFiles(directory)
                 .with("watcher.yaml", "node: node1", "discovery: {}", "api: {listen: '10.8.0.1:1', token_file: t}")
                 .with("services.yaml", "version: 1", "nodes: {node1: {}, node2: {}}");
-        ServicesYamlSyncSettings none =
-                new ServicesYamlSyncSettings(ServicesYamlSyncSettings.Method.NONE, Optional.empty());
+        DistributionSettings none =
+                new DistributionSettings(DistributionSettings.Method.NONE, Optional.empty());
 
         assertThat(InsecureAccessWarnings.of(files.read().settings(), files.registry(), none))
                 .singleElement()
@@ -56,8 +56,8 @@ class InsecureAccessWarningsTest {
         if (watcher.startsWith("{")) {
             files.with("watcher.yaml", watcher.replaceFirst("\\{", "{node: node1, "));
         }
-        ServicesYamlSyncSettings distribution = new ServicesYamlSyncSettings(
-                ServicesYamlSyncSettings.Method.valueOf(method.toUpperCase(java.util.Locale.ROOT)), Optional.empty());
+        DistributionSettings distribution = new DistributionSettings(
+                DistributionSettings.Method.valueOf(method.toUpperCase(java.util.Locale.ROOT)), Optional.empty());
 
         List<String> lines = InsecureAccessWarnings.of(files.read().settings(), files.registry(), distribution);
 

@@ -1,0 +1,88 @@
+package org.bolabaden.outrider.apply.haproxy.sync;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.RegistrySection;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
+import org.bolabaden.outrider.plan.ServicePlan;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
+
+/**
+ * Says which services Outrider steers in a haproxy.cfg that the user wrote, and which it cannot steer. Pure.
+ *
+ * @param backends HAProxy's backend of each steered service, by the service's name
+ * @param unsteered the services that have no backend in HAProxy, and that no template gives to a proxy
+ */
+public record ManagedServices(Map<String, String> backends, List<Service> unsteered) {
+    /** The result if there is no HAProxy, or it does not answer. */
+    public static final ManagedServices NONE = new ManagedServices(Map.of(), List.of());
+
+    /**
+     * Finds the steered services.
+     *
+     * @param unrendered the sections whose services reach no proxy by a template
+     */
+    public static ManagedServices of(ReconcileSnapshot compared, Set<RegistrySection> unrendered) {
+        Set<ServiceName> handWritten = compared.handWritten()
+                .map(pool -> pool.servers().getFirst().backend().service())
+                .collect(Collectors.toSet());
+        Map<String, String> backends = new LinkedHashMap<>();
+        List<Service> unsteered = new ArrayList<>();
+        compared.plan().services().forEach((name, planned) -> {
+            String backend = compared.mapping().backends().get(name);
+            Service service = planned.service();
+            boolean bySocketAlone =
+                    unrendered.contains(service.section()) && service.route().isEmpty();
+            if (backend != null && (bySocketAlone || handWritten.contains(name))) {
+                backends.put(name.value(), backend);
+            } else if (backend == null && bySocketAlone && !service.isFollowed() && isChecked(planned)) {
+                unsteered.add(service);
+            }
+        });
+        return new ManagedServices(backends, unsteered);
+    }
+
+    /** Before its first check a backend has no address by which its server could be found. */
+    private static boolean isChecked(ServicePlan service) {
+        return service.servers().stream().noneMatch(server -> server.is(Order.AWAIT_CHECK));
+    }
+
+    /** Returns the sections whose services none of these templates can give to a proxy. */
+    public static Set<RegistrySection> unrendered(List<NodeSettings.Template> templates) {
+        if (templates.isEmpty()) {
+            return Set.of(RegistrySection.HTTP, RegistrySection.TCP);
+        }
+        return templates.stream().allMatch(one -> one.input().equals("builtin:traefik-http"))
+                ? Set.of(RegistrySection.TCP)
+                : Set.of();
+    }
+
+    /** Returns what to write so that Outrider finds the service's backend. */
+    public static String remedy(ServiceName service) {
+        return "Name its backend '" + service
+                + "' in haproxy.cfg, or give the service that backend's name in services.yaml.";
+    }
+
+    public Stream<Cause> causes(Instant now) {
+        return unsteered.stream()
+                .map(Service::name)
+                .map(name -> Cause.ofService(
+                        CauseKind.NOT_STEERED,
+                        name.value(),
+                        name + " is not managed in HAProxy",
+                        "No backend of HAProxy has its name, and its addresses do not match exactly one backend."
+                                + " Outrider's checks, weights and drains have no effect on its traffic.",
+                        remedy(name),
+                        now));
+    }
+}

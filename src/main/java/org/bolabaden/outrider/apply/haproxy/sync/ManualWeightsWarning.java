@@ -1,0 +1,64 @@
+package org.bolabaden.outrider.apply.haproxy.sync;
+
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
+import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
+import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
+import org.bolabaden.outrider.config.registry.values.Weight;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.cause.Condition;
+
+/** Names the weights in a hand-written backend that are neither the file's nor Outrider's. Pure. */
+final class ManualWeightsWarning {
+    private static final int MAX_LINES = 10;
+
+    private ManualWeightsWarning() {}
+
+    static Optional<Cause> note(DesiredState.Pool pool, ReconcileSnapshot compared, Instant now) {
+        Map<ServerRef, Weight> wanted = new LinkedHashMap<>();
+        pool.servers().forEach(server -> wanted.put(server.ref(), server.weight()));
+        wanted.putAll(pool.unlisted());
+        List<ServerState> others = wanted.keySet().stream()
+                .flatMap(ref -> compared.actual().server(ref).stream())
+                .filter(server -> !server.agentConfigured()
+                        && !server.fromSrvRecord()
+                        && server.weight() != server.initialWeight()
+                        && !new Weight(server.weight()).equals(wanted.get(server.ref())))
+                .toList();
+        if (others.isEmpty()) {
+            return Optional.empty();
+        }
+        ServerRef first = others.getFirst().ref();
+        String service = pool.servers().getFirst().backend().service().value();
+        return Optional.of(new Cause(
+                CauseKind.HAPROXY_DIFFERS,
+                service + " weights",
+                Condition.WELL,
+                "the weights of " + first.backend() + " differ from haproxy.cfg",
+                others.stream()
+                                .anyMatch(server -> server.weight() > 0
+                                        && !compared.actual().backup(server.ref()))
+                        ? "Outrider has paused adjusting this backend's weights"
+                        : "",
+                others.stream()
+                        .limit(MAX_LINES)
+                        .map(ManualWeightsWarning::line)
+                        .collect(Collectors.joining("\n")),
+                "To go back to the file's weight, send 'set weight " + first + " "
+                        + others.getFirst().initialWeight() + "' to HAProxy's socket.",
+                now,
+                Cause.About.ofService(service),
+                List.of()));
+    }
+
+    private static String line(ServerState server) {
+        return server.ref() + " has the weight " + server.weight() + " at run time, but " + server.initialWeight()
+                + " in haproxy.cfg.";
+    }
+}

@@ -1,0 +1,275 @@
+package org.bolabaden.outrider.apply.proxyfiles;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.config.registry.settings.CertificatePaths;
+import org.bolabaden.outrider.fleet.traefik.OutriderOwnedRouterFile;
+import org.bolabaden.outrider.fleet.traefik.OutriderOwnedRouters;
+import org.bolabaden.outrider.fleet.traefik.PlannedProxyFiles;
+import org.bolabaden.outrider.fleet.traefik.RouterWriter;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.cause.DiagnosticsProvider;
+import org.bolabaden.outrider.support.files.AtomicFile;
+import org.bolabaden.outrider.support.files.FileErrorMessages;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.observe.MemoizedResult;
+import org.bolabaden.outrider.support.observe.PeriodicWorker;
+
+/**
+ * The one writer of the files that lie beside the rendered ones. It has a thread of its own, so that no passed name waits for
+ * HAProxy's reload.
+ *
+ * <p>The plan's files are level-triggered: they are compared with each new plan, and every few seconds. The other files are handed over
+ * by the stage that knows them, which waits for the result. They come by no plan, because the router to Traefik's API is needed before
+ * there is one, and no key may enter one.
+ */
+public final class ProxyFileWriter implements Stage, DiagnosticsProvider, RouterWriter {
+
+    private static final Duration COMPARING = Duration.ofSeconds(5);
+    private static final Duration AFTER_FAULT = Duration.ofSeconds(1);
+    private static final Duration LONGEST_TURN = Duration.ofMinutes(5);
+
+    private final PeriodicWorker worker;
+    private final Queue<FutureTask<Boolean>> handed = new ConcurrentLinkedQueue<>();
+    private final MemoizedResult<Map<OutriderOwnedRouterFile, Optional<String>>> printed = new MemoizedResult<>();
+
+    private volatile Optional<String> routersFault = Optional.empty();
+    private volatile Optional<String> authoritiesFault = Optional.empty();
+    private volatile Optional<String> drainFault = Optional.empty();
+    private volatile boolean closed;
+
+    // The next three fields are guarded by this object's lock.
+    private Wanted wanted = new Wanted(0, PlannedProxyFiles.NONE);
+    private PlannedProxyFiles written = PlannedProxyFiles.NONE;
+    private long writtenPlan;
+
+    private record Wanted(long plan, PlannedProxyFiles files) {}
+
+    private interface Writing {
+        void write() throws IOException;
+    }
+
+    /** Creates the writer; {@link #start()} begins the work. */
+    public ProxyFileWriter(EventSink events) {
+        // Report only the exception's class and location, because a message could quote a key.
+        this.worker = new PeriodicWorker(
+                "proxy-files",
+                LONGEST_TURN,
+                AFTER_FAULT,
+                AFTER_FAULT,
+                this::turn,
+                bug -> events.emit(Event.error("outputs_fault")
+                        .reason(bug.getClass().getName() + " at "
+                                + Stream.of(bug.getStackTrace())
+                                        .findFirst()
+                                        .map(Object::toString)
+                                        .orElse("an unknown place"))));
+    }
+
+    /** Takes the files of a new plan. Never blocks. */
+    public synchronized void follow(long plan, PlannedProxyFiles files) {
+        boolean same = Objects.equals(files, wanted.files()) && Objects.equals(files, written);
+        wanted = new Wanted(plan, files);
+        if (same) {
+            writtenPlan = plan;
+            notifyAll();
+        } else {
+            worker.wake();
+        }
+    }
+
+    /**
+     * Waits until the files of that plan are written, or known not to be. The rendered file of a plan must come after them: its wildcard
+     * could serve a host that is passed through, a resolver orders for its hosts at once, and HAProxy refuses it without the authorities.
+     */
+    public synchronized void await(long plan) throws InterruptedException {
+        while (writtenPlan < plan && !closed) {
+            wait();
+        }
+    }
+
+    private Duration turn() {
+        for (FutureTask<Boolean> task = handed.poll(); task != null; task = handed.poll()) {
+            task.run();
+        }
+        Wanted now = wanted();
+        try {
+            routersFault = writeRouters(now.files());
+            authoritiesFault = now.files().authorities().flatMap(copy -> faultOf(() -> write(copy)));
+            drainFault = now.files().drain().flatMap(flag -> faultOf(() -> write(flag)));
+        } finally {
+            written(now);
+        }
+        return routersFault.isPresent() || authoritiesFault.isPresent() || drainFault.isPresent()
+                ? AFTER_FAULT
+                : COMPARING;
+    }
+
+    private synchronized Wanted wanted() {
+        return wanted;
+    }
+
+    private synchronized void written(Wanted done) {
+        written = done.files();
+        writtenPlan = Math.max(writtenPlan, done.plan());
+        notifyAll();
+    }
+
+    /** Writes every file that can be written, and returns the first fault. */
+    private Optional<String> writeRouters(PlannedProxyFiles files) {
+        List<String> faults = new ArrayList<>();
+        printed.of(List.of(files.routers()), files::texts)
+                .forEach((file, text) -> faultOf(() -> write(files.rendered(), file, text))
+                        .ifPresent(why -> faults.add(file.fileName() + ": " + why)));
+        return faults.stream().findFirst();
+    }
+
+    private static void write(List<Path> rendered, OutriderOwnedRouterFile file, Optional<String> text)
+            throws IOException {
+        for (Path beside : rendered) {
+            if (text.isPresent()) {
+                TraefikRouterFileWriter.keep(beside, file, text.get());
+            } else {
+                TraefikRouterFileWriter.remove(beside, file);
+            }
+        }
+    }
+
+    private static void write(PlannedProxyFiles.Authorities copy) throws IOException {
+        byte[] content = copy.pem().getBytes(StandardCharsets.US_ASCII);
+        if (!Files.exists(copy.file()) || !Arrays.equals(Files.readAllBytes(copy.file()), content)) {
+            try (AtomicFile.Pending pending = AtomicFile.prepare(copy.file(), content)) {
+                pending.commit();
+            }
+        }
+    }
+
+    /** The file holds a 1, because keepalived multiplies its content by a weight. */
+    private static void write(PlannedProxyFiles.DrainFlag flag) throws IOException {
+        if (flag.drained() == Files.exists(flag.file())) {
+            return;
+        }
+        if (flag.drained()) {
+            AtomicFile.keep(flag.file(), "1\n".getBytes(StandardCharsets.US_ASCII));
+        } else {
+            Files.deleteIfExists(flag.file());
+        }
+    }
+
+    private static Optional<String> faultOf(Writing writing) {
+        try {
+            writing.write();
+            return Optional.empty();
+        } catch (IOException failed) {
+            return Optional.of(FileErrorMessages.words(failed));
+        }
+    }
+
+    @Override
+    public void keep(List<Path> rendered, OutriderOwnedRouters routers) throws IOException {
+        hand(() -> write(rendered, routers.file(), Optional.of(routers.text())));
+    }
+
+    @Override
+    public void remove(List<Path> rendered, OutriderOwnedRouterFile file) throws IOException {
+        hand(() -> write(rendered, file, Optional.empty()));
+    }
+
+    /**
+     * Gives Traefik these certificates, or removes their file if there are none.
+     *
+     * @param port Traefik's HTTPS port, whose listener shows which user Traefik runs as
+     */
+    public void keepForTraefik(Path rendered, List<ProxyCertificate> certificates, int port) throws IOException {
+        hand(() -> TraefikCertificateFile.write(rendered, certificates, port));
+    }
+
+    /** Removes Traefik's file of certificates. */
+    public void removeForTraefik(Path rendered) throws IOException {
+        hand(() -> Files.deleteIfExists(CertificatePaths.traefikFileBeside(rendered)));
+    }
+
+    /** Makes HAProxy's directory of certificates hold exactly these. */
+    public void keepForHaproxy(Path directory, List<ProxyCertificate> certificates) throws IOException {
+        hand(() -> HaproxyCertificateDirectory.write(directory, certificates));
+    }
+
+    /** Has this writer's thread write, and waits for it. */
+    private void hand(Writing writing) throws IOException {
+        FutureTask<Boolean> task = new FutureTask<>(() -> {
+            writing.write();
+            return true;
+        });
+        handed.add(task);
+        if (closed) {
+            task.cancel(false);
+        }
+        worker.wake();
+        try {
+            task.get();
+        } catch (ExecutionException failed) {
+            if (failed.getCause() instanceof IOException unwritten) {
+                throw unwritten;
+            }
+            throw new IllegalStateException(failed);
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+            throw new IOException("Outrider is stopping", stopping);
+        } catch (CancellationException stopped) {
+            throw new IOException("Outrider is stopping", stopped);
+        }
+    }
+
+    /** Returns why HAProxy's copy of {@code discovery.ca_file} cannot be written. */
+    public Optional<String> authoritiesFault() {
+        return authoritiesFault;
+    }
+
+    @Override
+    public List<Cause> causes(Instant now) {
+        return routersFault.stream()
+                .map(why -> Cause.ofConfiguration(
+                        CauseKind.ROUTERS,
+                        "",
+                        "Outrider cannot update its Traefik routers for node-to-node checks, ACME"
+                                + " challenges and TLS passthrough",
+                        why,
+                        "Let Outrider write into Traefik's directory.",
+                        now))
+                .toList();
+    }
+
+    @Override
+    public List<PeriodicWorker> workers() {
+        return List.of(worker);
+    }
+
+    @Override
+    public void close() {
+        synchronized (this) {
+            closed = true;
+            notifyAll();
+        }
+        worker.close();
+        handed.forEach(task -> task.cancel(false));
+    }
+}

@@ -1,0 +1,42 @@
+package org.bolabaden.outrider.apply.render;
+
+import java.time.Instant;
+import java.util.Optional;
+import org.bolabaden.outrider.apply.render.text.ErrorText;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
+import org.bolabaden.outrider.support.observe.LowerCaseEnum;
+
+/**
+ * The status of an output.
+ *
+ * @param reason one line with the cause of the state and the remedy; empty if none is needed
+ * @param since when this state began
+ */
+public record OutputStatus(Template template, State state, Optional<String> reason, Instant since) {
+    /** Returns true if the output has failed because the disk or the directory refused the file. */
+    public boolean isUnwritable() {
+        return state == State.FAILED
+                && reason.filter(why -> why.contains(ErrorText.NOT_WRITTEN)).isPresent();
+    }
+
+    /** The state of an output, as the operator sees it. */
+    public enum State implements LowerCaseEnum {
+        /** The file is as rendered, and its proxy has it, or will have it when it starts. */
+        LIVE,
+        /**
+         * The file is as rendered, but its proxy runs with an older one, or without it, until the operator reloads it.
+         */
+        PENDING,
+        /** The user's validate command is still checking the rendered text; the old file stays until it ends. */
+        CHECKING,
+        /**
+         * The file is left alone: a user edited it, or it was there before Outrider and has definitions that the
+         * rendering lacks.
+         */
+        HELD,
+        /** The template failed or a check refused the rendered text, so the old file stays. */
+        REJECTED,
+        /** The file could not be written, or its proxy refused it and the old one was put back. */
+        FAILED
+    }
+}

@@ -1,0 +1,314 @@
+package org.bolabaden.outrider.apply.render;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.LongConsumer;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.render.model.BasicAuthFile;
+import org.bolabaden.outrider.apply.render.model.RouterPlanner;
+import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.settings.ProxyKind;
+import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.plan.ServerPlan;
+import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
+import org.bolabaden.outrider.plan.ServicePlan;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.DiagnosticsProvider;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.observe.FaultTracker;
+import org.bolabaden.outrider.support.observe.ObservableValue;
+import org.bolabaden.outrider.support.observe.PeriodicWorker;
+import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the proxies' files in line with the latest plan, from one thread of its own, which may wait for disks, commands
+ * and reloads. Level-triggered: only the latest plan counts, and files are compared every few seconds even when nothing
+ * changed. {@link RenderSchedule} decides when.
+ */
+public final class OutputUpdateLoop implements Stage, DiagnosticsProvider {
+    // After this long, an update of the files counts as stuck. Each of the user's commands may take half a minute, and
+    // so may confirming a reload.
+    private static final Duration LONGEST_ROUND = Duration.ofMinutes(5);
+    private static final Duration FOR_THE_ROUND = Duration.ofSeconds(3);
+    private static final Duration WITHOUT_COMMANDS = Duration.ofSeconds(1);
+
+    private final OutputUpdater outputs;
+    private final EventSink events;
+    private final Preceding preceding;
+    private final LongConsumer delivered;
+    private final RouterPlanner traefik;
+    private final PeriodicWorker worker;
+    private final Object lock = new Object();
+    private final ObservableValue<List<OutputStatus>> statuses = new ObservableValue<>(List.of());
+    private volatile List<Cause> catchAlls = List.of();
+
+    // Only the stage's thread uses these fields.
+    private final TemplateModelBuilder.Kept models = new TemplateModelBuilder.Kept();
+    private final FaultTracker<String> loginFaults = new FaultTracker<>();
+
+    // The fields below are guarded by the lock.
+    private @Nullable Wanted wanted;
+    private RenderSchedule pace =
+            new RenderSchedule(System.nanoTime(), RenderSchedule.NEVER, RenderSchedule.NEVER, false, true);
+    private boolean forced;
+    private List<CompletableFuture<List<OutputStatus>>> waiting = new ArrayList<>();
+
+    /**
+     * The inputs from which the files are rendered.
+     *
+     * @param registryVersion the version of the registry that the plan is for
+     * @param undecided whether a backend waits for its first check
+     * @param awaitsNodes true if the routes of some other node are not known yet
+     */
+    public record Wanted(
+            NodeSettings settings, String registryVersion, Plan plan, boolean undecided, boolean awaitsNodes) {
+        public boolean sameConfiguration(@Nullable Wanted other) {
+            return other != null && settings.equals(other.settings) && registryVersion.equals(other.registryVersion);
+        }
+
+        List<Service> services() {
+            return plan.services().values().stream().map(ServicePlan::service).toList();
+        }
+
+        /** Returns false if a twin has come or gone. Only Traefik's file can take its visitors elsewhere. */
+        boolean sameTwins(@Nullable Wanted other) {
+            return other != null && absentTwins().equals(other.absentTwins());
+        }
+
+        /** Returns true if this node's own twin has just become absent. Its visitors fail until Traefik has the new file. */
+        boolean losesOwnTwin(@Nullable Wanted before) {
+            return before != null
+                    && !Set.copyOf(before.absentTwins())
+                            .containsAll(absentTwins().stream()
+                                    .filter(Backend::local)
+                                    .toList());
+        }
+
+        private List<Backend> absentTwins() {
+            return plan.services().values().stream()
+                    .filter(service -> service.service().route().isPresent()
+                            && service.servers().size() > 1)
+                    .flatMap(service -> service.servers().stream())
+                    .filter(server -> server.is(Order.OMIT))
+                    .map(ServerPlan::backend)
+                    .toList();
+        }
+
+        public boolean samePrimaries(@Nullable Wanted other) {
+            return other != null && plan.primaries().equals(other.plan.primaries());
+        }
+    }
+
+    /** The writer of the files that must be in place before a plan's rendered files. */
+    public interface Preceding {
+
+        /** Waits until the files of that plan are written, or known not to be. */
+        void await(long plan) throws InterruptedException;
+    }
+
+    private record Round(Wanted wanted, boolean forced, List<CompletableFuture<List<OutputStatus>>> waiting) {
+        OutputUpdater.Mode mode() {
+            return forced
+                    ? OutputUpdater.Mode.FORCE
+                    : waiting.isEmpty() ? OutputUpdater.Mode.NORMAL : OutputUpdater.Mode.ASKED;
+        }
+    }
+
+    /**
+     * Creates the stage; {@link #start()} begins the work.
+     *
+     * @param delivered is called with a plan's number, on the stage's thread, once its files are live or known not to
+     *     be
+     * @param traefik the Traefik on this node, which also has routers from other sources
+     */
+    public OutputUpdateLoop(
+            OutputUpdater outputs,
+            EventSink events,
+            Preceding preceding,
+            LongConsumer delivered,
+            RouterPlanner traefik) {
+        this.preceding = preceding;
+        this.traefik = traefik;
+        this.outputs = outputs;
+        this.events = events;
+        this.delivered = delivered;
+        this.worker =
+                new PeriodicWorker("outputs", LONGEST_ROUND, Duration.ZERO, FOR_THE_ROUND, this::turn, this::onFault);
+    }
+
+    @Override
+    public void start() {
+        worker.start();
+    }
+
+    /** Sets the inputs for the next rendering. Never blocks. */
+    public void submit(Wanted next) {
+        locked(() -> {
+            long now = System.nanoTime();
+            boolean configured =
+                    !next.sameConfiguration(wanted) || !next.samePrimaries(wanted) || !next.sameTwins(wanted);
+            pace = pace.wanted(configured, next.undecided(), now)
+                    .awaiting(next.awaitsNodes())
+                    .among(next.plan().services().size());
+            if (next.losesOwnTwin(wanted)) {
+                pace = pace.urgent(now);
+            }
+            wanted = next;
+        });
+    }
+
+    /**
+     * Asks for the files to be rendered at once, after a change that no plan shows, such as an edited template. Never
+     * blocks.
+     */
+    public void look() {
+        locked(() -> pace = pace.at(System.nanoTime()));
+    }
+
+    /**
+     * Brings the rendered files up to date at once, and returns their statuses.
+     *
+     * @param force true to overwrite files that a user has edited
+     */
+    public CompletionStage<List<OutputStatus>> now(boolean force) {
+        CompletableFuture<List<OutputStatus>> done = new CompletableFuture<>();
+        locked(() -> {
+            forced |= force;
+            waiting.add(done);
+            pace = pace.at(System.nanoTime());
+        });
+        return done;
+    }
+
+    @Override
+    public Stream<ThreadHeartbeat> heartbeats() {
+        return Stream.of(worker.heartbeat());
+    }
+
+    /** The user's own templates, and what they include. */
+    public Stream<Path> templates(NodeSettings settings) {
+        return settings.templates().stream()
+                .map(NodeSettings.Template::input)
+                .filter(input -> !input.startsWith(NodeSettings.Template.BUILTIN))
+                .flatMap(input -> Stream.concat(Stream.of(Path.of(input)), outputs.included(input).stream()));
+    }
+
+    /** Returns the status of each output. */
+    public List<OutputStatus> statuses() {
+        return statuses.get().stream().map(this::noted).toList();
+    }
+
+    /**
+     * Adds the notes for the operator about Outrider's routers to the status of the built-in Traefik file. That file
+     * may be in effect and still lack routers that the user expects.
+     */
+    private OutputStatus noted(OutputStatus status) {
+        List<String> notes = traefik.notes();
+        boolean builtin = status.template().isBuiltinOrCopy();
+        return notes.isEmpty()
+                        || !builtin
+                        || ProxyKind.of(status.template()) != ProxyKind.TRAEFIK
+                        || status.state() != OutputStatus.State.LIVE
+                ? status
+                : new OutputStatus(
+                        status.template(), status.state(), Optional.of(String.join("; ", notes)), status.since());
+    }
+
+    private void locked(Runnable change) {
+        synchronized (lock) {
+            change.run();
+        }
+        worker.wake();
+    }
+
+    private Duration turn() throws InterruptedException {
+        Round round;
+        synchronized (lock) {
+            long left = pace.due() - System.nanoTime();
+            if (wanted == null || left > 0) {
+                return wanted == null ? RenderSchedule.COMPARING : Duration.ofNanos(left);
+            }
+            round = new Round(wanted, forced, waiting);
+            forced = false;
+            waiting = new ArrayList<>();
+            pace = pace.ran(System.nanoTime());
+        }
+        preceding.await(round.wanted().plan().sequence());
+        render(round);
+        return Duration.ZERO;
+    }
+
+    private void reportLoginFaults(Wanted now) {
+        List<String> faults = BasicAuthFile.faultsOf(now.services(), now.settings());
+        loginFaults
+                .update(faults)
+                .begun()
+                .forEach(fault -> events.emit(Event.warn("login_unusable").reason(fault)));
+    }
+
+    private void render(Round round) {
+        try {
+            reportLoginFaults(round.wanted());
+            statuses.set(outputs.apply(
+                    round.wanted().settings().templates(),
+                    TemplateModelBuilder.of(
+                            round.wanted().settings(),
+                            round.wanted().registryVersion(),
+                            round.wanted().plan(),
+                            traefik,
+                            models),
+                    round.mode()));
+            if (outputs.isUnfinished()) {
+                locked(() -> pace = pace.wanted(false, pace.undecided(), System.nanoTime()));
+            }
+            if (statuses.get().stream().noneMatch(status -> status.state() == OutputStatus.State.CHECKING)) {
+                delivered.accept(round.wanted().plan().sequence());
+            }
+            catchAlls =
+                    traefik.catchAlls(round.wanted().settings(), round.wanted().services());
+            round.waiting().forEach(done -> done.complete(statuses.get()));
+        } catch (RuntimeException | Error fault) {
+            round.waiting().forEach(done -> done.completeExceptionally(fault));
+            throw fault;
+        }
+    }
+
+    /**
+     * Reports a bug that broke off an update of the rendered files. The files already written stay, and the next update
+     * runs as usual.
+     */
+    private void onFault(Throwable fault) {
+        String at = outputs.inProgress().map(output -> output + ": ").orElse("");
+        events.emit(Event.error("outputs_fault").reason(at + fault));
+    }
+
+    /**
+     * Stops updating the rendered files, and waits briefly for an update in progress. After that the user's commands
+     * are killed, and an unfinished reload is not recorded as done. The files stay as they are.
+     */
+    @Override
+    public void close() {
+        worker.stop(FOR_THE_ROUND);
+        outputs.close();
+        // The thread is never interrupted, because it could then not put back a file that a proxy refuses.
+        worker.stop(WITHOUT_COMMANDS);
+    }
+
+    @Override
+    public List<Cause> causes(Instant now) {
+        return Stream.concat(outputs.causes(now).stream(), catchAlls.stream()).toList();
+    }
+}

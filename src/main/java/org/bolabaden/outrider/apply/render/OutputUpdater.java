@@ -1,0 +1,369 @@
+package org.bolabaden.outrider.apply.render;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.render.check.OutputCheck;
+import org.bolabaden.outrider.apply.render.check.ValidateCommand;
+import org.bolabaden.outrider.apply.render.engine.Renderer;
+import org.bolabaden.outrider.apply.render.engine.TemplateException;
+import org.bolabaden.outrider.apply.render.model.TemplateModel;
+import org.bolabaden.outrider.apply.render.store.OutputText;
+import org.bolabaden.outrider.apply.render.store.OutputState;
+import org.bolabaden.outrider.apply.render.store.OutputStateStore;
+import org.bolabaden.outrider.apply.render.text.ErrorText;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
+import org.bolabaden.outrider.config.registry.settings.ProxyKind;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.DiagnosticsProvider;
+import org.bolabaden.outrider.support.files.FileContent;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.process.ProcessRunner;
+
+/**
+ * Updates the proxies' files as one transaction: each is rendered, compared, checked, written whole and loaded by its
+ * proxy, or left as it was with an event that says why. One such update of all files is called a round. Each round
+ * compares anew, and writes nothing if all is as it should be.
+ *
+ * <p>A round blocks while the proxies' checks and reloads run, and for a moment while the user's validate commands do.
+ * An output whose command takes longer is left to the round after the command's end. Only one round runs at a time. Its
+ * thread must not be interrupted, because it could then not put back a file that a proxy refuses.
+ */
+public final class OutputUpdater implements AutoCloseable {
+    private static final Duration COMMAND_LIMIT = Duration.ofSeconds(30);
+    private static final String RENDERING = "rendering ";
+
+    private final Renderer renderer;
+    private final OutputStateStore store;
+    private final InstantSource clock;
+    private final OutputRetryBackoff retries = new OutputRetryBackoff();
+    private final OutputStatusReporter reports;
+    private final OutputValidator checking;
+    private final List<DiagnosticsProvider> causeSources;
+    private volatile List<Template> current = List.of();
+    private final UserConfigSectionsMerger completing;
+    private final RenderDryRun previewing;
+    private final ProcessRunner commands;
+    private final ParallelValidateCommandRunner validations;
+    private final OutputWriter writing;
+    private final OutputCommitter committing;
+    private final ProxyReloadCoordinator reloading;
+    private final RenderCache renderings;
+    private final WorldReadableSecretsReporter exposed;
+    private final SocketlessHaproxyReloadPolicy steering;
+
+    /** How an update treats rendered files that a user has edited. */
+    public enum Mode {
+        /** Edited files are left alone and reported. */
+        NORMAL,
+        /** The same at an operator's request: no change waits for the pause between two reloads. */
+        ASKED,
+        /**
+         * Edited files are overwritten, and their content is kept in the history. Recent failures are tried again at
+         * once.
+         */
+        FORCE
+    }
+
+    /**
+     * Creates the outputs with the system's clock and the usual time limit.
+     *
+     * @param checks the check for each proxy; an output without one is checked by the user's command alone
+     * @param reloads the reload for each proxy; a proxy without one is reloaded by the user's command
+     * @param commands runs the user's commands, and is closed with the outputs
+     * @param lateVerdict asks for another round; it is run, on any thread, at the end of a validate command that outlasted its round
+     */
+    public OutputUpdater(
+            Renderer renderer,
+            OutputStateStore store,
+            Map<ProxyKind, OutputCheck> checks,
+            Map<ProxyKind, ReloadStrategy> reloads,
+            ProcessRunner commands,
+            Runnable lateVerdict,
+            EventSink events,
+            RenderMetrics metrics) {
+        this(
+                renderer,
+                store,
+                checks,
+                reloads,
+                commands,
+                lateVerdict,
+                events,
+                metrics,
+                InstantSource.system(),
+                COMMAND_LIMIT);
+    }
+
+    /**
+     * Creates the outputs with the given clock and time limit.
+     *
+     * @param limit the time after which the user's commands are killed
+     */
+    OutputUpdater(
+            Renderer renderer,
+            OutputStateStore store,
+            Map<ProxyKind, OutputCheck> checks,
+            Map<ProxyKind, ReloadStrategy> reloads,
+            ProcessRunner commands,
+            Runnable lateVerdict,
+            EventSink events,
+            RenderMetrics metrics,
+            InstantSource clock,
+            Duration limit) {
+        this.renderer = renderer;
+        this.renderings = new RenderCache(renderer);
+        this.steering = new SocketlessHaproxyReloadPolicy(clock);
+        this.store = store;
+        this.clock = clock;
+        this.reports = new OutputStatusReporter(events, metrics);
+        this.exposed = new WorldReadableSecretsReporter(events);
+        this.commands = commands;
+        this.checking = new OutputValidator(checks);
+        this.causeSources = checks.values().stream()
+                .flatMap(check -> check instanceof DiagnosticsProvider source ? Stream.of(source) : Stream.empty())
+                .toList();
+        ValidateCommand validation = new ValidateCommand(commands, limit);
+        this.completing = new UserConfigSectionsMerger(store, checking);
+        this.previewing = new RenderDryRun(renderer, store, completing, checking, validation);
+        this.validations = new ParallelValidateCommandRunner(validation, lateVerdict);
+        this.writing = new OutputWriter(store, reports, clock);
+        this.committing = new OutputCommitter(
+                checking, validations, writing, store, reports, retries, clock, commands::stopped);
+        this.reloading = new ProxyReloadCoordinator(
+                reloads, new ReloadCommandRunner(commands, limit), writing, store, reports, retries, clock);
+    }
+
+    /**
+     * Updates all rendered files once: renders each template, and checks, writes and reloads what has changed.
+     *
+     * @param templates all templates of this node, in their order
+     * @param models gives the model for each template
+     * @return the status of each output, in the same order
+     */
+    public synchronized List<OutputStatus> apply(
+            List<Template> templates, Function<Template, TemplateModel> models, Mode mode) {
+        return store.withLock(() -> round(templates, models, mode));
+    }
+
+    private List<OutputStatus> round(
+            List<Template> templates, Function<Template, TemplateModel> models, Mode mode) {
+        List<WrittenOutput> standing = new ArrayList<>();
+        List<WrittenOutput> committed = new ArrayList<>();
+        Map<Template, TemplateModel> used = new HashMap<>();
+        validations.retain(templates);
+        renderings.retain(templates);
+        steering.begin(templates);
+        boolean byReload = reloading.carriesStates(templates);
+        for (List<Template> batch : OutputCommitter.batches(templates)) {
+            List<FileOverwriteDecision.Due> due = new ArrayList<>();
+            for (Template template : batch) {
+                current = List.of(template);
+                if (!validations.pending(template)) {
+                    decide(template, used.computeIfAbsent(template, models), mode, byReload)
+                            .ifPresent(action -> take(action, standing, due));
+                }
+            }
+            current = due.stream().map(next -> next.rendered().template()).toList();
+            committed.addAll(committing.commit(due, templates));
+        }
+        steering.wrote(committed);
+        standing.addAll(committed);
+        current = standing.stream()
+                .filter(WrittenOutput::needsReload)
+                .map(WrittenOutput::template)
+                .toList();
+        reloading.reload(standing, templates);
+        standing.forEach(written -> exposed.look(written.rendered(), used.computeIfAbsent(written.template(), models)));
+        for (Template template : templates) {
+            current = List.of(template);
+            restore(template);
+        }
+        current = List.of();
+        retries.retain(templates.stream().map(Template::output).collect(Collectors.toSet()));
+        return reports.statuses(templates);
+    }
+
+    private void take(
+            FileOverwriteDecision action, List<WrittenOutput> standing, List<FileOverwriteDecision.Due> due) {
+        switch (action) {
+            case FileOverwriteDecision.Settled settled -> standing.add(settled(settled));
+            case FileOverwriteDecision.Due next -> due.add(next);
+            case FileOverwriteDecision.Held held -> hold(held);
+        }
+    }
+
+    /** Returns true if the last update has put a change off, to spare HAProxy a reload. */
+    synchronized boolean isUnfinished() {
+        return steering.isUnfinished();
+    }
+
+    /** The files that a template included when it was last rendered, and those that it did not find. Thread-safe. */
+    public Set<Path> included(String input) {
+        return renderer.included(input);
+    }
+
+    /**
+     * Returns the templates whose files are being updated now, as {@code TEMPLATE for OUTPUT, …}, for the error message
+     * if the update breaks off. It is empty if there are none in particular. Thread-safe.
+     */
+    public Optional<String> inProgress() {
+        List<String> names = current.stream()
+                .map(template -> template.input() + " for " + template.output())
+                .toList();
+        return names.isEmpty() ? Optional.empty() : Optional.of(ErrorText.listed(names));
+    }
+
+    /** Returns the texts that an update of the rendered files would write, with their problems. It changes nothing. */
+    public List<RenderPreview> preview(List<Template> templates, Function<Template, TemplateModel> models) {
+        return previewing.preview(templates, models);
+    }
+
+    /**
+     * Renders a template and decides what to do with its output. It is empty if the rendering has failed, or the same
+     * attempt failed a moment ago.
+     */
+    private Optional<FileOverwriteDecision> decide(
+            Template template, TemplateModel model, Mode mode, boolean byReload) {
+        Path output = template.output();
+        if (mode != Mode.FORCE && runsAway(template, model)) {
+            return Optional.empty();
+        }
+        try {
+            Optional<FileContent> file = renderings.onDisk(template);
+            OutputState known = store.record(output);
+            OutputState record = completing.withUsersEdit(template, known, file);
+            TemplateModel whole = completing.complete(template, model, file, mode == Mode.FORCE);
+            OutputText text = renderings.of(template, whole, record, file);
+            OutputText rendered = byReload ? text.withoutSocket() : text;
+            FileOverwriteDecision action = FileOverwriteDecision.of(
+                    rendered, record, file, mode == Mode.FORCE, disk -> checking.lost(rendered, disk));
+            if (!record.equals(known) && action instanceof FileOverwriteDecision.Settled) {
+                // The user has edited their part of the file. Treat it as changed, so that the edit is validated.
+                action = new FileOverwriteDecision.Due(rendered, record, file, FileOverwriteDecision.Origin.US);
+            }
+            boolean tooSoon = action instanceof FileOverwriteDecision.Due && mode != Mode.FORCE && waits(rendered);
+            if (tooSoon) {
+                return Optional.empty();
+            }
+            return rendered.byReload() ? steering.adapt(action, whole, mode != Mode.NORMAL) : Optional.of(action);
+        } catch (TemplateException mistake) {
+            if (mistake.runaway()) {
+                retries.failed(output, rendering(template, model), clock.instant());
+            }
+            finish(OutputUpdateResult.rejected(
+                    template, mistake.getMessage() + "; " + output + " stays as it is"));
+        } catch (IOException unreadable) {
+            finish(OutputUpdateResult.notWritten(
+                    template, output + ": the existing file cannot be read: " + ErrorText.words(unreadable)));
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * Returns true if the template is to be skipped, because rendering it recently exceeded the limits, as an endless
+     * loop does. Each try would hold up all other files for seconds, and only an edit can help.
+     */
+    private boolean runsAway(Template template, TemplateModel model) {
+        return retries.anyOf(template.output(), RENDERING)
+                && retries.waits(template.output(), rendering(template, model), clock.instant());
+    }
+
+    private String rendering(Template template, TemplateModel model) {
+        return RENDERING + renderer.sources(template.input()) + " " + model.registry();
+    }
+
+    private boolean waits(OutputText rendered) {
+        return retries.waits(rendered.output(), OutputCommitter.hanging(rendered.template()), clock.instant())
+                || retries.waits(rendered.output(), OutputCommitter.attempt(rendered), clock.instant())
+                || retries.waits(rendered.output(), ProxyReloadCoordinator.attempt(rendered), clock.instant());
+    }
+
+    private WrittenOutput settled(FileOverwriteDecision.Settled settled) {
+        OutputState before = settled.record();
+        OutputText rendered = settled.rendered();
+        boolean remembered = before.written().equals(Optional.of(rendered.fingerprint()))
+                && before.writing().isEmpty();
+        OutputState after = remembered ? before : before.wrote(rendered, clock.instant());
+        // If Outrider has no saved state for the file and it already has the right text, assume that the proxy has
+        // loaded it.
+        return new WrittenOutput(
+                rendered,
+                before,
+                before.known() ? after : after.live(Optional.of(rendered.mark())),
+                Optional.empty(),
+                false);
+    }
+
+    private void hold(FileOverwriteDecision.Held held) {
+        writing.hold(held);
+        finish(OutputUpdateResult.held(held));
+    }
+
+    /**
+     * Restores a missing output whose new text was refused. A proxy that starts without its file serves nothing, so the
+     * last good text is better than none.
+     */
+    private void restore(Template template) {
+        boolean refused = reports.status(template)
+                .map(status -> status.state() == OutputStatus.State.REJECTED
+                        || status.state() == OutputStatus.State.FAILED)
+                .orElse(false);
+        if (!refused) {
+            return;
+        }
+        Path output = template.output();
+        try {
+            writing.restore(template)
+                    .ifPresent(from -> reports.once(
+                            output,
+                            Event.warn("output_restored")
+                                    .reason(output + ": was missing; restored the last good content from " + from)));
+        } catch (IOException fault) {
+            reports.once(output, Event.error("output_not_written").reason(ErrorText.notWritten(output, fault)));
+        }
+    }
+
+    /**
+     * Waits for the user's validate commands that still run after the last update of the rendered files, at most for
+     * their time limit.
+     *
+     * @return true if there were any; the next update then uses their results
+     */
+    public synchronized boolean awaitValidation() {
+        boolean any = validations.anyPending();
+        validations.awaitAll();
+        return any;
+    }
+
+    /**
+     * Kills the user's running commands and all processes that they started. A file whose reload is cut short stays on
+     * disk, but is not recorded as loaded by its proxy.
+     */
+    @Override
+    public void close() {
+        commands.close();
+    }
+
+    private void finish(OutputUpdateResult finish) {
+        reports.finish(finish, clock.instant());
+    }
+
+    /** Returns the causes for which the proxies' checks had to leave something out of the files, and the notes. Thread-safe. */
+    List<Cause> causes(Instant now) {
+        return Stream.concat(causeSources.stream().flatMap(source -> source.causes(now).stream()), reports.notes())
+                .toList();
+    }
+}

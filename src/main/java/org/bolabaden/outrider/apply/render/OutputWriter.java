@@ -1,0 +1,153 @@
+package org.bolabaden.outrider.apply.render;
+
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.Optional;
+import org.bolabaden.outrider.apply.render.store.OutputText;
+import org.bolabaden.outrider.apply.render.store.OutputHistoryEntry;
+import org.bolabaden.outrider.apply.render.store.OutputState;
+import org.bolabaden.outrider.apply.render.store.OutputStateStore;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
+import org.bolabaden.outrider.config.registry.settings.ProxyKind;
+import org.bolabaden.outrider.support.files.AtomicFile;
+import org.bolabaden.outrider.support.files.FileContent;
+import org.bolabaden.outrider.support.files.StagingDirectory;
+import org.bolabaden.outrider.support.observe.Event;
+
+/**
+ * Replaces output files, and undoes a replacement. Content that Outrider did not write is saved in the history first.
+ */
+record OutputWriter(OutputStateStore store, OutputStatusReporter reports, InstantSource clock) {
+    AtomicFile.Pending prepare(OutputText next) throws IOException {
+        return prepare(next.template(), FileContent.of(next.text()));
+    }
+
+    private static AtomicFile.Pending prepare(Template template, FileContent content) throws IOException {
+        if (ProxyKind.of(template) == ProxyKind.TRAEFIK) {
+            StagingDirectory.makeBeside(template.output());
+        }
+        return AtomicFile.prepare(template.output(), content.bytes());
+    }
+
+    /** Replaces the output. If that fails, the old file is untouched. */
+    WrittenOutput commit(FileOverwriteDecision.Due due, AtomicFile.Pending pending) throws IOException {
+        Path output = due.rendered().output();
+        // The checks take a while, and an edit that an operator saved meanwhile must not be overwritten.
+        if (!FileContent.areSame(FileContent.read(output), due.disk())) {
+            throw new FileSystemException(
+                    output.toString(),
+                    null,
+                    "the file was changed by another program" + " while Outrider was validating its replacement");
+        }
+        OutputState record = kept(due);
+        OutputState before = due.disk().map(record::seen).orElse(record);
+        store.save(output, before.aboutToWrite(due.rendered()));
+        try {
+            pending.commit();
+        } catch (IOException failed) {
+            store.save(output, before);
+            throw failed;
+        }
+        OutputState after = before.wrote(due.rendered(), clock.instant());
+        return new WrittenOutput(due.rendered(), before, after, due.disk(), true);
+    }
+
+    private OutputState kept(FileOverwriteDecision.Due due) {
+        Path output = due.rendered().output();
+        Optional<FileContent> foreign =
+                switch (due.origin()) {
+                    case NOBODY, US -> Optional.empty();
+                    case PREDECESSOR, EDITOR -> due.disk();
+                };
+        if (foreign.isEmpty()) {
+            return due.record();
+        }
+        OutputState record = store.keep(due.record(), output, foreign.get());
+        String where = store.copy(output, record, foreign.get())
+                .map(copy -> "kept as " + copy)
+                .orElse("not kept, because state_dir cannot be written");
+        if (due.origin() == FileOverwriteDecision.Origin.PREDECESSOR) {
+            reports.once(
+                    output,
+                    Event.info("output_adopted")
+                            .reason(output + ": is written by Outrider from now on; its previous content is " + where));
+        } else {
+            reports.once(
+                    output,
+                    Event.warn("output_overwritten")
+                            .reason(output + ": was edited by hand and is overwritten as asked; the edit is " + where));
+        }
+        // The proxy may have loaded the content that Outrider did not write, so forget which version it runs.
+        return record.live(Optional.empty());
+    }
+
+    /** Leaves a foreign edit of the output alone, but saves a copy in the history. */
+    void hold(FileOverwriteDecision.Held held) {
+        Path output = held.rendered().output();
+        OutputState kept = store.keep(held.record(), output, held.disk()).live(Optional.empty());
+        if (!kept.equals(held.record())) {
+            store.save(output, kept);
+        }
+    }
+
+    /**
+     * Undoes a write by restoring the file's previous content. If the proxy never loaded that content, restores the
+     * last version that it is known to have loaded, provided the history has it.
+     */
+    void undo(WrittenOutput written) throws IOException {
+        Template template = written.rendered().template();
+        Path output = template.output();
+        OutputState record = written.now() ? written.before() : written.after();
+        boolean unproven =
+                !written.now() || written.replaced().map(record::unproven).orElse(false);
+        Optional<OutputStateStore.Kept> proven = unproven ? proven(output, record) : Optional.empty();
+        if (proven.isPresent()) {
+            replace(template, proven.get().content());
+            store.save(output, record.putBack(proven.get().entry(), clock.instant()));
+        } else if (written.now()) {
+            if (written.replaced().isPresent()) {
+                replace(template, written.replaced().get());
+            } else {
+                Files.deleteIfExists(output.toRealPath());
+            }
+            store.save(output, written.before());
+        }
+    }
+
+    private Optional<OutputStateStore.Kept> proven(Path output, OutputState record) {
+        return record.live()
+                .flatMap(mark -> store.newest(
+                        output,
+                        record,
+                        entry -> entry.ours()
+                                && (entry.structure().equals(Optional.of(mark))
+                                        || entry.fingerprint().equals(mark))));
+    }
+
+    /**
+     * Puts Outrider's last good content back if the output file is missing, and returns the copy's path; empty if the
+     * file exists or nothing is kept.
+     */
+    Optional<Path> restore(Template template) throws IOException {
+        Path output = template.output();
+        if (Files.exists(output)) {
+            return Optional.empty();
+        }
+        OutputState record = store.record(output);
+        Optional<OutputStateStore.Kept> good = store.newest(output, record, OutputHistoryEntry::ours);
+        if (good.isPresent()) {
+            replace(template, good.get().content());
+            store.save(output, record.putBack(good.get().entry(), clock.instant()));
+        }
+        return good.flatMap(kept -> store.copy(output, record, kept.content()));
+    }
+
+    private static void replace(Template template, FileContent content) throws IOException {
+        try (AtomicFile.Pending pending = prepare(template, content)) {
+            pending.commit();
+        }
+    }
+}

@@ -1,0 +1,37 @@
+package org.bolabaden.outrider.apply.render.check;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
+import org.bolabaden.outrider.config.registry.settings.ProxyKind;
+
+/**
+ * A newly rendered text that may replace a proxy's configuration file, once every check has passed it.
+ *
+ * @param file where the text is written for the checks: beside the output, under a name that no proxy reads
+ * @param text the rendered text
+ */
+public record CandidateOutput(Template template, Path file, String text) {
+    /** The program that will read this candidate. */
+    public ProxyKind proxy() {
+        return ProxyKind.of(template);
+    }
+
+    /**
+     * Replaces the candidates' temporary paths in the problems by the outputs' paths, which are stable and known to the
+     * operator.
+     */
+    public static List<String> settledPlaces(List<String> problems, List<CandidateOutput> candidates) {
+        return problems.stream()
+                .map(problem -> {
+                    String settled = problem;
+                    for (CandidateOutput candidate : candidates) {
+                        settled = settled.replace(
+                                candidate.file().toString(),
+                                candidate.template().output().toString());
+                    }
+                    return settled;
+                })
+                .toList();
+    }
+}

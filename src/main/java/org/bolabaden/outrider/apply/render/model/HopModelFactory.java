@@ -1,0 +1,287 @@
+package org.bolabaden.outrider.apply.render.model;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.BalanceAlgorithm;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
+import org.bolabaden.outrider.config.registry.routes.HopRouterSettings;
+import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
+import org.bolabaden.outrider.config.registry.routes.HopConfig;
+import org.bolabaden.outrider.config.registry.routes.HopSecret;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.fleet.routing.PlannedRouting;
+import org.bolabaden.outrider.plan.HopWeight;
+import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.plan.ServicePlan;
+import org.bolabaden.outrider.plan.SpilloverPool;
+import org.bolabaden.outrider.support.files.FileContent;
+import org.bolabaden.outrider.support.files.ProxyConfigQuoting;
+
+/** Derives from a plan what templates need for hops between nodes, such as HAProxy's listener and backends. Pure. */
+final class HopModelFactory {
+    // A backend for a single node waits longer: there is no other node to try, so a slow handshake is better than none.
+    private static final long DIRECT_CONNECT_MILLIS = 3_000;
+    // The connect timeout includes the TLS handshake: two or three round trips, which may take 300 ms each.
+    private static final long MIN_CONNECT_MILLIS = 1_000;
+
+    // Enough for a node that is back to answer, if Outrider is not there to notice that.
+    private static final long DEAD_CONNECT_MILLIS = 500;
+
+    private HopModelFactory() {}
+
+    static HopModel of(Plan plan, NodeSettings.Traefik settings, RouterCoexistenceRules routers) {
+        HopConfig forwarding = plan.forwarding();
+        Optional<HopConfig.Listener> listener = forwarding.listener().or(() -> forHolds(plan));
+        List<HopConfig.Target> targets =
+                listener.map(HopConfig.Listener::targets).orElse(List.of());
+        List<HopModel.Backend> pools = plan.services().values().stream()
+                .flatMap(service -> pools(service, targets))
+                .toList();
+        List<HopModel.Backend> shares = plan.services().values().stream()
+                .flatMap(service -> SpilloverPool.of(service, forwarding).map(pool -> share(service, pool)))
+                .toList();
+        return new HopModel(
+                listener.map(own -> own.bind().toString()).orElse(""),
+                listener.map(HopConfig.Listener::key).orElse(""),
+                forwarding.marks().own().map(HopSecret::header).orElse(""),
+                forwarding.marks().own().map(HopSecret::tag).orElse(""),
+                listener.flatMap(HopConfig.Listener::ca)
+                        .map(Object::toString)
+                        .orElse(""),
+                forwarding.authorities(),
+                listener.map(HopConfig.Listener::nodes).orElse(List.of()),
+                targets.stream()
+                        .flatMap(target -> Stream.of(direct(target, false), direct(target, true)))
+                        .flatMap(backend -> Stream.of(backend, whileDead(backend)))
+                        .toList(),
+                pools,
+                listener.stream()
+                        .flatMap(own -> plan.services().values().stream().flatMap(service -> sticky(service, own)))
+                        .toList(),
+                shares,
+                pools.isEmpty() && shares.isEmpty()
+                        ? List.of()
+                        : targets.stream().map(target -> server(target, false)).toList(),
+                listener.map(own -> turns(plan, own)).orElse(OneAtATimeModel.NONE),
+                refusals(plan, settings, routers));
+    }
+
+    /** A node without a hop to other nodes listens only while it has a hold. */
+    private static Optional<HopConfig.Listener> forHolds(Plan plan) {
+        return plan.holds().stream()
+                .flatMap(hold -> hold.wayBack().stream())
+                .findFirst()
+                .map(way -> new HopConfig.Listener(
+                        way.bind(), way.key(), way.ca(), way.nodes(), List.of(), List.of(), List.of()));
+    }
+
+    private static OneAtATimeModel turns(Plan plan, HopConfig.Listener listener) {
+        List<HopConfig.Target> own = listener.ownTargets();
+        return new OneAtATimeModel(
+                own.isEmpty() ? "" : own.getFirst().node().value(),
+                own.stream().map(target -> direct(target, false)).toList(),
+                plan.services().values().stream()
+                        .map(ServicePlan::service)
+                        .filter(service -> service.copies().standsIn())
+                        .flatMap(service -> webSockets(service, listener))
+                        .toList(),
+                PlannedRouting.of(plan).relays().stream()
+                        .map(OneAtATimeModel.Passed::of)
+                        .toList());
+    }
+
+    private static Stream<HopModel.Backend> webSockets(Service service, HopConfig.Listener listener) {
+        return service.route().stream()
+                .flatMap(route -> route.variants().stream())
+                .map(HopRouterSettings::scheme)
+                .map(scheme -> new HopModel.Backend(
+                        HopBackendNames.ofWebSockets(service.name(), scheme),
+                        scheme == EntryPointScheme.HTTPS,
+                        false,
+                        "",
+                        "",
+                        DIRECT_CONNECT_MILLIS,
+                        listener.all(scheme).stream()
+                                .map(target -> server(target, false))
+                                .toList()));
+    }
+
+    private static HopModel.Backend direct(HopConfig.Target target, boolean http2) {
+        return new HopModel.Backend(
+                HopBackendNames.ofNode(target.node(), target.scheme(), http2),
+                target.scheme() == EntryPointScheme.HTTPS,
+                http2,
+                "",
+                "",
+                DIRECT_CONNECT_MILLIS,
+                List.of(server(target, http2)));
+    }
+
+    private static HopModel.Backend whileDead(HopModel.Backend direct) {
+        return new HopModel.Backend(
+                HopBackendNames.whileDead(direct.name()),
+                direct.tls(),
+                direct.http2(),
+                "",
+                "",
+                DEAD_CONNECT_MILLIS,
+                direct.servers());
+    }
+
+    private static Stream<HopModel.Backend> pools(ServicePlan plan, List<HopConfig.Target> targets) {
+        return plan.service().route().stream()
+                .flatMap(route -> route.variants().stream()
+                        .filter(variant -> variant.hopKind() == HopRouterSettings.HopKind.PROXY_POOL)
+                        .map(variant -> pool(plan, route, variant, targets)));
+    }
+
+    private static HopModel.Backend pool(
+            ServicePlan plan,
+            DiscoveredRoute route,
+            HopRouterSettings variant,
+            List<HopConfig.Target> targets) {
+        Service service = plan.service();
+        long checkMillis =
+                service.backends().getFirst().check().schedule().timeout().toMillis();
+        return new HopModel.Backend(
+                HopBackendNames.ofPool(service.name(), variant.scheme()),
+                variant.scheme() == EntryPointScheme.HTTPS,
+                route.http2(),
+                service.balance().key(),
+                route.sticky() ? cookieName(service, route, variant) : "",
+                Math.clamp(checkMillis, MIN_CONNECT_MILLIS, DIRECT_CONNECT_MILLIS),
+                targets.stream()
+                        .filter(target -> target.scheme() == variant.scheme())
+                        .map(target -> server(target, route.http2())
+                                .weighing(HopWeight.of(target.node(), plan, variant)
+                                        .weight()
+                                        .value()))
+                        .toList());
+    }
+
+    private static HopModel.Backend share(ServicePlan plan, SpilloverPool share) {
+        HopModel.Backend like = pool(plan, plan.service().route().orElseThrow(), share.variant(), List.of());
+        return new HopModel.Backend(
+                share.name(),
+                like.tls(),
+                like.http2(),
+                BalanceAlgorithm.LEASTCONN.key(),
+                "",
+                like.connectMillis(),
+                share.servers().stream()
+                        .map(one -> server(one.target(), like.http2())
+                                .weighing(one.share().weight().value()))
+                        .toList());
+    }
+
+    /** The backends do not depend on this node's container, so that its restart reloads no HAProxy. */
+    private static Stream<HopModel.Backend> sticky(ServicePlan plan, HopConfig.Listener listener) {
+        return plan.service().route().stream()
+                .flatMap(route -> route.variants().stream()
+                        .filter(variant -> StickyRouter.isNeeded(route, variant))
+                        .flatMap(variant -> listener.own(variant.scheme()).stream()
+                                .map(own ->
+                                        sticky(plan.service(), own, pool(plan, route, variant, listener.targets())))));
+    }
+
+    private static HopModel.Backend sticky(Service service, HopConfig.Target own, HopModel.Backend pool) {
+        return new HopModel.Backend(
+                HopBackendNames.ofSessions(service.name(), own.scheme()),
+                pool.tls(),
+                pool.http2(),
+                "",
+                pool.cookie(),
+                pool.connectMillis(),
+                Stream.concat(
+                                Stream.of(server(own, pool.http2())),
+                                pool.servers().stream().map(other -> other.weighing(0)))
+                        .toList());
+    }
+
+    private static HopModel.Server server(HopConfig.Target target, boolean http2) {
+        return new HopModel.Server(
+                target.node().value(),
+                target.address().toString(),
+                target.node().value() + ":" + target.scheme().word(),
+                cookieValue(target, http2),
+                1);
+    }
+
+    static String cookieName(Service service, DiscoveredRoute route, HopRouterSettings variant) {
+        return HopRouter.cookieOf(HopRouterFactory.name(service, route, variant));
+    }
+
+    static String cookieValue(HopConfig.Target target, boolean http2) {
+        return FileContent.of(HopRouterFactory.written(target.edge(), http2))
+                .fingerprint()
+                .substring(0, 16);
+    }
+
+    private static List<HopModel.Refusal> refusals(
+            Plan plan, NodeSettings.Traefik settings, RouterCoexistenceRules routers) {
+        HopConfig forwarding = plan.forwarding();
+        boolean byRouter = routers.checksTlsOptionsByRouter(settings);
+        return Stream.concat(forwarding.closed().stream(), withheld(plan))
+                .flatMap(closed -> HopEntryPoint.of(closed.scheme(), forwarding.here(), settings)
+                        .map(entryPoint -> refusal(closed, entryPoint, byRouter, routers.forms()))
+                        .stream())
+                .toList();
+    }
+
+    /** While this node's copy of a pattern must get no visitors, it gets none of those that may not go to another node either. */
+    private static Stream<HopConfig.Closed> withheld(Plan plan) {
+        return plan.services().values().stream()
+                .filter(one -> one.service().route().isPresent()
+                        && (HopRouterFactory.isPassedOver(one)
+                                || plan.closed().containsKey(one.service().name())))
+                .flatMap(one -> withheld(one.service().route().orElseThrow()));
+    }
+
+    private static Stream<HopConfig.Closed> withheld(DiscoveredRoute route) {
+        return route.variants().stream()
+                .filter(variant ->
+                        variant.above().isPresent() && !variant.withheld().isEmpty())
+                .map(variant -> new HopConfig.Closed(
+                        route.host(),
+                        route.rule() + " && (" + String.join(" || ", variant.withheld()) + ")",
+                        variant.scheme(),
+                        variant.above().getAsInt()));
+    }
+
+    /**
+     * Makes a refusing router. Its rule uses HostRegexp, so that Traefik orders no certificate for it and its TLS
+     * options cannot conflict with a label's.
+     *
+     * @param byRouter true for a Traefik that keeps catch-alls away from a host with other TLS options. There the router gives the host
+     *     its owner's options, as a forwarding one does. It inherits none, which that Traefik would take for a conflict
+     */
+    private static HopModel.Refusal refusal(
+            HopConfig.Closed closed,
+            HopEntryPoint entryPoint,
+            boolean byRouter,
+            HostMatcherSyntaxSelector forms) {
+        Optional<HostMatcherSyntaxSelector.OfRoute> tls = byRouter
+                ? closed.tlsOptions()
+                        .map(options -> forms.ofRefusal(closed.host().text(), options, entryPoint))
+                : Optional.empty();
+        String mark =
+                FileContent.of(closed.rule() + closed.scheme()).fingerprint().substring(0, 8);
+        return new HopModel.Refusal(
+                ":closed:" + closed.host().sample() + ":" + mark,
+                tls.isPresent()
+                        ? tls.get().form().rule(closed.rule())
+                        : closed.rule()
+                                .replace(
+                                        "Host(`" + closed.host() + "`)",
+                                        "HostRegexp(`(?i)^"
+                                                + ProxyConfigQuoting.regex(
+                                                        closed.host().text()) + "[.]?$`)"),
+                closed.priority(),
+                entryPoint.entryPoint(),
+                entryPoint.tls() || (byRouter && closed.scheme() == EntryPointScheme.HTTPS),
+                tls.map(HostMatcherSyntaxSelector.OfRoute::options).orElse(""));
+    }
+}

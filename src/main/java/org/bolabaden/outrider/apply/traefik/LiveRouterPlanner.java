@@ -1,0 +1,311 @@
+package org.bolabaden.outrider.apply.traefik;
+
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.render.model.RouterCoexistenceRules;
+import org.bolabaden.outrider.apply.render.model.RouterPlanner;
+import org.bolabaden.outrider.apply.traefik.RouterCoexistencePlanner.Decision;
+import org.bolabaden.outrider.apply.traefik.RouterCoexistencePlanner.Note;
+import org.bolabaden.outrider.apply.traefik.check.TraefikDialect;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.RegistrySection;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.settings.ProxyKind;
+import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
+import org.bolabaden.outrider.fleet.traefik.ApiHealth;
+import org.bolabaden.outrider.fleet.traefik.DynamicConfigFileReader;
+import org.bolabaden.outrider.fleet.traefik.TraefikApi;
+import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
+import org.bolabaden.outrider.fleet.traefik.TraefikSnapshot;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.files.FailureReportingStateWriter;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.observe.FaultTracker;
+import org.bolabaden.outrider.support.time.Deadline;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Plans Outrider's routers beside those that the Traefik on this node has from elsewhere, by the snapshots of the {@link TraefikPoller}.
+ * Rendering waits for Traefik only at the start.
+ */
+public final class LiveRouterPlanner implements RouterPlanner {
+    // The first rendering waits this long for Traefik's files. Otherwise it would be written as if Traefik had no other
+    // routers.
+    private static final Duration FIRST_READ = Duration.ofSeconds(3);
+    // The same with sites in services.yaml, which would go round a login or fall below a catch-all. On a busy machine
+    // the poller starts many seconds after the first plan.
+    private static final Duration FIRST_READ_FOR_SITES = Duration.ofSeconds(30);
+
+    private final Supplier<NodeSettings> settings;
+    private final Runnable changed;
+    private final EventSink events;
+    private final ApiHealth health;
+    private final boolean keepsMemory;
+    private final FailureReportingStateWriter disk;
+
+    private final CountDownLatch read = new CountDownLatch(1);
+    private final CountDownLatch settled = new CountDownLatch(1);
+    private volatile UserTraefikConfiguration around = UserTraefikConfiguration.UNKNOWN;
+    private volatile @Nullable Planned planned;
+    private volatile Optional<Deadline> firstAsked = Optional.empty();
+    // Only the poller's thread uses this field.
+    private Optional<Taken> taken = Optional.empty();
+    // Only the thread that renders uses this field.
+    private final Map<NodeSettings.Template, CatchAllShadowingExplainer> catchAlls = new HashMap<>();
+
+    // The next two fields are guarded by this object's lock.
+    private SavedTraefikState memory;
+    private final FaultTracker<Note> reportedNotes = new FaultTracker<>();
+    private final FaultTracker<String> heldServices = new FaultTracker<>();
+
+    private record Taken(TraefikSnapshot snapshot, NodeSettings.Traefik settings) {}
+
+    private record PlannerInput(NodeSettings settings, String registry, UserTraefikConfiguration around) {}
+
+    private record Planned(PlannerInput input, Decision decision) {}
+
+    private LiveRouterPlanner(
+            Supplier<NodeSettings> settings,
+            ApiHealth health,
+            Runnable changed,
+            EventSink events,
+            boolean keepsMemory) {
+        this.settings = settings;
+        this.health = health;
+        this.changed = changed;
+        this.events = events;
+        this.keepsMemory = keepsMemory;
+        this.disk = new FailureReportingStateWriter(
+                events,
+                "after a restart, Outrider would not remember"
+                        + " which of your Traefik routers restrict access to a service");
+        this.memory = SavedTraefikState.read(settings.get().stateDir());
+    }
+
+    /**
+     * Creates the sidecar's planner, which waits for a poller to call {@link #take}.
+     *
+     * @param changed is run on the poller's thread when Traefik's routers or middlewares have changed
+     */
+    public static LiveRouterPlanner following(
+            ApiHealth health, Supplier<NodeSettings> settings, Runnable changed, EventSink events) {
+        return new LiveRouterPlanner(settings, health, changed, events, true);
+    }
+
+    /**
+     * Reads Traefik once, for a command: it emits no events and writes nothing. Only the sidecar can use Outrider's own router to the
+     * API, so a command relies on the guards that the sidecar has remembered.
+     */
+    public static LiveRouterPlanner asked(NodeSettings settings) {
+        ApiHealth health = new ApiHealth(event -> {});
+        TraefikSnapshot snapshot = TraefikSnapshot.readOnce(settings, health);
+        LiveRouterPlanner traefik =
+                new LiveRouterPlanner(() -> settings, health, () -> {}, event -> {}, false);
+        traefik.take(snapshot, false);
+        return traefik;
+    }
+
+    /** Takes a reading of Traefik, as {@link TraefikPoller.Planning} does. Only the poller's thread may call it. */
+    public void take(TraefikSnapshot snapshot, boolean pending) {
+        UserTraefikConfiguration before = around;
+        Taken now = new Taken(snapshot, settings.get().traefik());
+        if (!taken.equals(Optional.of(now))) {
+            taken = Optional.of(now);
+            around = UserTraefikConfiguration.of(snapshot, now.settings());
+        }
+        read.countDown();
+        if (!pending) {
+            settled.countDown();
+        }
+        if (!around.equals(before)) {
+            changed.run();
+        }
+    }
+
+    /** Why Traefik counts as down; empty if it answers, or if it is not known where to ask. */
+    public Optional<String> silence() {
+        return health.silence();
+    }
+
+    /** Returns Traefik's release, as its API reported it. */
+    public Optional<TraefikVersion> version() {
+        return around.version();
+    }
+
+    /** Returns the release and rule syntax with which Traefik reads files. */
+    public TraefikDialect dialect() {
+        UserTraefikConfiguration now = around;
+        return new TraefikDialect(
+                settings.get()
+                        .traefik()
+                        .version()
+                        .or(now::version)
+                        .or(() -> memory().version())
+                        .orElse(TraefikDialect.USUAL.version()),
+                now.oldRules().or(() -> memory().oldRules()).orElse(false));
+    }
+
+    private synchronized SavedTraefikState memory() {
+        return memory;
+    }
+
+    /** Plans the routers. At the start it waits for the first snapshot of Traefik. */
+    @Override
+    public RouterCoexistenceRules routers(NodeSettings configured, String registry, Collection<Service> services) {
+        if (configured.templates().stream().noneMatch(LiveRouterPlanner::isOurs)) {
+            return RouterCoexistenceRules.ALONE;
+        }
+        awaitFirstSnapshot(services);
+        return decide(new PlannerInput(configured, registry, around), services).routers();
+    }
+
+    private synchronized Decision decide(PlannerInput input, Collection<Service> services) {
+        Planned before = planned;
+        if (before != null && before.input().equals(input)) {
+            return before.decision();
+        }
+        UserTraefikConfiguration known = new UserTraefikConfiguration(
+                input.around().version().or(memory::version),
+                input.around().oldRules().or(memory::oldRules),
+                input.around().routers(),
+                input.around().middlewares(),
+                input.around().all(),
+                entrances(input),
+                input.around().takenNames());
+        Decision decision =
+                RouterCoexistencePlanner.decide(services, input.settings().traefik(), known, memory.guards());
+        planned = new Planned(input, decision);
+        remember(
+                new SavedTraefikState(
+                        known.version(),
+                        known.oldRules(),
+                        decision.remembered(),
+                        known.entrances().options(),
+                        known.entrances().tls()),
+                input.settings());
+        reportNotes(decision.notes());
+        return decision;
+    }
+
+    /**
+     * Returns the entry points' settings. While the API is silent, the HTTPS entry point keeps its remembered TLS
+     * options, unless there is no way to the API that could ever correct them.
+     */
+    private EntryPointDefaults entrances(PlannerInput input) {
+        NodeSettings configured = input.settings();
+        boolean asked = configured.discovery().isPresent()
+                || TraefikApi.address(configured.traefik()).isPresent();
+        EntryPointDefaults seen = input.around().entrances();
+        return asked && !input.around().all() ? seen.remembering(memory) : seen;
+    }
+
+    private void remember(SavedTraefikState next, NodeSettings configured) {
+        if (!keepsMemory || (next.equals(memory) && !disk.isBehind())) {
+            return;
+        }
+        memory = next;
+        disk.write(() -> next.write(configured.stateDir()));
+    }
+
+    private void reportNotes(List<Note> notes) {
+        reportedNotes
+                .update(notes)
+                .begun()
+                .forEach(note -> events.emit((note.held() ? Event.warn("router_held") : Event.info("router_shared"))
+                        .service(note.service())
+                        .reason(note.service() + " " + note.text())));
+        heldServices
+                .update(notes.stream().filter(Note::held).map(Note::service).toList())
+                .ended()
+                .forEach(service -> events.emit(Event.info("router_released")
+                        .service(service)
+                        .reason("Outrider's routers for it are in Traefik's file again")));
+    }
+
+    /**
+     * Waits a limited time for the first reading of Traefik. It waits longer if services.yaml has HTTP services, since
+     * their routers could bypass a login in a container's labels, which only the API shows.
+     */
+    private void awaitFirstSnapshot(Collection<Service> services) {
+        boolean mayBypass = services.stream()
+                .anyMatch(service -> service.section() == RegistrySection.HTTP
+                        && service.route().isEmpty());
+        Duration forAnswer =
+                mayBypass ? ApiHealth.FIRST_ANSWER : memory().oldRules().isEmpty() ? FIRST_READ : Duration.ZERO;
+        Duration forFiles = mayBypass ? FIRST_READ_FOR_SITES : FIRST_READ;
+        Deadline began = firstAsked.orElseGet(Deadline::now);
+        firstAsked = Optional.of(began);
+        try {
+            var _ = read.await(began.plus(forFiles).remaining().toNanos(), TimeUnit.NANOSECONDS)
+                    && settled.await(began.plus(forAnswer).remaining().toNanos(), TimeUnit.NANOSECONDS);
+        } catch (InterruptedException stop) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private static boolean isOurs(NodeSettings.Template template) {
+        return ProxyKind.of(template) == ProxyKind.TRAEFIK && template.isBuiltinOrCopy();
+    }
+
+    /** Leaves a built-in template's file out if Traefik's API answers. The front door then judges what Traefik has loaded. */
+    @Override
+    public List<Cause> catchAlls(NodeSettings configured, Collection<Service> services) {
+        catchAlls.keySet().retainAll(configured.templates());
+        return configured.templates().stream()
+                .filter(template -> !(around.all() && isOurs(template)))
+                .flatMap(template ->
+                        catchAlls(template, () -> CatchAllShadowingExplainer.text(template.output()), services)
+                                .stream())
+                .collect(Collectors.toMap(Cause::key, cause -> cause, (first, _) -> first, TreeMap::new))
+                .values()
+                .stream()
+                .toList();
+    }
+
+    /** Returns a cause for each catch-all that takes sites from that text of a template's output. */
+    public List<Cause> catchAlls(NodeSettings.Template template, Supplier<String> text, Collection<Service> services) {
+        return DynamicConfigFileReader.isProvided(template.output())
+                ? catchAlls
+                        .computeIfAbsent(template, CatchAllShadowingExplainer::new)
+                        .of(text, settings.get(), services, around)
+                : List.of();
+    }
+
+    @Override
+    public List<String> notes() {
+        Planned now = planned;
+        return now == null
+                ? List.of()
+                : Stream.concat(
+                                health.lastFault().stream(),
+                                now.decision().notes().stream().map(note -> note.service() + " " + note.text()))
+                        .toList();
+    }
+
+    /**
+     * Returns the middlewares and TLS options that Outrider's routers name. If one is missing, Traefik leaves out only
+     * the router that names it.
+     */
+    public Set<String> named() {
+        Planned now = planned;
+        return now == null
+                ? Set.of()
+                : now.decision().routers().services().values().stream()
+                        .flatMap(service ->
+                                Stream.concat(service.middlewares().stream(), Stream.of(service.tlsOptions())))
+                        .filter(name -> !name.isEmpty())
+                        .collect(Collectors.toSet());
+    }
+}

@@ -1,0 +1,30 @@
+package org.bolabaden.outrider.config.registry;
+
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+
+/**
+ * The fleet's choice of the one copy that gets the clients of a service.
+ *
+ * @param node the node of that copy; empty if this node must refuse the clients
+ * @param whyNone why this node refuses them; empty if it does not
+ * @param endsAtBoot true if a proxy that starts must wait for Outrider: the data may have been restored elsewhere
+ */
+public record ServiceTurn(Optional<NodeName> node, String whyNone, boolean endsAtBoot) {
+    public static ServiceTurn of(NodeName node) {
+        return new ServiceTurn(Optional.of(node), "", false);
+    }
+
+    public static ServiceTurn none(String why) {
+        return new ServiceTurn(Optional.empty(), why, false);
+    }
+
+    /** Returns the same choice with another name for its node. */
+    public ServiceTurn renamed(NodeName name) {
+        return new ServiceTurn(Optional.of(name), whyNone, endsAtBoot);
+    }
+
+    public boolean isAt(NodeName other) {
+        return node.equals(Optional.of(other));
+    }
+}

@@ -1,0 +1,57 @@
+package org.bolabaden.outrider.config.registry.load.common;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import org.bolabaden.outrider.config.registry.settings.RegistryRightsCheck;
+import org.bolabaden.outrider.config.registry.yaml.Schema;
+import org.bolabaden.outrider.config.registry.yaml.YamlDecodeCursor;
+import org.bolabaden.outrider.config.registry.yaml.YamlNode;
+
+/**
+ * A schema whose values {@code registry_may} restricts. Every key of the registry that names a file, a command or a
+ * host to connect to uses one.
+ *
+ * @param form the schema without the restriction
+ * @param refusal returns why a value is not allowed, or empty if it is allowed
+ */
+public record RestrictedSchema<T>(
+        Schema<T> form, BiFunction<RegistryRightsCheck, T, Optional<String>> refusal) implements Schema<T> {
+    /** Restricts a path to the files that the registry may read. */
+    public static Schema<Path> file(Schema<Path> form) {
+        return new RestrictedSchema<>(form, RegistryRightsCheck::ofFile);
+    }
+
+    /** Restricts a host to those that the registry may connect to. */
+    public static Schema<String> host(Schema<String> form) {
+        return new RestrictedSchema<>(form, RegistryRightsCheck::ofHost);
+    }
+
+    /** Allows a command only if the registry may run commands. */
+    public static Schema<List<String>> command(Schema<List<String>> form) {
+        return new RestrictedSchema<>(form, RegistryRightsCheck::ofCommand);
+    }
+
+    @Override
+    public Optional<T> decode(YamlNode value, YamlDecodeCursor where) {
+        Optional<T> decoded = form.decode(value, where);
+        decoded.flatMap(read -> where.file().limits().flatMap(limits -> refusal.apply(limits, read)))
+                .ifPresent(refused -> where.error(value.place(), refused));
+        if (decoded.filter(Path.class::isInstance).isPresent()) {
+            where.file().namesFile().accept(value.place());
+        }
+        return decoded;
+    }
+
+    @Override
+    public ObjectNode schema() {
+        return form.schema();
+    }
+
+    @Override
+    public String expected() {
+        return form.expected();
+    }
+}

@@ -1,0 +1,120 @@
+package org.bolabaden.outrider.config.registry.load.settings;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.load.common.FilePathSchemas;
+import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
+import org.bolabaden.outrider.config.registry.settings.DistributionSettings;
+import org.bolabaden.outrider.config.registry.settings.DistributionSettings.Method;
+import org.bolabaden.outrider.config.registry.yaml.DecodedMapping;
+import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.Key;
+
+/** Describes distribution.yaml. */
+public final class DistributionSchema {
+    private static final Key<Method> METHOD = Key.required(
+            "method",
+            ScalarSchemas.word("a method", Method.class),
+            "How services.yaml gets to this node: Outrider takes it from its peers or pulls it with git, or rsync, Syncthing or something else"
+                    + " writes it.");
+    private static final Key<String> REPO = Key.optional(
+            "repo",
+            // The value is not shown in errors, because users put tokens into such URLs. Git would take a leading
+            // hyphen for an option.
+            ScalarSchemas.matching(
+                    "a repository",
+                    "a URL or path without spaces that does not begin with a hyphen",
+                    "[^\\s-][^\\s]{0,1023}"),
+            "The repository, without a password. This and all keys below are for git.");
+    private static final Key<String> BRANCH = Key.optional(
+            "branch",
+            ScalarSchemas.matching(
+                    "a branch", "letters, digits and any of . _ / -", "[A-Za-z0-9_][A-Za-z0-9._/-]{0,254}"),
+            "main",
+            "The branch to follow.");
+    private static final Key<String> PATH = Key.optional(
+            "path",
+            ScalarSchemas.matching(
+                    "a directory of the repository",
+                    "a relative path without ..",
+                    "(?!/)(?!(.*/)?\\.\\.(/|$))[A-Za-z0-9._/@+-]{1,1024}"),
+            "The directory in the repository that has services.yaml. Default: its root.");
+    private static final Key<Duration> INTERVAL = Key.optional(
+            "interval",
+            ScalarSchemas.duration("1s", "1d"),
+            Duration.ofSeconds(30),
+            "How often to look for a new commit.");
+    private static final Key<Duration> TIMEOUT = Key.optional(
+            "timeout", ScalarSchemas.duration("1s", "10m"), Duration.ofSeconds(30), "How long a git command may take.");
+    private static final Key<Path> KEY_FILE =
+            FilePathSchemas.key("key_file", "The private key for ssh, without a passphrase.");
+    private static final Key<Path> KNOWN_HOSTS_FILE = FilePathSchemas.key(
+            "known_hosts_file",
+            "The host keys to accept over ssh. Default: the first one seen is kept, and another one is refused"
+                    + " afterwards.");
+    private static final Key<Path> TOKEN_FILE =
+            FilePathSchemas.key("token_file", "File whose first line is the token or password for an https URL.");
+    private static final Key<Path> ALLOWED_SIGNERS_FILE = FilePathSchemas.key(
+            "allowed_signers_file",
+            "Accept only commits with a good ssh signature by a signer in this file. Its format is as"
+                    + " ssh-keygen(1) describes"
+                    + " under ALLOWED SIGNERS.");
+    private static final List<Key<?>> OF_GIT = List.of(
+            REPO, BRANCH, PATH, INTERVAL, TIMEOUT, KEY_FILE, KNOWN_HOSTS_FILE, TOKEN_FILE, ALLOWED_SIGNERS_FILE);
+
+    public static final FixedKeyMappingSchema<DistributionSettings> FORM = FixedKeyMappingSchema.checked(
+            "a mapping with method",
+            Stream.<Key<?>>concat(Stream.of(METHOD), OF_GIT.stream()).toList(),
+            DistributionSchema::build);
+
+    private DistributionSchema() {}
+
+    private static Optional<DistributionSettings> build(DecodedMapping fields) {
+        return fields.get(METHOD).flatMap(method -> {
+            if (method != Method.GIT) {
+                OF_GIT.forEach(key -> fields.error(
+                        key,
+                        "applies only to method: git; with " + method.key()
+                                + (method == Method.PEERS ? " the other nodes bring" : " something else writes")
+                                + " services.yaml, expected only 'method'"));
+                return Optional.of(new DistributionSettings(method, Optional.empty()));
+            }
+            if (!fields.has(REPO)) {
+                fields.error("'repo' is missing, expected it for method: git");
+            }
+            return fields.get(REPO).map(repo -> {
+                judge(fields, repo);
+                return new DistributionSettings(method, Optional.of(git(fields, repo)));
+            });
+        });
+    }
+
+    private static void judge(DecodedMapping fields, String repo) {
+        GitUrlValidator.fault(repo).ifPresent(fault -> fields.error(REPO, fault));
+        if (!GitUrlValidator.overSsh(repo)) {
+            List.of(KEY_FILE, KNOWN_HOSTS_FILE)
+                    .forEach(key -> fields.error(key, "is for ssh, expected a 'repo' such as git@host:path"));
+        }
+        if (!GitUrlValidator.keepsSecrets(repo)) {
+            fields.error(TOKEN_FILE, "is for https, expected a 'repo' that begins with https://");
+        }
+    }
+
+    private static DistributionSettings.Git git(DecodedMapping fields, String repo) {
+        return new DistributionSettings.Git(
+                repo,
+                fields.value(BRANCH),
+                fields.get(PATH)
+                        .map(path -> Path.of(path).normalize().toString())
+                        .filter(path -> !path.isEmpty()),
+                fields.value(INTERVAL),
+                fields.value(TIMEOUT),
+                fields.get(KEY_FILE),
+                fields.get(KNOWN_HOSTS_FILE),
+                fields.get(TOKEN_FILE),
+                fields.get(ALLOWED_SIGNERS_FILE));
+    }
+}

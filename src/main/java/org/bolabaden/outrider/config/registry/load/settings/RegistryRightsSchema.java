@@ -1,0 +1,52 @@
+package org.bolabaden.outrider.config.registry.load.settings;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.bolabaden.outrider.config.registry.load.common.FilePathSchemas;
+import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
+import org.bolabaden.outrider.config.registry.settings.RegistryRights;
+import org.bolabaden.outrider.config.registry.yaml.ErrorHints;
+import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.Key;
+import org.bolabaden.outrider.config.registry.yaml.ListSchema;
+import org.bolabaden.outrider.config.registry.yaml.ShorthandSchema;
+import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
+import org.bolabaden.outrider.config.registry.yaml.Schema;
+
+/** Describes {@code registry_may:}. A right that is not listed is denied, so a short list is a strict one. */
+final class RegistryRightsSchema {
+    private static final Set<String> ANSWERS = Set.of("yes", "no", "true", "false", "on", "off");
+    private static final Key<Boolean> RUN_COMMANDS =
+            ScalarSchemas.flag("run_commands", false, "Run commands as checks (type: exec).");
+    private static final Key<List<Path>> READ_FILES_IN = Key.optional(
+            "read_files_in",
+            new ListSchema<>(
+                    FilePathSchemas.resolved(FilePathSchemas.WRITTEN
+                            .onlyIf(path -> !ANSWERS.contains(path.toString()))
+                            .hinting(text -> ANSWERS.contains(text)
+                                    ? "name a directory, or leave the key out: then services.yaml may read no files"
+                                    : ErrorHints.path(text))),
+                    0,
+                    "a directory or a list of them, such as /etc/bolabaden/secrets/registry"),
+            "The directories from which services.yaml may name passwords, keys and certificates. Default: none.");
+    private static final Key<Boolean> USE_LOOPBACK = ScalarSchemas.flag(
+            "use_loopback", false, "Allow backends on this node's loopback, and at link-local addresses.");
+    private static final ScalarSchema<RegistryRights> IN_A_WORD = ScalarSchemas.word(
+            "a permission level for services.yaml",
+            List.of(RegistryRights.NOTHING, RegistryRights.EVERYTHING),
+            rights -> rights.equals(RegistryRights.NOTHING) ? "nothing" : "everything");
+
+    static final Schema<RegistryRights> FORM = new ShorthandSchema<>(
+            IN_A_WORD,
+            FixedKeyMappingSchema.of(
+                    "a mapping with run_commands, read_files_in or use_loopback",
+                    List.of(RUN_COMMANDS, READ_FILES_IN, USE_LOOPBACK),
+                    fields -> new RegistryRights(
+                            fields.value(RUN_COMMANDS),
+                            Optional.of(fields.list(READ_FILES_IN)),
+                            fields.value(USE_LOOPBACK))));
+
+    private RegistryRightsSchema() {}
+}

@@ -1,0 +1,41 @@
+package org.bolabaden.outrider.config.registry.yaml;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Optional;
+
+/**
+ * The schema of a value that is written either as a single value or as a mapping.
+ *
+ * @param brief the schema of the single value
+ * @param full the schema of the mapping
+ */
+public record ShorthandSchema<T>(ScalarSchema<T> brief, FixedKeyMappingSchema<T> full) implements Schema<T> {
+    @Override
+    public Optional<T> decode(YamlNode value, YamlDecodeCursor where) {
+        return switch (value) {
+            case YamlNode.Scalar scalar
+            when scalar.type() != YamlNode.Scalar.Type.NOTHING -> brief.decode(scalar, where);
+            case YamlNode.Mapping mapping -> full.decode(mapping, where);
+            default -> {
+                where.unexpected(value, expected());
+                yield Optional.empty();
+            }
+        };
+    }
+
+    @Override
+    public ObjectNode schema() {
+        ObjectNode node = JsonNodeFactory.instance.objectNode();
+        ArrayNode forms = node.putArray("anyOf");
+        forms.add(brief.schema());
+        forms.add(full.schema());
+        return node;
+    }
+
+    @Override
+    public String expected() {
+        return brief.expected() + ", or " + full.expected();
+    }
+}

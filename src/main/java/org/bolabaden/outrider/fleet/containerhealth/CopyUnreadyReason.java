@@ -1,0 +1,41 @@
+package org.bolabaden.outrider.fleet.containerhealth;
+
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.health.probe.FailureReason;
+
+/** Why a node's copy of a site would fail some visitors, even if a check through its Traefik passes. Only that node can see it. */
+public enum CopyUnreadyReason {
+    /** Docker is stopping a container of the site, or has stopped one that Traefik still uses. */
+    STOPPING(FailureReason.STOPPING),
+    /** A container has just started, and has not answered yet. */
+    STARTING(FailureReason.STARTING),
+    /** Traefik gives visitors to a container of {@code docker compose run}. */
+    ONE_OFF(FailureReason.ONE_OFF),
+    /** Traefik gives visitors to several containers, and one of them takes no connections. */
+    REPLICA_FAILS(new FailureReason(FailureReason.Kind.REFUSED, "one_replica"));
+
+    @SuppressWarnings("ImmutableEnumChecker") // A record of strings.
+    private final FailureReason reason;
+
+    CopyUnreadyReason(FailureReason reason) {
+        this.reason = reason;
+    }
+
+    /** Returns what stands for the copy's checks while it is passed over. */
+    FailureReason reason() {
+        return reason;
+    }
+
+    /** Returns the entry for the owner's report. It is no route's key, so earlier releases ignore it. */
+    String entry(String route) {
+        return route + " " + reason.detail();
+    }
+
+    static Optional<CopyUnreadyReason> reported(Set<String> entries, String route) {
+        return Stream.of(values())
+                .filter(one -> entries.contains(one.entry(route)))
+                .findFirst();
+    }
+}

@@ -1,0 +1,100 @@
+package org.bolabaden.outrider.fleet.containerhealth;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.fleet.discovery.connectivity.ConsecutiveProbeFailures;
+import org.bolabaden.outrider.fleet.discovery.localroutes.RouteContainer;
+import org.bolabaden.outrider.fleet.docker.ContainerInTransition;
+import org.bolabaden.outrider.fleet.docker.ContainerInTransition.Kind;
+import org.bolabaden.outrider.fleet.traefik.model.LabelConfigParser;
+import org.bolabaden.outrider.health.probe.FailureReason;
+import org.bolabaden.outrider.support.names.Endpoint;
+
+/**
+ * Finds the condition of this node's copy of a route. Pure.
+ *
+ * @param container the route's servers in Traefik; empty while Traefik lacks the route
+ * @param changes those of the route's containers, without the starts after which the copy has answered
+ * @param ports the results of the servers' ports, as far as they are checked
+ */
+record LocalCopyReadiness(
+        Optional<RouteContainer> container,
+        List<ContainerInTransition> changes,
+        Map<Endpoint, ConsecutiveProbeFailures> ports,
+        Instant now) {
+
+    /** Traefik follows Docker within its providersThrottleDuration, by default two seconds, and is read after that. */
+    private static final Duration TRAEFIK_FOLLOWS = Duration.ofSeconds(4);
+
+    Optional<CopyUnreadyReason> condition() {
+        if (changes.isEmpty() && ports.size() < 2) {
+            return Optional.empty();
+        }
+        if (all(Kind.ONE_OFF).findAny().isPresent()) {
+            return Optional.of(CopyUnreadyReason.ONE_OFF);
+        }
+        if (all(Kind.STOPPING).findAny().isPresent() || all(Kind.ENDED).anyMatch(this::isStillUsed)) {
+            return Optional.of(CopyUnreadyReason.STOPPING);
+        }
+        if (all(Kind.STARTED).findAny().isPresent()) {
+            return Optional.of(CopyUnreadyReason.STARTING);
+        }
+        return hasFailingReplica() ? Optional.of(CopyUnreadyReason.REPLICA_FAILS) : Optional.empty();
+    }
+
+    /** Returns true while an answer through Traefik says nothing about a new container: it may be a login's or a replica's. */
+    boolean awaitsPort() {
+        return refuses() || all(Kind.STARTED).anyMatch(start -> isYoung(start) && !isChecked(start));
+    }
+
+    boolean refuses() {
+        return ports.values().stream().anyMatch(port -> port.failedBy(FailureReason.Kind.REFUSED));
+    }
+
+    boolean hasStartAfter(Instant moment) {
+        return all(Kind.STARTED).anyMatch(start -> start.since().isAfter(moment));
+    }
+
+    private boolean isChecked(ContainerInTransition start) {
+        return isInTraefik(start)
+                && ports.values().stream()
+                        .allMatch(port -> port.last()
+                                .filter(last -> !last.at().isBefore(start.since()))
+                                .isPresent());
+    }
+
+    private boolean isStillUsed(ContainerInTransition end) {
+        return isYoung(end) && isInTraefik(end);
+    }
+
+    private boolean isYoung(ContainerInTransition change) {
+        return !change.isOlderThan(TRAEFIK_FOLLOWS, now);
+    }
+
+    /** A container in the host's network has no address, so any server may be it. */
+    private boolean isInTraefik(ContainerInTransition change) {
+        return container
+                .filter(own -> change.addresses().isEmpty()
+                        || own.kind() != RouteContainer.Kind.SERVERS
+                        || own.ports().stream()
+                                .anyMatch(port -> change.addresses().contains(port.host())))
+                .isPresent();
+    }
+
+    /** A service in a file may have a spare server that is meant to be off. */
+    private boolean hasFailingReplica() {
+        return container
+                        .filter(own -> own.service().endsWith("@" + LabelConfigParser.PROVIDER))
+                        .isPresent()
+                && ports.values().stream().anyMatch(ConsecutiveProbeFailures::passes)
+                && ports.values().stream().anyMatch(port -> port.failures() > 1);
+    }
+
+    private Stream<ContainerInTransition> all(Kind kind) {
+        return changes.stream().filter(change -> change.kind() == kind && !change.isOver(now));
+    }
+}

@@ -1,0 +1,244 @@
+package org.bolabaden.outrider.fleet.containerhealth;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
+import org.bolabaden.outrider.fleet.discovery.connectivity.ConsecutiveProbeFailures;
+import org.bolabaden.outrider.fleet.discovery.localroutes.RouteContainer;
+import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
+import org.bolabaden.outrider.fleet.docker.ContainerInTransition;
+import org.bolabaden.outrider.fleet.ownership.StoppedContainerClaimRetention;
+import org.bolabaden.outrider.health.probe.FailureReason;
+import org.bolabaden.outrider.health.probe.ProbeResult;
+import org.bolabaden.outrider.support.names.Endpoint;
+
+/**
+ * Keeps visitors from a copy with a {@link CopyUnreadyReason} while another copy is up and has none. The condition then stands for the
+ * copy's checks. A routine one makes it absent, which takes effect at once, ends with one answer, and is no fault.
+ *
+ * <p>The node's whole copy is passed over, since a router to its good containers would go round their labels. The last copy is left to
+ * its checks, and serves as on one host. So are copies that take turns, whose visitors would otherwise move to other data.
+ *
+ * <p>Only {@link #condition} and {@link #follows} are thread-safe.
+ */
+final class UnreadyCopyFilter {
+
+    private final Predicate<BackendId> isUp;
+    private final Function<DiscoveredBackend, Map<Endpoint, ConsecutiveProbeFailures>> ports;
+    private final Map<BackendId, Finding> findings = new ConcurrentHashMap<>();
+    private final Map<String, OwnRoute> ownRoutes = new HashMap<>();
+    private volatile Map<ServiceName, List<DiscoveredBackend>> copies = Map.of();
+    private Set<ServiceName> takingTurns = Set.of();
+    private Map<NodeName, Set<String>> reports = Map.of();
+
+    /**
+     * A copy's condition and what follows from it.
+     *
+     * @param spare whether another copy can take its visitors
+     * @param certain whether the condition holds against a check that passes
+     * @param awaitsAnswer whether only an answer is missing to end its start
+     */
+    private record Finding(
+            DiscoveredBackend copy,
+            CopyUnreadyReason condition,
+            boolean spare,
+            boolean certain,
+            boolean awaitsAnswer) {
+
+        Finding withSpare() {
+            return new Finding(copy, condition, true, certain, awaitsAnswer);
+        }
+    }
+
+    private static final class OwnRoute {
+        final Instant first;
+        Instant last;
+        List<ContainerInTransition> changes = List.of();
+        List<ContainerInTransition> passedOver = List.of();
+        List<ContainerInTransition> answered = List.of();
+
+        OwnRoute(Instant now) {
+            first = now;
+            last = now;
+        }
+    }
+
+    UnreadyCopyFilter(
+            Predicate<BackendId> isUp, Function<DiscoveredBackend, Map<Endpoint, ConsecutiveProbeFailures>> ports) {
+        this.isUp = isUp;
+        this.ports = ports;
+    }
+
+    /** Takes the copies of all discovered routes and Docker's changes. Returns the copies to check now. */
+    List<DiscoveredBackend> follow(
+            List<DiscoveredBackend> all,
+            Set<ServiceName> inTurns,
+            List<ContainerInTransition> changes,
+            Instant now) {
+        copies.values().stream()
+                .flatMap(List::stream)
+                .filter(copy -> copy.backend().local())
+                .forEach(copy -> route(copy, now).last = now);
+        ownRoutes.values().removeIf(route -> StoppedContainerClaimRetention.isOver(route.last, now));
+        copies = all.stream().collect(Collectors.groupingBy(copy -> id(copy).service()));
+        takingTurns = inTurns;
+        findings.keySet().retainAll(all.stream().map(UnreadyCopyFilter::id).collect(Collectors.toSet()));
+        all.stream()
+                .filter(copy -> copy.backend().local())
+                .forEach(copy -> route(copy, now).changes = concerning(copy, changes));
+        return reviewAll(now);
+    }
+
+    private static List<ContainerInTransition> concerning(
+            DiscoveredBackend copy, List<ContainerInTransition> changes) {
+        String host = NodeRoute.hostOf(copy.route());
+        String router = copy.route().substring(host.length()).strip();
+        String service = copy.container().map(RouteContainer::service).orElse("");
+        return changes.stream()
+                .filter(change -> change.concerns(router, host, service))
+                .toList();
+    }
+
+    /** Takes what the other nodes report of their routes. Returns the copies to check now. */
+    List<DiscoveredBackend> heard(Map<NodeName, Set<String>> byNode, Instant now) {
+        boolean same = reports.equals(byNode);
+        reports = byNode;
+        return same ? List.of() : reviewAll(now);
+    }
+
+    private List<DiscoveredBackend> reviewAll(Instant now) {
+        return copies.keySet().stream()
+                .flatMap(service -> review(service, now).stream())
+                .toList();
+    }
+
+    /** Judges a service's copies anew, and returns those for which something has changed. */
+    List<DiscoveredBackend> review(ServiceName service, Instant now) {
+        List<DiscoveredBackend> all = copies.getOrDefault(service, List.of());
+        Map<BackendId, Finding> found = new HashMap<>();
+        all.forEach(copy ->
+                (copy.backend().local() ? ofOwn(copy, now) : ofPeer(copy)).ifPresent(one -> found.put(id(copy), one)));
+        if (!found.isEmpty()
+                && !takingTurns.contains(service)
+                && all.stream().anyMatch(copy -> !found.containsKey(id(copy)) && isUp.test(id(copy)))) {
+            found.replaceAll((_, one) -> one.withSpare());
+        }
+        List<DiscoveredBackend> changed = new ArrayList<>();
+        for (DiscoveredBackend copy : all) {
+            Finding next = found.get(id(copy));
+            if (!Objects.equals(next, next == null ? findings.remove(id(copy)) : findings.put(id(copy), next))) {
+                changed.add(copy);
+            }
+        }
+        return changed;
+    }
+
+    private Optional<Finding> ofPeer(DiscoveredBackend copy) {
+        return CopyUnreadyReason.reported(reports.getOrDefault(copy.backend().node(), Set.of()), copy.route())
+                .map(condition -> new Finding(copy, condition, false, true, false));
+    }
+
+    private Optional<Finding> ofOwn(DiscoveredBackend copy, Instant now) {
+        OwnRoute route = route(copy, now);
+        // Each check of a port asks, and nearly always about one container that has not changed.
+        if (route.changes.isEmpty() && LocalContainerPortStates.ports(copy).size() < 2) {
+            return Optional.empty();
+        }
+        List<ContainerInTransition> open = route.changes.stream()
+                .filter(change -> !route.answered.contains(change))
+                .toList();
+        LocalCopyReadiness own = new LocalCopyReadiness(copy.container(), open, ports.apply(copy), now);
+        return own.condition().map(condition -> {
+            if (condition != CopyUnreadyReason.STARTING) {
+                return new Finding(copy, condition, false, true, false);
+            }
+            // A successor is absent before its first request, which may take long. A node's first container already
+            // has visitors when Outrider learns of it, and loses them only for a failure.
+            boolean certain = own.hasStartAfter(route.first)
+                    ? own.awaitsPort() || !route.passedOver.containsAll(open)
+                    : own.refuses();
+            return new Finding(copy, condition, false, certain, !own.awaitsPort());
+        });
+    }
+
+    /** Returns why the copy gets no visitors, whatever a check would say. */
+    Optional<FailureReason> closed(BackendId id) {
+        return finding(id)
+                .filter(one -> one.spare() && one.certain())
+                .map(one -> one.condition().reason());
+    }
+
+    /** Returns the reason that counts in place of a check's result; empty if the result counts. */
+    Optional<FailureReason> overrule(BackendId id, ProbeResult result) {
+        return closed(id)
+                .or(() -> finding(id)
+                        .filter(one -> one.spare() && isOfContainer(result))
+                        .map(one -> one.condition().reason()));
+    }
+
+    /** Takes a result that has been judged. A start ends when the copy is up, or fails for a reason outside the container. */
+    List<DiscoveredBackend> judged(BackendId id, ProbeResult result, Instant now) {
+        boolean ends = result.failure()
+                .map(why -> !why.isAbsence() && !isOfContainer(result))
+                .orElseGet(() -> isUp.test(id));
+        finding(id).filter(one -> one.copy().backend().local()).ifPresent(one -> {
+            OwnRoute route = route(one.copy(), now);
+            if (ends && one.awaitsAnswer()) {
+                route.answered = route.changes;
+            } else if (!result.passed()) {
+                route.passedOver = route.changes;
+            }
+        });
+        return review(id.service(), now);
+    }
+
+    private static boolean isOfContainer(ProbeResult result) {
+        return result.failure().filter(why -> !why.isAbsence()).isPresent()
+                && (result.status() != 0 || ScaleToZeroState.isHeld(result));
+    }
+
+    Optional<CopyUnreadyReason> condition(BackendId id) {
+        return finding(id).map(Finding::condition);
+    }
+
+    boolean isStarting(BackendId id) {
+        return condition(id).equals(Optional.of(CopyUnreadyReason.STARTING));
+    }
+
+    /** Returns the conditions of this node's copies, for its report. */
+    Set<String> entries() {
+        return findings.values().stream()
+                .filter(one -> one.copy().backend().local())
+                .map(one -> one.condition().entry(one.copy().route()))
+                .collect(Collectors.toSet());
+    }
+
+    boolean follows(ServiceName service) {
+        return copies.containsKey(service);
+    }
+
+    private Optional<Finding> finding(BackendId id) {
+        return Optional.ofNullable(findings.get(id));
+    }
+
+    private OwnRoute route(DiscoveredBackend copy, Instant now) {
+        return ownRoutes.computeIfAbsent(copy.route(), _ -> new OwnRoute(now));
+    }
+
+    private static BackendId id(DiscoveredBackend copy) {
+        return copy.backend().id();
+    }
+}

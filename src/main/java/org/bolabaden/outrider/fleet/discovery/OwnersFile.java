@@ -1,0 +1,53 @@
+package org.bolabaden.outrider.fleet.discovery;
+
+import io.quarkus.runtime.annotations.RegisterForReflection;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.support.files.StateFile;
+import org.bolabaden.outrider.support.json.JsonRecord;
+import org.bolabaden.outrider.support.names.HostName;
+
+/**
+ * The content of {@code owners.json} in the state directory, with which this node remembers the owners of names.
+ *
+ * @param self the name that this node had
+ * @param dead the dead nodes, each with its last sign of life
+ * @param pools the hosts that were reported as pools, each with the time of the report
+ */
+public record OwnersFile(
+        Optional<NodeName> self, Map<NodeName, Instant> dead, Map<String, Instant> pools) {
+    private static final String NAME = "owners.json";
+    private static final StateFile<Stored> FILE = StateFile.of(Stored.class, "owners");
+
+    @RegisterForReflection
+    private record Stored(Optional<String> node, Map<String, Instant> dead, Map<String, Instant> pools)
+            implements JsonRecord {
+        OwnersFile toOwners() {
+            Map<NodeName, Instant> deaths = new TreeMap<>();
+            dead.forEach((name, alive) -> deaths.put(new NodeName(name), alive));
+            return new OwnersFile(
+                    node.filter(HostName::isValid).map(NodeName::new), deaths, new TreeMap<>(pools));
+        }
+    }
+
+    /**
+     * Reads {@code owners.json}; the result is empty if it is missing or broken. Dead nodes are then detected anew, and
+     * {@code route_pooled} events are repeated.
+     */
+    public static OwnersFile read(Path stateDirectory) {
+        return FILE.readIfIntact(stateDirectory.resolve(NAME), Stored::toOwners)
+                .orElse(new OwnersFile(Optional.empty(), Map.of(), Map.of()));
+    }
+
+    /** Writes the file atomically. It is on the disk when this method returns. */
+    public void write(Path stateDirectory) throws IOException {
+        Map<String, Instant> deaths = new TreeMap<>();
+        dead.forEach((node, alive) -> deaths.put(node.value(), alive));
+        FILE.write(stateDirectory.resolve(NAME), new Stored(self.map(NodeName::value), deaths, new TreeMap<>(pools)));
+    }
+}

@@ -1,0 +1,50 @@
+package org.bolabaden.outrider.fleet.discovery;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.DiscoveryRules;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
+import org.bolabaden.outrider.fleet.discovery.routes.WildcardHostReport;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.cause.Condition;
+import org.bolabaden.outrider.support.names.ClaimedHost;
+
+/** Tells of the patterns of hosts that only some nodes serve, because services.yaml does not name them. Pure. */
+record UnsharedWildcardHostWarnings(Map<NodeName, NodeRoutes> offers, DiscoveryRules rules) {
+
+    /** Returns a note for each. It is no fault: the pattern may be meant for its own node. */
+    Stream<Cause> notes(Instant now) {
+        Map<ClaimedHost, List<String>> nodes = new TreeMap<>();
+        new TreeMap<>(offers)
+                .forEach((node, said) -> said.patterns()
+                        .unlisted()
+                        .forEach(pattern -> nodes.computeIfAbsent(pattern, _ -> new ArrayList<>())
+                                .add(node.value())));
+        return nodes.entrySet().stream()
+                .filter(one -> one.getValue().size() < offers.size() && !rules.hasEntry(one.getKey()))
+                .map(one -> note(one.getKey(), String.join(", ", one.getValue()), now));
+    }
+
+    private static Cause note(ClaimedHost pattern, String nodes, Instant now) {
+        return new Cause(
+                CauseKind.PATTERN,
+                pattern.text(),
+                Condition.WELL,
+                pattern + " is served only by " + nodes,
+                "",
+                "other nodes serve a host pattern only if services.yaml names" + " it: "
+                        + WildcardHostReport.entry(pattern),
+                "Add that line once all nodes run 0.5.0 or later; to see which routers it would share, run"
+                        + " 'outrider discovered' on a node that serves the pattern. If a"
+                        + " container is meant for its node alone, give it the label outrider.copies=this-node-only.",
+                now,
+                Cause.About.CONFIGURATION,
+                List.of());
+    }
+}

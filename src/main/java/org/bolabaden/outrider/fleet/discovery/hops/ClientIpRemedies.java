@@ -1,0 +1,189 @@
+package org.bolabaden.outrider.fleet.discovery.hops;
+
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
+import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
+import org.bolabaden.outrider.fleet.discovery.routes.LocalOnlyRouter;
+import org.bolabaden.outrider.fleet.discovery.routes.HeaderHopRequirements;
+import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
+import org.bolabaden.outrider.fleet.discovery.localroutes.HopSensitiveSettings;
+import org.bolabaden.outrider.fleet.discovery.localroutes.HeaderHopPolicy;
+
+/**
+ * Explains what the hop by headers changes for this node's own containers, and what keeps this node from using the
+ * PROXY hop. Pure.
+ */
+public record ClientIpRemedies(HopChoices fleet) {
+
+    /** Returns the advice on hops for {@code lint}: one line for each finding, with the setting to add. */
+    Stream<String> lines(HopSensitiveSettings edge) {
+        List<EntryPointScheme> byHeaders = Stream.of(EntryPointScheme.values())
+                .filter(scheme -> isUsed(scheme) && comesByHeaders(scheme))
+                .toList();
+        return Stream.of(
+                        byHeaders.stream().flatMap(this::proxyLine),
+                        Stream.of(EntryPointScheme.values())
+                                .filter(this::isUsed)
+                                .flatMap(this::trustedIps),
+                        byHeaders.stream()
+                                .limit(1)
+                                .flatMap(any -> Stream.concat(Stream.of(applications()), limits(edge))),
+                        fleet.entryPoints().flatMap(this::ownHop),
+                        excused()
+                                .map(route -> route
+                                        + "; set up the PROXY hop (forwarding between nodes with the PROXY protocol,"
+                                        + " see docs/own-proxies.md#configure-each-traefik)"))
+                .flatMap(Function.identity())
+                .distinct();
+    }
+
+    /** This node's routes that nodes without the PROXY hop do not serve. */
+    public Stream<LocalOnlyRouter> atHome() {
+        return ownRoutes()
+                .flatMap(route -> route.variants().entrySet().stream()
+                        .filter(variant -> !variant.getValue().needs().excused()
+                                && needsProxy(
+                                        variant.getKey(), variant.getValue().needs()))
+                        .limit(1)
+                        .map(variant -> new LocalOnlyRouter(
+                                route.router(),
+                                route.rule(),
+                                variant.getValue().needs().cause() + ". Only nodes that forward with the PROXY"
+                                        + " protocol serve it: "
+                                        + remedy(variant.getKey())
+                                        + HeaderHopPolicy.orHarmless(
+                                                variant.getValue().needs()),
+                                List.of(route.host().text()),
+                                List.of())));
+    }
+
+    /** This node's routes that are shared only because an earlier release shared them, each as a sentence. */
+    public Stream<String> excused() {
+        return ownRoutes()
+                .flatMap(route -> route.variants().entrySet().stream()
+                        .filter(variant -> variant.getValue().needs().excused()
+                                && needsProxy(
+                                        variant.getKey(), variant.getValue().needs()))
+                        .limit(1)
+                        .map(variant -> route.host() + " is still served through other nodes, as before the"
+                                + " upgrade, but that may be unsafe because "
+                                + variant.getValue().needs().cause()));
+    }
+
+    private Stream<NodeRoute> ownRoutes() {
+        return fleet.own().stream()
+                .flatMap(said -> said.routes().stream())
+                .filter(route -> route.gone().isEmpty());
+    }
+
+    /**
+     * Returns true if a route with these conditions needs the PROXY hop while some peer still uses the hop by headers.
+     */
+    private boolean needsProxy(EntryPointScheme scheme, HeaderHopRequirements needs) {
+        return comesByHeaders(scheme)
+                && (needs.level() == HeaderHopRequirements.Level.ADDRESS
+                        || fleet.entryPoints()
+                                .filter(entryPoint -> entryPoint.scheme() == scheme)
+                                .anyMatch(entryPoint -> !fleet.settingsOf(entryPoint)
+                                        .orElse(TraefikCapabilities.OfEntryPoint.UNKNOWN)
+                                        .guards()
+                                        .containsAll(needs.repeated())));
+    }
+
+    /**
+     * Returns true if the entry point is in use. The one for HTTPS always counts, so that the advice comes before the
+     * first container.
+     */
+    private boolean isUsed(EntryPointScheme scheme) {
+        return !fleet.ownEntryPoint(scheme).isEmpty()
+                && (scheme == EntryPointScheme.HTTPS || fleet.hasRoutes(fleet.self(), scheme));
+    }
+
+    /**
+     * Returns true if the nodes' settings make at least one peer forward requests to this node without the PROXY
+     * protocol.
+     */
+    private boolean comesByHeaders(EntryPointScheme scheme) {
+        return !fleet.nodes().peers().isEmpty()
+                && (!takesProxy(scheme) || !withoutHaproxy().isEmpty());
+    }
+
+    private boolean takesProxy(EntryPointScheme scheme) {
+        return fleet.nodes().areAllIn(fleet.ownSettings(scheme).proxyTrusted());
+    }
+
+    private List<String> withoutHaproxy() {
+        return fleet.offers().entrySet().stream()
+                .filter(one -> !one.getKey().equals(fleet.self())
+                        && one.getValue()
+                                .facts()
+                                .filter(TraefikCapabilities::carries)
+                                .isEmpty())
+                .map(one -> one.getKey().value())
+                .toList();
+    }
+
+    private String remedy(EntryPointScheme scheme) {
+        return Stream.of(
+                        takesProxy(scheme)
+                                ? ""
+                                : "give this node's Traefik "
+                                        + new HopUnavailableReasons(fleet).proxyLine(fleet.ownEntryPoint(scheme)),
+                        withoutHaproxy().isEmpty()
+                                ? ""
+                                : "run a HAProxy, with haproxy.socket and the template builtin:haproxy-tcp in"
+                                        + " watcher.yaml, on "
+                                        + String.join(", ", withoutHaproxy()))
+                .filter(step -> !step.isEmpty())
+                .collect(Collectors.joining(", and "));
+    }
+
+    private Stream<String> proxyLine(EntryPointScheme scheme) {
+        return Stream.of("requests from other nodes arrive at " + fleet.ownEntryPoint(scheme)
+                + " with that node's address in place of the client's, so routes"
+                + " that may depend on that address are local only: " + remedy(scheme));
+    }
+
+    private Stream<String> trustedIps(EntryPointScheme scheme) {
+        List<String> trusted = fleet.ownSettings(scheme).trusted();
+        String all = Stream.concat(trusted.stream(), fleet.nodes().ofAll().stream())
+                .distinct()
+                .collect(Collectors.joining(","));
+        if (fleet.nodes().peers().isEmpty() || fleet.nodes().areAllIn(trusted)) {
+            return Stream.empty();
+        }
+        return Stream.of((comesByHeaders(scheme) ? "" : "while another node's HAProxy is down, ")
+                + "applications see the forwarding node's address instead of the client's: give Traefik --entryPoints."
+                + fleet.ownEntryPoint(scheme) + ".forwardedHeaders.trustedIPs=" + all);
+    }
+
+    private String applications() {
+        return "an application with its own list of trusted proxies sees the forwarding"
+                + " node as the client, and may skip authentication: add "
+                + String.join(", ", fleet.nodes().ofAll()) + " to that list";
+    }
+
+    private static Stream<String> limits(HopSensitiveSettings edge) {
+        return edge.limitsByAddress().stream()
+                .map(name -> "the rate limit " + name
+                        + " counts all clients behind another node as one IP address: forward between nodes with the"
+                        + " PROXY protocol, or give the rate limit sourceCriterion.requestHeaderName"
+                        + " with the header that has the client's address, such as X-Real-Ip");
+    }
+
+    private Stream<String> ownHop(NodeEntryPoint entryPoint) {
+        HopToPeerEntryPoint hop = fleet.to(entryPoint);
+        if (fleet.masquerades(entryPoint)) {
+            return Stream.of(new HopUnavailableReasons(fleet).masquerading(entryPoint));
+        }
+        if (hop.kind() != HopToPeerEntryPoint.Kind.PROXY && fleet.wantsProxy(entryPoint)) {
+            return Stream.of("requests for " + entryPoint.node() + " are forwarded without the client's address: "
+                    + hop.reason());
+        }
+        return Stream.empty();
+    }
+}

@@ -1,0 +1,167 @@
+package org.bolabaden.outrider.fleet.discovery.hops;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeAddresses;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
+import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
+import org.bolabaden.outrider.fleet.ownership.AbsentNodes;
+
+/**
+ * Keeps sending requests to a node's old name and address after either has changed, until test connections show that
+ * the new ones work. Immutable and pure.
+ *
+ * <p>Such a change reaches services.yaml on each node and the node's own watcher.yaml at different times. In between,
+ * the node's edge does not match its entry, or its Outrider is not heard. A renamed node is recognised by its address.
+ * Both its names are in HAProxy's file for a while, since Traefik's file names HAProxy's backends and the two files do
+ * not change at once.
+ *
+ * @param reaches each node's last usable address and test results, under the name that the node had then
+ * @param held for each node, since when requests have been kept on its old name or address
+ * @param left since when a former name gets no requests
+ * @param offers the nodes' offers, with the edges that requests really go to
+ * @param hops the results of the connection tests, including those for old names and addresses that are still in use
+ * @param renamed the new name of each node that still gets requests under its former one
+ */
+public record NodeMoves(
+        Map<NodeName, PeerTraefikReachability> reaches,
+        Map<NodeName, Instant> held,
+        Map<NodeName, Instant> left,
+        Map<NodeName, NodeRoutes> offers,
+        HopProbeSnapshot hops,
+        Map<NodeName, NodeName> renamed) {
+    public static final NodeMoves NONE = new NodeMoves(
+            Map.of(), Map.of(), Map.of(), Map.of(), HopProbeSnapshot.NOTHING, Map.of());
+
+    /** A node's former address is used no longer than this, because it may be given to another machine. */
+    static final Duration LONGEST_HOLD = Duration.ofMinutes(10);
+
+    private static final Duration OVERLAP = Duration.ofMinutes(1);
+
+    /** Returns true if no renaming or address change of a node is in progress, so that nothing here can expire. */
+    public boolean isAtRest() {
+        return held.isEmpty() && left.isEmpty();
+    }
+
+    /**
+     * Returns the next state, after deciding for each peer whose name or address changed whether requests still go to
+     * the old one.
+     *
+     * @param said the last offers of each node, including this one
+     * @param proven the results of the connection tests to the nodes' present addresses
+     */
+    public NodeMoves after(
+            Configuration files, Map<NodeName, NodeRoutes> said, HopProbeSnapshot proven, Instant now) {
+        Step step = new Step(files, said, proven, now);
+        reaches.values().forEach(reach -> {
+            if (step.peers.peers().containsKey(reach.node())) {
+                step.ofPeer(reach);
+            } else {
+                step.successor(reach).ifPresent(name -> step.ofRenamed(reach, name));
+            }
+        });
+        return new NodeMoves(
+                step.nextReaches, step.nextHeld, step.nextLeft, step.words, step.nextHops, step.names);
+    }
+
+    /** Returns the dead and the renamed nodes. A renamed node that is dead counts as dead under both its names. */
+    public AbsentNodes states(Map<NodeName, Instant> dead) {
+        Map<NodeName, Instant> all = new HashMap<>(dead);
+        renamed.forEach((former, name) -> Optional.ofNullable(dead.get(name)).ifPresent(at -> all.put(former, at)));
+        return new AbsentNodes(all, renamed);
+    }
+
+    private final class Step {
+        private final Map<NodeName, PeerTraefikReachability> present = new TreeMap<>();
+        private final Map<NodeName, PeerTraefikReachability> nextReaches = new TreeMap<>();
+        private final Map<NodeName, Instant> nextHeld = new HashMap<>();
+        private final Map<NodeName, Instant> nextLeft = new HashMap<>();
+        private final Map<NodeName, NodeName> names = new HashMap<>();
+        private final Map<NodeName, NodeRoutes> words;
+        private final NodeAddresses peers;
+        private final Instant now;
+        private HopProbeSnapshot nextHops;
+
+        Step(Configuration files, Map<NodeName, NodeRoutes> said, HopProbeSnapshot proven, Instant now) {
+            HopChoices choices = HopChoices.of(files.settings(), files.registry(), said, proven);
+            this.peers = choices.nodes();
+            this.words = new TreeMap<>(said);
+            this.nextHops = proven;
+            this.now = now;
+            choices.offers()
+                    .forEach((node, nodeOffers) ->
+                            present.put(node, PeerTraefikReachability.of(node, nodeOffers, proven)));
+            present.keySet().retainAll(peers.peers().keySet());
+            nextReaches.putAll(present);
+        }
+
+        void ofPeer(PeerTraefikReachability old) {
+            NodeName node = old.node();
+            Optional<PeerTraefikReachability> fresh = Optional.ofNullable(present.get(node));
+            if (fresh.filter(old::leadsToTheSamePlaceAs).isPresent()) {
+                nextReaches.put(node, fresh.get().orProvenAs(old));
+            } else if (words.containsKey(node)
+                    && !old.results().isEmpty()
+                    && fresh.filter(reach -> reach.canReplace(old)).isEmpty()
+                    && !isOver(held, node, LONGEST_HOLD)) {
+                nextHeld.put(node, held.getOrDefault(node, now));
+                keep(old, old.carrying(words.getOrDefault(node, old.said())));
+            }
+        }
+
+        /**
+         * Finds the new name of a renamed node: the peer that now has its address. A peer that was already known before
+         * the renaming is a different node.
+         */
+        Optional<NodeName> successor(PeerTraefikReachability old) {
+            Set<NodeName> earlier =
+                    held.containsKey(old.node()) || left.containsKey(old.node()) ? Set.of() : reaches.keySet();
+            return peers.peers().entrySet().stream()
+                    .filter(peer ->
+                            !earlier.contains(peer.getKey()) && !Collections.disjoint(peer.getValue(), old.addresses()))
+                    .map(Map.Entry::getKey)
+                    .findFirst();
+        }
+
+        /**
+         * Keeps a renamed node reachable under its former name. Until it reports under its new name, its last routes
+         * stay valid, like those of any silent node.
+         */
+        void ofRenamed(PeerTraefikReachability old, NodeName name) {
+            NodeName former = old.node();
+            Optional<PeerTraefikReachability> fresh = Optional.ofNullable(present.get(name));
+            boolean done = left.containsKey(former)
+                    || fresh.filter(reach -> reach.canReplace(old) || isOver(held, former, LONGEST_HOLD))
+                            .isPresent();
+            if (!done) {
+                nextHeld.put(former, held.getOrDefault(former, now));
+                names.put(former, name);
+                keep(old, old.carrying(fresh.map(PeerTraefikReachability::said).orElse(old.said())));
+                words.computeIfPresent(name, (_, nodeOffers) -> nodeOffers.withoutRoutes());
+            } else if (!isOver(left, former, OVERLAP)) {
+                nextLeft.put(former, left.getOrDefault(former, now));
+                keep(old, old.said().withoutRoutes());
+            }
+        }
+
+        private void keep(PeerTraefikReachability old, NodeRoutes nodeOffers) {
+            nextReaches.put(
+                    old.node(),
+                    new PeerTraefikReachability(old.node(), nodeOffers, old.addresses(), old.results(), old.through()));
+            words.put(old.node(), nodeOffers);
+            nextHops = old.in(nextHops);
+        }
+
+        private boolean isOver(Map<NodeName, Instant> since, NodeName node, Duration longest) {
+            return since.getOrDefault(node, now).plus(longest).isBefore(now);
+        }
+    }
+}

@@ -1,0 +1,119 @@
+package org.bolabaden.outrider.fleet.discovery.hops;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.DiscoveryRules;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
+import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
+import org.bolabaden.outrider.fleet.discovery.localroutes.HopSensitiveSettings;
+import org.bolabaden.outrider.support.names.ClaimedHost;
+
+/**
+ * Finds the settings of this node's Traefik that will fail for visitors who come through another node, by either hop,
+ * and says what to set. Pure.
+ *
+ * @param edge Traefik's settings
+ * @param tlsChallenge true if one of its resolvers uses TLS-ALPN-01
+ * @param hasResolver true if it gets certificates for the names of other nodes
+ */
+public record TraefikHopRemedies(
+        HopSensitiveSettings edge, boolean tlsChallenge, boolean hasResolver) {
+    // Suffixes that public DNS does not have (RFC 8375, RFC 6762 and its appendix G).
+    private static final Pattern PRIVATE_NAME =
+            Pattern.compile(".+[.](home[.]arpa|internal|local|localdomain|lan|home|corp|intranet|private)");
+
+    /** Returns one line for each piece of advice. A node without peers gets none. */
+    public List<String> lines(HopChoices fleet, DiscoveryRules rules) {
+        if (fleet.nodes().peers().isEmpty()) {
+            return List.of();
+        }
+        return Stream.of(
+                        certificates(),
+                        new ClientIpRemedies(fleet).lines(edge),
+                        uploads(fleet),
+                        encodedCharacters(fleet),
+                        privateNames(fleet, rules))
+                .flatMap(Function.identity())
+                .toList();
+    }
+
+    private Stream<String> certificates() {
+        List<String> lines = new ArrayList<>();
+        edge.ownChallenges()
+                .forEach(entryPoint -> lines.add("ACME HTTP-01 challenges fail whenever the CA connects to"
+                        + " another node:"
+                        + " set allowACMEByPass: true on Traefik's entry point " + entryPoint));
+        if (tlsChallenge) {
+            lines.add("ACME TLS-ALPN-01 challenges fail whenever the CA connects to another node:"
+                    + " give Traefik's resolver a dnsChallenge or an httpChallenge in place of its tlsChallenge");
+        }
+        if (!hasResolver && !edge.resolvers().isEmpty()) {
+            lines.add("this node requests no certificates for the other nodes' host names:"
+                    + " set traefik.https_entrypoint and cert_resolver in watcher.yaml, to match your labels: "
+                    + edge.resolvers().getFirst());
+        }
+        return lines.stream();
+    }
+
+    private Stream<String> uploads(HopChoices fleet) {
+        return edge.readTimeout().stream()
+                .flatMap(own -> fleet.offers().entrySet().stream()
+                        .filter(one -> !one.getValue().routes().isEmpty()
+                                && one.getValue()
+                                        .readTimeout()
+                                        .map(theirs -> theirs.toSeconds() > own.toSeconds())
+                                        .orElse(true))
+                        .map(one -> "uploads for containers on " + one.getKey() + " time out on this node after "
+                                + own.toSeconds()
+                                + " s: set"
+                                + " transport.respondingTimeouts.readTimeout of Traefik's entry point to "
+                                + one.getValue()
+                                        .readTimeout()
+                                        .orElse(Duration.ZERO)
+                                        .toSeconds() + "s, as on that node"));
+    }
+
+    private static Stream<String> encodedCharacters(HopChoices fleet) {
+        return fleet.entryPoints()
+                .filter(entryPoint -> fleet.hasRoutes(entryPoint.node(), entryPoint.scheme()))
+                .flatMap(entryPoint -> {
+                    List<String> refused = new ArrayList<>(
+                            fleet.ownSettings(entryPoint.scheme()).refusedCharacters());
+                    refused.removeAll(fleet.settingsOf(entryPoint)
+                            .map(TraefikCapabilities.OfEntryPoint::refusedCharacters)
+                            .orElse(refused.stream().toList()));
+                    return refused.stream()
+                            .limit(1)
+                            .map(any -> "this node refuses encoded characters in paths that " + entryPoint.node()
+                                    + " allows for its containers: give"
+                                    + " Traefik "
+                                    + refused.stream()
+                                            .map(key -> "--entryPoints." + fleet.ownEntryPoint(entryPoint.scheme())
+                                                    + ".http.encodedCharacters." + key + "=true")
+                                            .collect(Collectors.joining(" ")));
+                });
+    }
+
+    /**
+     * Warns of private names on every node: the owner may never have needed a login, and it is the public node that
+     * exposes the name.
+     */
+    private static Stream<String> privateNames(HopChoices fleet, DiscoveryRules rules) {
+        return fleet.offers().values().stream()
+                .flatMap(said -> said.routes().stream())
+                .filter(route -> route.gone().isEmpty() && route.allowed().isEmpty())
+                .map(NodeRoute::host)
+                .map(ClaimedHost::text)
+                .filter(host -> PRIVATE_NAME.matcher(host).matches() && rules.takes(host) && !rules.lists(host))
+                .distinct()
+                .map(host -> host
+                        + " is a private name, and every node serves it, even to the internet"
+                        + " if the node is public: write discovery: {names: [\"!" + host
+                        + "\"]} into services.yaml, or list it there without ! if that is intended");
+    }
+}

@@ -1,0 +1,117 @@
+package org.bolabaden.outrider.fleet.discovery.localroutes;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.DiscoveryRules;
+import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
+import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
+import org.bolabaden.outrider.fleet.traefik.model.Middleware;
+import org.bolabaden.outrider.fleet.traefik.model.Router;
+import org.bolabaden.outrider.fleet.traefik.model.RouterChainResolver;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.support.names.ClaimedHost;
+
+/**
+ * What this node's labels say about copies of each host on other nodes: pool them, use one at a time, or share nothing.
+ * One router's setting holds for all routers of its hosts. Pure.
+ *
+ * @param said the strictest setting of each host that has one
+ * @param kept why a host is not shared with other nodes
+ */
+record CopyLabels(Map<String, CopyPolicy> said, Map<String, String> kept) {
+    static final String KEPT_BY_LABEL =
+            "its container has outrider.enable=false or outrider.copies=this-node-only, or a label that Outrider does not understand";
+
+    static CopyLabels of(TraefikConfig config, DiscoveryRules rules) {
+        CopyLabels labels = new CopyLabels(new HashMap<>(), new HashMap<>());
+        boolean anySays = config.http().middlewares().values().stream()
+                .anyMatch(middleware -> settingOf(middleware).findAny().isPresent());
+        RouterChainResolver chains = new RouterChainResolver(config);
+        for (Router router : config.http().routers().values()) {
+            CopyPolicy labelled =
+                    rules.labelled().getOrDefault(router.shortName(), CopyPolicy.UNSAID);
+            Set<String> hosts = hosts(router, rules);
+            labels.say(hosts, labelled);
+            router.rule().stream()
+                    .flatMap(rule -> HostPatterns.in(rule).stream())
+                    .filter(rules::hasEntry)
+                    .forEach(pattern -> labels.say(
+                            hosts, rules.labelled().getOrDefault(pattern.text(), CopyPolicy.UNSAID)));
+            if (labelled.staysAtHome()) {
+                labels.keep(hosts, KEPT_BY_LABEL);
+            } else if (anySays && router.enabled() && router.parentRefs().isEmpty()) {
+                // If several middlewares set X-Outrider-Copies, the last wins, as with any header. So a router's own
+                // middleware overrules that of its entry point.
+                chains.passages(router, "")
+                        .forEach(passage -> passage.middlewares().stream()
+                                .flatMap(CopyLabels::settingOf)
+                                .reduce((earlier, later) -> later)
+                                .ifPresent(setting -> labels.take(router, hosts, setting)));
+            }
+        }
+        rules.labelled().forEach((host, labelled) -> {
+            labels.say(Set.of(host), labelled);
+            // A name is kept by an entry among the rules' names. For a pattern that would keep all names below it too.
+            if (labelled.staysAtHome() && new ClaimedHost(host).isPattern()) {
+                labels.keep(Set.of(host), KEPT_BY_LABEL);
+            }
+        });
+        return labels;
+    }
+
+    CopyPolicy ofHost(String host) {
+        return said.getOrDefault(host, CopyPolicy.UNSAID);
+    }
+
+    /** Returns why other nodes must not pass the host's requests to this node's containers; empty if they may. */
+    Optional<String> whyAtHome(String host) {
+        return Optional.ofNullable(kept.get(host));
+    }
+
+    private void take(Router router, Set<String> hosts, String setting) {
+        Optional<CopyPolicy> copies = CopyPolicy.of(setting);
+        String label = "the router " + router.shortName() + " sets " + CopyPolicy.HEADER;
+        if (copies.isEmpty()) {
+            keep(hosts, label + " to an unknown word, expected pool, one-at-a-time, single or this-node-only");
+        } else if (copies.get().staysAtHome()) {
+            keep(hosts, label + ": " + CopyPolicy.THIS_NODE_ONLY.word());
+        } else {
+            say(hosts, copies.get());
+        }
+    }
+
+    private void say(Set<String> hosts, CopyPolicy setting) {
+        if (setting.isSaid() && !setting.staysAtHome()) {
+            hosts.forEach(host -> said.merge(host, setting, CopyPolicy::stricter));
+        }
+    }
+
+    private void keep(Set<String> hosts, String why) {
+        hosts.forEach(host -> kept.putIfAbsent(host, why));
+    }
+
+    private static Set<String> hosts(Router router, DiscoveryRules rules) {
+        Set<String> hosts = new HashSet<>();
+        router.rule().ifPresent(rule -> {
+            List<ClaimedHost> patterns = HostPatterns.in(rule);
+            hosts.addAll(rule.hosts());
+            patterns.forEach(pattern -> hosts.add(pattern.text()));
+            HostPatterns.apexes(rule, patterns.stream().filter(rules::hasEntry).toList())
+                    .forEach(hosts::add);
+        });
+        return hosts;
+    }
+
+    private static Stream<String> settingOf(Middleware middleware) {
+        return Stream.of(middleware
+                        .definition()
+                        .at("headers", "customRequestHeaders", CopyPolicy.HEADER)
+                        .text())
+                .filter(setting -> !setting.isEmpty());
+    }
+}

@@ -1,0 +1,49 @@
+package org.bolabaden.outrider.fleet.discovery.localroutes;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeAddresses;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughSharingPolicy;
+import org.bolabaden.outrider.fleet.ownership.HostNameOwnershipRules;
+import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
+import org.bolabaden.outrider.fleet.traefik.model.Router;
+
+/**
+ * Applies this node's rules for sharing HTTP routes to the host names whose TLS connections are passed through. Pure.
+ */
+public record LocalPassthroughSharingPolicy(
+        LocalOnlyRouterReasons local, HostNameOwnershipRules owners, NodeAddresses nodes, boolean writesRouters)
+        implements PassthroughSharingPolicy {
+
+    @Override
+    public Optional<String> whyOwn(String host) {
+        return local.ofHost(host).or(() -> owners.whyNot(host, local.self()));
+    }
+
+    @Override
+    public CopyPolicy copies(String host) {
+        return local.copies().ofHost(host);
+    }
+
+    @Override
+    public boolean needsOwnersTls(Router router) {
+        return local.ofTls(router).isPresent();
+    }
+
+    @Override
+    public Optional<String> whyUntrusted(EntryPoint entryPoint) {
+        List<String> trusted = TraefikCapabilitiesReader.ranges(entryPoint.proxyProtocol());
+        if (!trusted.isEmpty() && nodes.areAllIn(trusted)) {
+            return Optional.empty();
+        }
+        String all = Stream.concat(trusted.stream(), nodes.ofAll().stream())
+                .distinct()
+                .collect(Collectors.joining(","));
+        return Optional.of(
+                "it needs TLS passthrough, with the client's address: give this node's Traefik --entryPoints."
+                        + entryPoint.name() + ".proxyProtocol.trustedIPs=" + all);
+    }
+}

@@ -1,0 +1,337 @@
+package org.bolabaden.outrider.fleet.discovery.localroutes;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
+import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRouteValidator;
+import org.bolabaden.outrider.fleet.discovery.routes.OwnerRouter;
+import org.bolabaden.outrider.fleet.discovery.routes.LocalOnlyRouter;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
+import org.bolabaden.outrider.fleet.discovery.routes.WildcardHostReport;
+import org.bolabaden.outrider.fleet.discovery.routes.WildcardRouter;
+import org.bolabaden.outrider.fleet.discovery.routes.HeaderHopRequirements;
+import org.bolabaden.outrider.fleet.ownership.AccessMiddleware;
+import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
+import org.bolabaden.outrider.fleet.traefik.model.Protocol;
+import org.bolabaden.outrider.fleet.traefik.model.Router;
+import org.bolabaden.outrider.fleet.traefik.model.RouterChain;
+import org.bolabaden.outrider.fleet.traefik.model.Rule;
+import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikService;
+import org.bolabaden.outrider.support.names.ClaimedHost;
+
+/** Sorts the routers of one configuration into those that are offered and those that are not shared. Used once. */
+final class NodeRouteCollector {
+    private final LocalOnlyRouterReasons local;
+    private final HostPatternSharingRules patterns;
+    private final TraefikEntryPointNames names;
+    private final List<RouterHopConditions> entryPoints;
+    private final Instant now;
+    private final Map<String, NodeRoute> offered = new LinkedHashMap<>();
+    private final List<LocalOnlyRouter> home = new ArrayList<>();
+    private final Set<String> closed = new TreeSet<>();
+    private final Set<ClaimedHost> unlisted = new TreeSet<>();
+    private final Map<String, RouteContainer> containers = new HashMap<>();
+
+    NodeRouteCollector(
+            HostPatternSharingRules patterns,
+            TraefikEntryPointNames names,
+            List<RouterHopConditions> entryPoints,
+            Instant now) {
+        this.local = patterns.local();
+        this.patterns = patterns;
+        this.names = names;
+        this.entryPoints = entryPoints;
+        this.now = now;
+    }
+
+    RouterSharingRules.Judged of(TraefikConfig config) {
+        // Only root routers are judged: a child router is shared if its root is.
+        List<Router> roots = config.http().routers().values().stream()
+                .filter(router -> router.parentRefs().isEmpty())
+                .toList();
+        roots.stream()
+                .filter(router -> router.enabled() && local.ofTls(router).isPresent())
+                .forEach(router -> closed.addAll(hosts(router)));
+        names.secure()
+                .ifPresent(entryPoint -> config.http().onlyBrokenAt(entryPoint).forEach((host, routers) -> {
+                    if (routers.stream().anyMatch(router -> local.ofTls(router).isPresent())) {
+                        closed.add(host);
+                    }
+                }));
+        List<Router> forVisitors =
+                roots.stream().filter(router -> entryPoint(router).isPresent()).toList();
+        forVisitors.forEach(this::judge);
+        judgeOthers(roots.stream().filter(router -> entryPoint(router).isEmpty()), forVisitors);
+        List<WildcardRouter> wide = entryPoints.stream()
+                .flatMap(RouterHopConditions::wideRouters)
+                .toList();
+        return new RouterSharingRules.Judged(
+                offered.values().stream().map(this::withRedirect).toList(),
+                home,
+                closed,
+                containers,
+                wide,
+                new WildcardHostReport(List.copyOf(unlisted), patterns.disabled(roots)));
+    }
+
+    /**
+     * Judges the routers that are not at an entry point for visitors. Two kinds are not reported: the part of a split
+     * router for another entry point, and a plain router that the entry point's redirect replaces.
+     */
+    private void judgeOthers(Stream<Router> others, List<Router> forVisitors) {
+        Set<String> split = forVisitors.stream().map(Router::shortName).collect(Collectors.toSet());
+        Set<String> served =
+                forVisitors.stream().flatMap(router -> hosts(router).stream()).collect(Collectors.toSet());
+        others.filter(router -> !split.contains(router.shortName()))
+                .filter(router -> !(isRedirected(router) && served.containsAll(hosts(router))))
+                .forEach(this::judge);
+    }
+
+    private boolean isRedirected(Router router) {
+        return entryPoints.stream().anyMatch(entryPoint -> entryPoint.isRedirected(router));
+    }
+
+    private void judge(Router router) {
+        Optional<String> whole = whyAtHome(router);
+        if (whole.isPresent()) {
+            Stream<String> wide =
+                    HostPatternSharingRules.of(router).stream().map(ClaimedHost::text);
+            keep(
+                    router,
+                    hosts(router),
+                    Stream.concat(hosts(router).stream(), wide).toList(),
+                    whole.get());
+            return;
+        }
+        RouterHopConditions entryPoint = entryPoint(router).orElseThrow();
+        Set<String> hosts = new TreeSet<>(hosts(router));
+        List<ClaimedHost> shared = HostPatternSharingRules.of(router).stream()
+                .filter(pattern -> judge(router, pattern, entryPoint))
+                .toList();
+        HostPatterns.apexes(router.rule().orElseThrow(), shared).forEach(hosts::add);
+        for (String host : hosts) {
+            whyAtHome(router, host)
+                    .ifPresentOrElse(
+                            why -> keep(router, Set.of(host), List.of(host), why),
+                            () -> offer(router, new ClaimedHost(host), entryPoint));
+        }
+    }
+
+    /** Offers a router's pattern or keeps it, and returns true if it is offered. */
+    private boolean judge(Router router, ClaimedHost pattern, RouterHopConditions entryPoint) {
+        Optional<String> obstacle =
+                patterns.obstacle(router, pattern, entryPoint.visitors()).or(() -> ofRule(router, pattern));
+        Optional<String> why = obstacle.or(() -> patterns.lackOfEntry(pattern));
+        if (why.isEmpty()) {
+            offer(router, pattern, entryPoint);
+            return true;
+        }
+        if (obstacle.isEmpty()) {
+            unlisted.add(pattern);
+        }
+        List<String> hosts = Stream.concat(
+                        Stream.of(pattern.text()),
+                        HostPatterns.apexes(router.rule().orElseThrow(), List.of(pattern)))
+                .toList();
+        home.add(new LocalOnlyRouter(router.shortName(), router.ruleText(), why.get(), hosts, List.of()));
+        return false;
+    }
+
+    private Optional<String> whyAtHome(Router router) {
+        Optional<RouterHopConditions> entryPoint = entryPoint(router);
+        return local.ofRouter(router)
+                .or(() -> entryPoint.isEmpty() ? Optional.of(elsewhere(router)) : Optional.empty())
+                .or(() -> entryPoint
+                        .flatMap(RouterHopConditions::runsOnlyOnce)
+                        .map(middleware ->
+                                "the entry point's middleware " + middleware.name() + " would change the request at"
+                                        + " both nodes; attach it to the routers instead of the entry point"));
+    }
+
+    private Optional<String> whyAtHome(Router router, String host) {
+        Optional<String> byHost = local.ofHost(host);
+        if (byHost.isPresent()) {
+            return byHost;
+        }
+        if (closed.contains(host)) {
+            return Optional.of("another router for " + host + " has TLS options that other nodes cannot apply, so"
+                    + " the whole host is local only");
+        }
+        return ofRule(router, new ClaimedHost(host));
+    }
+
+    private static Optional<String> ofRule(Router router, ClaimedHost host) {
+        if (restricted(router, host).isEmpty() || !NodeRouteValidator.isName(router.shortName())) {
+            return Optional.of("other nodes cannot use its rule, expected printable ASCII and regular expressions that"
+                    + " Traefik knows");
+        }
+        return Optional.empty();
+    }
+
+    private String elsewhere(Router router) {
+        if (isRedirected(router)) {
+            return "its entry point redirects all requests, so none reaches this router";
+        }
+        boolean tls = router.tlsOptions().isPresent();
+        return "it listens at " + String.join(", ", router.entryPoints()) + (tls ? " with TLS" : " without TLS")
+                + ", where other nodes do not forward requests"
+                + names.of(tls ? EntryPointScheme.HTTPS : EntryPointScheme.HTTP)
+                        .map(name -> ", expected " + name)
+                        .orElse("; set traefik." + (tls ? "https" : "http")
+                                + "_entrypoint in watcher.yaml to the entry point that clients use");
+    }
+
+    private void keep(Router router, Set<String> hosts, List<String> all, String why) {
+        List<NodeRoutes.HomeRouter> routers = entryPoint(router).stream()
+                .flatMap(entryPoint -> hosts.stream()
+                        .map(host -> new NodeRoutes.HomeRouter(
+                                new ClaimedHost(host),
+                                router.priority(),
+                                local.ofHost(host).isEmpty()
+                                        ? restricted(router, new ClaimedHost(host))
+                                                .orElse("")
+                                        : "",
+                                Set.of(entryPoint.scheme()),
+                                optionsForPeers(router, host, entryPoint))))
+                .toList();
+        home.add(new LocalOnlyRouter(
+                router.shortName(), router.ruleText(), why, router.enabled() ? all : List.of(), routers));
+    }
+
+    /** Returns the TLS options that the other nodes give the host of a router which is not shared; empty for none. */
+    private String optionsForPeers(Router router, String host, RouterHopConditions entryPoint) {
+        String options = entryPoint.tlsOptions(router);
+        boolean none = options.equals(TlsOptions.DEFAULT)
+                || local.ofTls(router).isPresent()
+                || local.ofHost(host).isPresent()
+                || router.rule().filter(Rule::takesUnnamedHosts).isPresent();
+        return none ? "" : options;
+    }
+
+    private void offer(Router router, ClaimedHost host, RouterHopConditions entryPoint) {
+        Rule rule = HostPatterns.restricted(router.rule().orElseThrow(), host).orElseThrow();
+        String name = HostPatterns.example(rule, host).orElse(host.sample());
+        OwnerRouter variant = entryPoint
+                .variant(router, name, other -> other.equals(router) || isOffered(other, name))
+                .guardedBy(guards(router, host, name, entryPoint));
+        List<RouterChain> passages = entryPoint.passages(router);
+        TraefikService target = passages.getFirst().services().stream()
+                .findFirst()
+                .orElse(TraefikService.unknown(Protocol.HTTP, router.shortName()));
+
+        NodeRoute route = new NodeRoute(
+                router.shortName(),
+                target.name().replaceFirst("@.*", ""),
+                target.port(),
+                rule.text(),
+                host,
+                HostPatterns.takesAll(rule, host),
+                HealthCheckPathFinder.of(rule, name, local.names().checks(), router.shortName())
+                        .filter(path -> NodeRouteValidator.isPath(path)
+                                && !target.name().equals("noop@internal")),
+                HeaderHopPolicy.guardOf(passages),
+                passages.stream()
+                        .flatMap(passage -> passage.services().stream())
+                        .anyMatch(TraefikService::h2c),
+                target.sticky(),
+                Map.of(entryPoint.scheme(), variant),
+                now,
+                Optional.empty(),
+                local.copies().ofHost(host.text()));
+        offered.merge(host + " " + route.rule(), route, NodeRouteCollector::both);
+        // The answer for a made-up name may be the application's own 502, so a pattern's container is judged by its
+        // ports.
+        RouteContainer container =
+                host.isPattern() ? RouteContainer.of(passages).shielded() : RouteContainer.of(passages);
+        containers.put(
+                route.key(), local.names().checks().isOff(router.shortName()) ? container.neverAsked() : container);
+    }
+
+    /** Returns the guards by which the router's container is compared with copies on other nodes. */
+    private List<AccessMiddleware> guards(
+            Router router, ClaimedHost host, String name, RouterHopConditions entryPoint) {
+        RouterAccessControls own = new RouterAccessControls(entryPoint.passages(router));
+        boolean bypassed = entryPoint.scheme() == EntryPointScheme.HTTPS
+                && entryPoints.stream()
+                        .filter(plain -> plain.scheme() == EntryPointScheme.HTTP)
+                        .anyMatch(plain -> plain.naming(host, name)
+                                .filter(other -> other.service().equals(router.service()))
+                                .filter(other -> own.isBypassedBy(new RouterAccessControls(plain.passages(other))))
+                                .anyMatch(other -> restricted(other, host).equals(restricted(router, host))));
+        return bypassed
+                ? Stream.concat(own.named().stream(), Stream.of(AccessMiddleware.BYPASSED_BY_PLAIN_HTTP))
+                        .toList()
+                : own.named();
+    }
+
+    /**
+     * Adds plain HTTP to an HTTPS route if this node's entry point redirects to HTTPS, so that visitors of other nodes
+     * get the redirect too. A route whose own HTTP router outranks the redirect keeps that router's conditions for
+     * forwarding, and says that it is one.
+     */
+    private NodeRoute withRedirect(NodeRoute route) {
+        if (!names.redirects()) {
+            return route;
+        }
+        int priority = route.variant(route.mainScheme()).orElseThrow().priority();
+        return route.with(
+                EntryPointScheme.HTTP,
+                route.variant(EntryPointScheme.HTTP)
+                        .map(OwnerRouter::asBeforeRedirect)
+                        .orElse(new OwnerRouter(priority, priority, "", HeaderHopRequirements.NONE)));
+    }
+
+    /**
+     * Merges two routers with the same rule into one route, such as one for HTTPS and one for HTTP. Of two routers for
+     * one scheme Traefik takes the higher.
+     */
+    private static NodeRoute both(NodeRoute one, NodeRoute other) {
+        Comparator<NodeRoute> leading = Comparator.comparing(NodeRoute::mainScheme)
+                .thenComparing(route ->
+                        -route.variant(route.mainScheme()).orElseThrow().priority());
+        NodeRoute first = leading.compare(one, other) <= 0 ? one : other;
+        Optional<OwnerRouter> plain = Stream.of(one, other)
+                .flatMap(route -> route.variant(EntryPointScheme.HTTP).stream())
+                .max(Comparator.comparingInt(OwnerRouter::priority));
+        // A route is compared by the guards of its main scheme alone.
+        return plain.map(variant -> first.with(
+                        EntryPointScheme.HTTP,
+                        first.mainScheme() == EntryPointScheme.HTTP ? variant : variant.guardedBy(List.of())))
+                .orElse(first);
+    }
+
+    private boolean isOffered(Router router, String host) {
+        return whyAtHome(router).isEmpty()
+                && hosts(router).contains(host)
+                && whyAtHome(router, host).isEmpty();
+    }
+
+    private Optional<RouterHopConditions> entryPoint(Router router) {
+        return entryPoints.stream().filter(entryPoint -> entryPoint.has(router)).findFirst();
+    }
+
+    private static Set<String> hosts(Router router) {
+        return router.rule().map(Rule::hosts).orElse(Set.of());
+    }
+
+    private static Optional<String> restricted(Router router, ClaimedHost host) {
+        return router.rule()
+                .flatMap(rule -> HostPatterns.restricted(rule, host))
+                .map(Rule::text)
+                .filter(text -> NodeRouteValidator.isRule(text, host));
+    }
+}

@@ -1,0 +1,108 @@
+package org.bolabaden.outrider.fleet.discovery.localroutes;
+
+import java.nio.file.Path;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
+import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
+import org.bolabaden.outrider.fleet.discovery.routes.WildcardRouter;
+import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
+import org.bolabaden.outrider.fleet.traefik.HopProbeRouters;
+import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
+import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
+
+/** Reads the {@link TraefikCapabilities} of this node from its Traefik and its settings. Pure. */
+public final class TraefikCapabilitiesReader {
+    // The first Traefik release that logs nothing for Outrider's test connections. Earlier ones log an error when a TCP
+    // service has no server.
+    private static final TraefikVersion QUIET = new TraefikVersion(3, 6, 0);
+    private static final List<String> EVERY_ADDRESS = List.of("0.0.0.0/0", "::/0");
+    private static final List<String> ENCODED_CHARACTERS = List.of(
+            "allowEncodedSlash",
+            "allowEncodedBackSlash",
+            "allowEncodedNullCharacter",
+            "allowEncodedSemicolon",
+            "allowEncodedPercent",
+            "allowEncodedQuestionMark",
+            "allowEncodedHash");
+
+    private TraefikCapabilitiesReader() {}
+
+    public static TraefikCapabilities of(
+            NodeSettings settings,
+            TraefikConfig config,
+            Optional<TraefikVersion> version,
+            NodePublicEntryPoints edge,
+            RouterSharingRules rules,
+            List<WildcardRouter> wide) {
+        Map<EntryPointScheme, EntryPoint> entryPoints = new EnumMap<>(EntryPointScheme.class);
+        Stream.of(EntryPointScheme.values())
+                .forEach(scheme ->
+                        edge.entryPoint(scheme, config).ifPresent(entryPoint -> entryPoints.put(scheme, entryPoint)));
+        Map<EntryPointScheme, TraefikCapabilities.OfEntryPoint> facts = new EnumMap<>(EntryPointScheme.class);
+        entryPoints.forEach((scheme, entryPoint) -> facts.put(
+                scheme,
+                factsOf(
+                        entryPoint,
+                        new HeaderHopPolicy(rules.names(), rules.nodes(), entryPoint).guards(config))));
+        boolean provable = HopProbeRouters.canBeWritten(settings.templates());
+        return new TraefikCapabilities(
+                        provable,
+                        version.filter(release -> release.isAtLeast(QUIET)).isPresent(),
+                        provable
+                                && haproxyFile(settings).isPresent()
+                                && entryPoints.values().stream()
+                                        .allMatch(TraefikCapabilitiesReader::knowsItsVisitors),
+                        wide,
+                        config.tlsOptions().values().stream()
+                                .filter(options ->
+                                        LocalOnlyRouterReasons.fault(options).isEmpty())
+                                .map(TlsOptions::name)
+                                .toList(),
+                        facts,
+                        NodeLinkReport.WHOLE)
+                .with(new LocalEntryPointSummarizer(config, rules.nodes().ofAll()).summary());
+    }
+
+    /** Returns the HAProxy file that contains the PROXY hop; empty if Outrider drives no HAProxy with such a file. */
+    public static Optional<Path> haproxyFile(NodeSettings settings) {
+        return settings.templates().stream()
+                .filter(template -> template.kind().equals("builtin:haproxy-tcp")
+                        && settings.haproxy().socket().isPresent())
+                .map(NodeSettings.Template::output)
+                .findFirst();
+    }
+
+    /**
+     * Returns true if no visitor can forge the last address in X-Forwarded-For at this entry point. HAProxy passes that
+     * address on as the visitor's.
+     */
+    private static boolean knowsItsVisitors(EntryPoint entryPoint) {
+        return !entryPoint.notAppendXForwardedFor()
+                && !entryPoint.proxyProtocol().insecure();
+    }
+
+    private static TraefikCapabilities.OfEntryPoint factsOf(EntryPoint entryPoint, List<String> guards) {
+        TraefikConfigTree encoded = entryPoint.encodedCharacters();
+        return new TraefikCapabilities.OfEntryPoint(
+                ranges(entryPoint.forwardedHeaders()),
+                ranges(entryPoint.proxyProtocol()),
+                guards,
+                ENCODED_CHARACTERS.stream()
+                        .filter(key -> encoded.exists() && !encoded.at(key).exists())
+                        .toList(),
+                entryPoint.tlsOptions().orElse(""));
+    }
+
+    /** Returns the address ranges that an entry point trusts. */
+    public static List<String> ranges(EntryPoint.Trust trust) {
+        return trust.insecure() ? EVERY_ADDRESS : trust.trustedIps();
+    }
+}

@@ -1,0 +1,39 @@
+package org.bolabaden.outrider.fleet.discovery.passthrough;
+
+import java.util.List;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
+
+/**
+ * The copies of a passed name that this node is to serve, for the verdict and for drains.
+ *
+ * @param setting how they share the connections
+ * @param all this node's copy first, then the others in the order of preference
+ * @param outOfTurn why this node's own copy serves although another one has the turn; empty if it does not
+ * @param split which nodes have different paths of a host with client certificates; empty if none do
+ */
+public record PassthroughCopies(
+        PassthroughName name,
+        CopyPolicy setting,
+        List<Copy> all,
+        Optional<String> outOfTurn,
+        Optional<String> split) {
+
+    /**
+     * One node's container for the name.
+     *
+     * @param status unverified if its node has not passed the connection test, or has not agreed
+     * @param chosen whether this node sends it the connections
+     * @param inUse whether a drain must still wait for this node's Traefik
+     */
+    public record Copy(
+            NodeName node, BackendVerdict.Status status, boolean drained, boolean chosen, boolean inUse, String why) {
+
+        /** Returns true if this node's connections for the name reach this copy. */
+        public boolean serves() {
+            return chosen && status == BackendVerdict.Status.UP;
+        }
+    }
+}

@@ -1,0 +1,212 @@
+package org.bolabaden.outrider.fleet.discovery.passthrough;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.ServiceTurn;
+import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
+import org.bolabaden.outrider.fleet.ownership.ClaimedPlace;
+
+/**
+ * Decides what this node does with the connections for one name. Pure.
+ *
+ * <p>A node that has the name serves it, unless the labels say {@code one-at-a-time}.
+ * Any other node sends all connections to one owner, and to the next one when
+ * that fails. They are never spread, since twins behind a TCP router are often databases.
+ *
+ * @param others the other nodes that claim the name, in the order of preference
+ */
+record PassthroughDecision(
+        PassthroughName name,
+        Optional<PassthroughRoute> own,
+        List<PassthroughOwner> others,
+        PassthroughRouteClassifier local,
+        PassthroughPeers fleet) {
+    /**
+     * Chooses among the claimants that may stand in for the name's owner: this node if it has the name, and else the first
+     * claimant. A guarded owner that is down or out of reach is not replaced by a container that lets in other clients.
+     */
+    static PassthroughDecision among(
+            PassthroughName name,
+            Optional<PassthroughRoute> own,
+            List<PassthroughOwner> all,
+            PassthroughRouteClassifier local,
+            PassthroughPeers fleet) {
+        Optional<PassthroughRoute> owner = fleet.isRefused(fleet.self(), name) || own.isEmpty()
+                ? all.stream().findFirst().map(PassthroughOwner::claim)
+                : own;
+        List<PassthroughOwner> twins = all.stream()
+                .filter(other -> owner.orElseThrow().mayBeReplacedBy(other.claim()))
+                .toList();
+        return new PassthroughDecision(name, own, twins, local, fleet);
+    }
+
+    /**
+     * Returns true if a local container gets the connections for this TLS server name. With a TCP router, a serving
+     * twin gets them instead if the container is down or the name is assigned to other nodes. A host with client
+     * certificates is always served by its local container.
+     */
+    boolean isServedHere() {
+        if (turn().isPresent()) {
+            return own.isPresent() && !isKeptOut();
+        }
+        return !isStandingBy()
+                && own.filter(claim -> !(claim.standing() == PassthroughRoute.Standing.DOWN
+                                        || fleet.isRefused(fleet.self(), name))
+                                || claim.kind() == PassthroughRoute.Kind.CLIENT_CERTIFICATE
+                                || others.stream().noneMatch(other -> other.is(PassthroughRoute.Standing.SERVING)))
+                        .isPresent();
+    }
+
+    /** Returns the fleet's choice among the copies. It does not count while a {@code one-at-a-time} copy in turn has no router, or is no twin. */
+    Optional<ServiceTurn> turn() {
+        if (own.filter(claim -> !claim.isShared()).isPresent()) {
+            return Optional.empty();
+        }
+        return fleet.outages()
+                .holdings()
+                .at(ClaimedPlace.passed(name.host(), name.port()))
+                .flatMap(holding -> holding.turn()
+                        .filter(turn -> holding.copies().isSingle()
+                                || turn.node().isEmpty()
+                                || (copies().takesTurns()
+                                        && ((own.isPresent() && turn.isAt(fleet.self()))
+                                                || shared().anyMatch(other -> turn.isAt(other.node()))))));
+    }
+
+    /** Returns true if this node's TCP router must get no connection, even if no other copy can be reached. */
+    boolean isKeptOut() {
+        return own.filter(claim -> claim.kind() == PassthroughRoute.Kind.TCP).isPresent()
+                && turn().filter(turn -> !turn.isAt(fleet.self())).isPresent();
+    }
+
+    private List<PassthroughOwner> inTurn(ServiceTurn turn) {
+        return shared().filter(other -> turn.isAt(other.node())).toList();
+    }
+
+    /** Returns the strictest setting for copies that any claimant has. */
+    CopyPolicy copies() {
+        return CopyPolicy.strictest(
+                Stream.concat(own.stream(), others.stream().map(PassthroughOwner::claim))
+                        .map(PassthroughRoute::copies));
+    }
+
+    /** Returns the copies that serve before this node's, if the labels say {@code one-at-a-time}. */
+    List<PassthroughOwner> earlierInTurn() {
+        if (own.filter(PassthroughRoute::isShared).isEmpty() || !copies().takesTurns()) {
+            return List.of();
+        }
+        if (turn().isPresent()) {
+            return inTurn(turn().orElseThrow());
+        }
+        return shared().filter(other -> other.is(PassthroughRoute.Standing.SERVING)
+                        && !fleet.outages().isUnreachable(other))
+                .filter(other -> other.precedes(fleet.self(), own.orElseThrow()))
+                .toList();
+    }
+
+    /** Traefik prefers a local HTTP router to any TCP router, so a copy with client certificates cannot stand by. */
+    private boolean isStandingBy() {
+        return own.filter(claim -> claim.kind() == PassthroughRoute.Kind.TCP
+                                && claim.standing() == PassthroughRoute.Standing.SERVING)
+                        .isPresent()
+                && !earlierInTurn().isEmpty();
+    }
+
+    /**
+     * Returns the entry point for the TCP router that passes this server name through; empty if this node must not have
+     * such a router.
+     */
+    Optional<PassthroughEntryPoint> entryPoint() {
+        return whyNoRouter().isEmpty() ? local.entryPoint(name.port()) : Optional.empty();
+    }
+
+    private Optional<String> whyNoRouter() {
+        Optional<PassthroughEntryPoint> at = local.entryPoint(name.port());
+        if (!local.writesRouters()) {
+            return Optional.of("this node lacks builtin:traefik-http under 'templates' in its watcher.yaml");
+        }
+        if (at.isEmpty()) {
+            return Optional.of("this node's Traefik has no entry point at port " + name.port()
+                    + " that can be used: the port needs exactly one, not bound to the loopback");
+        }
+        if (at.get().speaksFirst()) {
+            return Optional.of("this node's entry point " + at.get().name()
+                    + " has only TCP routers without TLS, and adding a TLS router would make their clients hang");
+        }
+        return own.isPresent() ? Optional.empty() : httpRouter(at.get());
+    }
+
+    private Optional<String> httpRouter(PassthroughEntryPoint at) {
+        boolean overTcp = name.port() == PassthroughName.VISITORS
+                && others.stream().allMatch(other -> other.claim().kind() == PassthroughRoute.Kind.TCP);
+        return Stream.concat(
+                        at.httpsTaking(name.host()).stream().map(router -> "this node's router " + router.shortName()),
+                        fleet.peers().entrySet().stream()
+                                .filter(peer ->
+                                        overTcp && peer.getValue().httpsHosts().contains(name.host()))
+                                .map(peer -> "a router of " + peer.getKey()))
+                .findFirst()
+                .map(router -> router + " takes the same name for HTTPS, and gets its connections");
+    }
+
+    /**
+     * Returns the owners to which this node would pass the TLS server name's connections, in order of preference. Each
+     * is asked for its permission (a lease).
+     */
+    List<PassthroughOwner> wanted() {
+        if (isServedHere() || whyNotPassed().isPresent()) {
+            return List.of();
+        }
+        if (turn().isPresent()) {
+            return inTurn(turn().orElseThrow());
+        }
+        if (isStandingBy()) {
+            return earlierInTurn();
+        }
+        List<PassthroughOwner> serving = shared().filter(other -> other.is(PassthroughRoute.Standing.SERVING))
+                .toList();
+        return serving.isEmpty() ? shared().toList() : serving;
+    }
+
+    /**
+     * Returns why this node cannot pass the TLS server name's connections through at all, even to an owner that is
+     * reachable and agrees.
+     */
+    Optional<String> whyNotPassed() {
+        return whyNoRouter()
+                .or(() -> entryPoint().flatMap(this::refusal))
+                .or(() -> turn().filter(turn -> inTurn(turn).isEmpty())
+                        .map(turn -> turn.node()
+                                .map(node -> "the active copy on " + node + " is not serving this host name now")
+                                .orElse(turn.whyNone())));
+    }
+
+    private Optional<String> refusal(PassthroughEntryPoint at) {
+        if (at.settings().proxyProtocol().insecure()) {
+            return Optional.of("this node's entry point " + at.name()
+                    + " has proxyProtocol.insecure, so a client could spoof its address; use proxyProtocol.trustedIPs");
+        }
+        if (shared().findAny().isPresent()) {
+            return Optional.empty();
+        }
+        return others.stream()
+                .findFirst()
+                .map(first -> first.claim().isShared()
+                        ? "the entry point of " + first.node() + " is bound to a private address, and this node's "
+                                + at.name() + " is not, so forwarding could expose a private service"
+                        : fleet.outages()
+                                .whyWaiting(first)
+                                .orElse(first.node() + " keeps it local only; 'outrider discovered' on " + first.node()
+                                        + " says why"));
+    }
+
+    private Stream<PassthroughOwner> shared() {
+        boolean internal = local.entryPoint(name.port())
+                .filter(PassthroughEntryPoint::isInternal)
+                .isPresent();
+        return others.stream()
+                .filter(other ->
+                        other.claim().isShared() && (internal || !other.claim().internal()));
+    }
+}

@@ -1,0 +1,33 @@
+package org.bolabaden.outrider.fleet.discovery.passthrough;
+
+import java.util.Comparator;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.discovery.connectivity.PassthroughPortProber;
+
+/** Another node that has routers for a name. */
+record PassthroughOwner(NodeName node, PassthroughPeers.Peer peer, PassthroughRoute claim) {
+    /**
+     * Orders the nodes that have routers for a server name as Traefik would order those routers on one host. Among
+     * equals the oldest comes first, so that a new twin changes nothing.
+     */
+    static final Comparator<PassthroughOwner> FIRST = Comparator.comparing(
+                    (PassthroughOwner one) -> one.claim().kind())
+            .thenComparing(one -> one.claim().priority(), Comparator.reverseOrder())
+            .thenComparing(one -> one.claim().since())
+            .thenComparing(PassthroughOwner::node);
+
+    /** Returns the address to which connections for this claimant go; empty while the node's name is not resolved. */
+    Optional<PassthroughPortProber.Port> testedPort() {
+        int port = claim.name().port();
+        return peer.entryPoint(port).map(address -> new PassthroughPortProber.Port(address, port));
+    }
+
+    boolean precedes(NodeName other, PassthroughRoute its) {
+        return FIRST.compare(this, new PassthroughOwner(other, peer, its)) < 0;
+    }
+
+    boolean is(PassthroughRoute.Standing standing) {
+        return claim.standing() == standing;
+    }
+}

@@ -1,0 +1,100 @@
+package org.bolabaden.outrider.fleet.discovery.passthrough;
+
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.fleet.ownership.StoppedContainerClaimRetention;
+
+/**
+ * A node's report to its peers about passing through: the TLS server names that it has routers for, and the permissions
+ * to pass connections (leases) that it requests and grants. Immutable.
+ */
+public final class PassthroughReport {
+    /** The offers of a node without passed names, or of a release that passes nothing through. */
+    public static final PassthroughReport NONE =
+            new PassthroughReport(List.of(), PassthroughLeases.NONE);
+
+    private final List<PassthroughRoute> claims;
+    private final List<PassthroughReservation> stopped;
+    private final PassthroughLeases leases;
+
+    PassthroughReport(List<PassthroughRoute> claims, PassthroughLeases leases) {
+        this(claims, List.of(), leases);
+    }
+
+    PassthroughReport(
+            List<PassthroughRoute> claims, List<PassthroughReservation> stopped, PassthroughLeases leases) {
+        this.stopped = List.copyOf(stopped);
+        this.claims = List.copyOf(claims);
+        this.leases = leases;
+    }
+
+    public List<PassthroughRoute> claims() {
+        return claims;
+    }
+
+    public List<PassthroughReservation> stopped() {
+        return stopped;
+    }
+
+    /** Returns these offers with other names. */
+    public PassthroughReport with(List<PassthroughRoute> others, List<PassthroughReservation> othersStopped) {
+        return new PassthroughReport(others, othersStopped, leases);
+    }
+
+    /** Returns the names that this node's Traefik has now, and the guarded ones that have stopped. */
+    public PassthroughReport after(PassthroughRouteClassifier found, StoppedContainerClaimRetention rule) {
+        Instant now = rule.now().truncatedTo(ChronoUnit.MILLIS);
+        Set<PassthroughName> present =
+                found.claims().stream().map(PassthroughRoute::name).collect(Collectors.toSet());
+        Stream<PassthroughReservation> guarded = claims.stream()
+                .filter(claim -> claim.isGuarded() && claim.standing() != PassthroughRoute.Standing.OWN)
+                .map(claim -> new PassthroughReservation(claim.name(), claim.kind(), claim.priority(), claim.since(), now));
+        return with(
+                dated(found.claims(), _ -> now),
+                Stream.concat(stopped.stream(), guarded)
+                        .filter(one -> !present.contains(one.name())
+                                && rule.keeps(one.name().toString(), one.gone()))
+                        .toList());
+    }
+
+    /** Returns those claims with the times that their names have in these offers. */
+    List<PassthroughRoute> dated(Collection<PassthroughRoute> found, Function<PassthroughRoute, Instant> ifNew) {
+        Map<PassthroughName, Instant> since = new HashMap<>();
+        stopped.forEach(one -> since.put(one.name(), one.since()));
+        claims.forEach(one -> since.put(one.name(), one.since()));
+        return found.stream()
+                .map(one -> one.with(one.standing(), since.getOrDefault(one.name(), ifNew.apply(one))))
+                .toList();
+    }
+
+    PassthroughLeases leases() {
+        return leases;
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof PassthroughReport that
+                && claims.equals(that.claims)
+                && stopped.equals(that.stopped)
+                && leases.equals(that.leases);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(claims, stopped, leases);
+    }
+
+    @Override
+    public String toString() {
+        return claims + " " + stopped + " " + leases;
+    }
+}

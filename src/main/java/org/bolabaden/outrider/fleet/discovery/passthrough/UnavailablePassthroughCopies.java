@@ -1,0 +1,72 @@
+package org.bolabaden.outrider.fleet.discovery.passthrough;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.discovery.connectivity.PassthroughPortProber;
+import org.bolabaden.outrider.fleet.holders.HolderOutcome;
+import org.bolabaden.outrider.fleet.ownership.ClaimedPlace;
+import org.bolabaden.outrider.health.drain.DrainTarget;
+import org.bolabaden.outrider.support.names.Endpoint;
+
+/**
+ * What keeps the copies of passed names from serving, besides their containers.
+ *
+ * @param drained the targets of the drains in force
+ * @param dead the dead nodes
+ * @param silent the owners' entry points that do not answer
+ * @param waiting the open copies that wait for a stopped owner with a guard, each with that owner's node
+ */
+public record UnavailablePassthroughCopies(
+        Set<DrainTarget> drained,
+        Set<NodeName> dead,
+        Set<PassthroughPortProber.Port> silent,
+        Map<Copy, NodeName> waiting,
+        HolderOutcome holdings) {
+
+    /** The state in which nothing is out. */
+    public static final UnavailablePassthroughCopies NONE =
+            new UnavailablePassthroughCopies(Set.of(), Set.of(), Set.of(), Map.of(), HolderOutcome.NONE);
+
+    /** One node's container for a passed name. */
+    public record Copy(NodeName node, PassthroughName name) {}
+
+    /** Returns another node's claim as this node treats it. */
+    PassthroughRoute judged(NodeName node, PassthroughRoute claim) {
+        if (waiting.containsKey(new Copy(node, claim.name()))) {
+            return claim.with(PassthroughRoute.Standing.KEPT, claim.since());
+        }
+        return isDrained(node, claim.name()) ? claim.down() : claim;
+    }
+
+    /** Returns why the claimant gets no connections for now; empty if it does not wait for a stopped owner. */
+    Optional<String> whyWaiting(PassthroughOwner rival) {
+        return Optional.ofNullable(
+                        waiting.get(new Copy(rival.node(), rival.claim().name())))
+                .map(owner -> "the container on " + rival.node()
+                        + " has no authentication or IP allowlist, and the protected one on " + owner
+                        + " is stopped; the host name stays reserved for the protected container");
+    }
+
+    boolean isDrained(NodeName node, PassthroughName name) {
+        return !drained.isEmpty()
+                && ((drained.contains(new DrainTarget.OfNode(node))
+                                && holdings.at(ClaimedPlace.passed(name.host(), name.port()))
+                                        .filter(held -> held.copies().isSingle())
+                                        .isEmpty())
+                        || name.serviceNames().stream()
+                                .flatMap(service -> Stream.of(
+                                        new DrainTarget.OfService(service),
+                                        new DrainTarget.OfBackend(
+                                                new BackendId(service, new Endpoint(node.value(), name.port())))))
+                                .anyMatch(drained::contains));
+    }
+
+    boolean isUnreachable(PassthroughOwner owner) {
+        return dead.contains(owner.node())
+                || owner.testedPort().filter(silent::contains).isPresent();
+    }
+}

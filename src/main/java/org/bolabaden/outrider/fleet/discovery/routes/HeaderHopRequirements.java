@@ -1,0 +1,136 @@
+package org.bolabaden.outrider.fleet.discovery.routes;
+
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.routes.ClientIpRequirements;
+
+/**
+ * The conditions under which another node may forward a route's requests by the hop by headers, on which the owner sees
+ * that node's address in place of the visitor's. The PROXY hop meets all known conditions.
+ *
+ * @param level how the route learns the visitor's address
+ * @param allowed the ranges of its address lists; below {@link Level#ADDRESS} there is one list, which the forwarding
+ *     node applies too
+ * @param repeated fingerprints of the entry point's middlewares that Outrider does not understand; the forwarding
+ *     node's entry point must have the same
+ * @param exactEntryPoint true if the owner has another entry point that serves the host differently, so that a test connection
+ *     must show that requests arrive at the one for visitors
+ * @param cause the part of Traefik's configuration that causes these conditions, for the user; empty if there is none
+ * @param certain true if strangers would certainly, and not just perhaps, pass the guard under a node's address
+ * @param excused true if the route is passed on by headers anyway, because an earlier release did so
+ */
+public record HeaderHopRequirements(
+        Level level,
+        List<String> allowed,
+        List<String> repeated,
+        boolean exactEntryPoint,
+        String cause,
+        boolean certain,
+        boolean excused) {
+
+    /** No conditions for forwarding: the route answers alike whatever the visitor's address is. */
+    public static final HeaderHopRequirements NONE =
+            new HeaderHopRequirements(Level.NOTHING, List.of(), List.of(), false, "", false, false);
+
+    public HeaderHopRequirements {
+        allowed = List.copyOf(allowed);
+        repeated = List.copyOf(repeated);
+    }
+
+    /** How a route depends on the visitor's address, from the least to the most strict. */
+    public enum Level {
+        /** The route ignores the visitor's address, or has only an address list that the forwarding node can apply. */
+        NOTHING,
+        /**
+         * The route reads the address from X-Forwarded-For. So the owner must trust the first node, and that node must
+         * trust no more proxies than the owner does.
+         */
+        FORWARDED,
+        /**
+         * The route uses the connection's source address, or has a part that Outrider does not understand and that may
+         * use it.
+         */
+        ADDRESS,
+        /**
+         * The route's owner runs a later release, and reports a condition that this one does not know. No hop is known
+         * to be safe for the route.
+         */
+        UNKNOWN
+    }
+
+    /**
+     * Returns the forwarding conditions assumed for a route whose owner runs an older release that reports none. They
+     * allow the hop by headers.
+     */
+    public static HeaderHopRequirements unjudged(List<String> allowed) {
+        return new HeaderHopRequirements(Level.NOTHING, allowed, List.of(), false, "", false, true);
+    }
+
+    public static HeaderHopRequirements of(Level level, String cause, boolean certain) {
+        return new HeaderHopRequirements(level, List.of(), List.of(), false, cause, certain, false);
+    }
+
+    /**
+     * Returns the condition that the forwarding node's entry point has the same middleware as the owner's. It is for
+     * middlewares that Outrider does not understand.
+     */
+    public static HeaderHopRequirements repeating(String fingerprint, String cause) {
+        return new HeaderHopRequirements(
+                Level.NOTHING, List.of(), List.of(fingerprint), false, cause, false, false);
+    }
+
+    /**
+     * Combines two sets of forwarding conditions. The result has this one's address list, and the stricter level with
+     * its causes.
+     */
+    public HeaderHopRequirements and(HeaderHopRequirements other) {
+        int order = level.compareTo(other.level);
+        String causes = Stream.of(order >= 0 ? cause : "", order <= 0 ? other.cause : "")
+                .flatMap(text -> Stream.of(text.split("; ", -1)))
+                .filter(text -> !text.isEmpty())
+                .distinct()
+                .collect(Collectors.joining("; "));
+        return new HeaderHopRequirements(
+                order >= 0 ? level : other.level,
+                allowed,
+                Stream.concat(repeated.stream(), other.repeated.stream())
+                        .distinct()
+                        .toList(),
+                exactEntryPoint || other.exactEntryPoint,
+                causes,
+                certain || other.certain,
+                false);
+    }
+
+    public HeaderHopRequirements allowing(List<String> ranges) {
+        return new HeaderHopRequirements(level, ranges, repeated, exactEntryPoint, cause, certain, excused);
+    }
+
+    public HeaderHopRequirements withExactEntryPoint(boolean needed) {
+        return new HeaderHopRequirements(level, allowed, repeated, needed, cause, certain, excused);
+    }
+
+    /**
+     * Returns these conditions with the {@code excused} flag of {@code before}. The flag lets a route keep the hop by
+     * headers that an earlier release used, so that an upgrade takes no site down for a risk that is only suspected. It
+     * is dropped when the risk is gone, is certain, or has a new cause.
+     */
+    public HeaderHopRequirements after(HeaderHopRequirements before) {
+        boolean suspected = (level != Level.NOTHING || !repeated.isEmpty()) && !certain;
+        boolean same = before.cause.isEmpty()
+                || OldClientIpMessageMigrator.inCurrentWording(before.cause).equals(cause);
+        return new HeaderHopRequirements(
+                level, allowed, repeated, exactEntryPoint, cause, certain, before.excused && suspected && same);
+    }
+
+    /** Returns true if no node may pass the route on by headers. */
+    public boolean ownerOnly() {
+        return level == Level.UNKNOWN || (level == Level.ADDRESS && !excused);
+    }
+
+    public ClientIpRequirements terms() {
+        return new ClientIpRequirements(
+                level == Level.ADDRESS ? List.of() : allowed, ownerOnly(), level == Level.FORWARDED && !excused);
+    }
+}

@@ -1,0 +1,43 @@
+package org.bolabaden.outrider.fleet.discovery.routes;
+
+import java.util.List;
+import org.bolabaden.outrider.fleet.ownership.AccessMiddleware;
+
+/**
+ * The owner's router for a route over one scheme, HTTP or HTTPS.
+ *
+ * @param priority that router's priority
+ * @param highest the highest priority among it and the routers that may get its requests and need the visitor's own
+ *     address
+ * @param tlsOptions the name of its TLS options with their provider, or {@code default}; empty if it has no TLS, or the
+ *     owner does not say
+ * @param beforeRedirect true for a router of plain HTTP that goes before its entry point's redirection
+ * @param guards that router's guards other than address lists, sorted; empty too if the owner does not name them
+ */
+public record OwnerRouter(
+        int priority,
+        int highest,
+        String tlsOptions,
+        HeaderHopRequirements needs,
+        boolean beforeRedirect,
+        List<AccessMiddleware> guards) {
+    public OwnerRouter {
+        guards = guards.stream().sorted().toList();
+    }
+
+    public OwnerRouter(int priority, int highest, String tlsOptions, HeaderHopRequirements needs) {
+        this(priority, highest, tlsOptions, needs, false, List.of());
+    }
+
+    OwnerRouter with(HeaderHopRequirements other, int otherHighest) {
+        return new OwnerRouter(priority, otherHighest, tlsOptions, other, beforeRedirect, guards);
+    }
+
+    public OwnerRouter guardedBy(List<AccessMiddleware> others) {
+        return new OwnerRouter(priority, highest, tlsOptions, needs, beforeRedirect, others);
+    }
+
+    public OwnerRouter asBeforeRedirect() {
+        return new OwnerRouter(priority, highest, tlsOptions, needs, true, guards);
+    }
+}

@@ -1,0 +1,238 @@
+package org.bolabaden.outrider.fleet.discovery.routes;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.bolabaden.outrider.config.registry.routes.AuthMiddlewarePresence;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
+import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
+import org.bolabaden.outrider.fleet.ownership.AccessMiddleware;
+import org.bolabaden.outrider.support.files.UnknownJsonKeys;
+import org.bolabaden.outrider.support.names.ClaimedHost;
+import org.bolabaden.outrider.support.observe.PrintableText;
+
+/**
+ * Writes and reads an {@link NodeRoute} as JSON. The flat fields are for the release that knows only the hop by
+ * headers. {@code legs} repeats them for each scheme, with its {@link HeaderHopRequirements}.
+ */
+public final class RouteJson {
+    private static final int LONGEST_CAUSE = 2_000;
+    private static final Set<String> OF_ROUTE = Set.of(
+            "host router service port rule whole path priority secure plain login http2 sticky since allowed gone conditional legs"
+                    .split(" "));
+    private static final Set<String> OF_VARIANT =
+            Set.of("priority highest tls_options needs door cause certain excused allowed repeated".split(" "));
+    private static final Set<String> LEVELS = Set.of("nothing", "forwarded", "address", "unknown");
+
+    private static final String BEFORE_REDIRECT = "before_redirect";
+
+    private static final String GUARDS = "guards";
+    private static final int MAX_GUARDS = 100;
+    private static final int LONGEST_NAME = 300;
+
+    private RouteJson() {}
+
+    public static void write(NodeRoute route, ObjectNode into) {
+        into.put("host", route.host().text())
+                .put("router", route.router())
+                .put("service", route.service())
+                .put("port", route.port())
+                .put("rule", route.rule())
+                .put("whole", route.whole())
+                .put("path", route.path().orElse("/"))
+                .put(
+                        "priority",
+                        route.variants().values().stream()
+                                .mapToInt(OwnerRouter::priority)
+                                .min()
+                                .orElseThrow())
+                .put("secure", route.variant(EntryPointScheme.HTTPS).isPresent())
+                .put("plain", route.variant(EntryPointScheme.HTTP).isPresent())
+                .put("login", route.login())
+                .put("http2", route.http2())
+                .put("sticky", route.sticky())
+                .put("since", route.since().toString());
+        route.allowed().forEach(into.putArray("allowed")::add);
+        route.gone().ifPresent(gone -> into.put("gone", gone.toString()));
+        if (route.path().isEmpty()) {
+            into.put("conditional", true);
+        }
+        if (route.copies().isSaid()) {
+            into.withObjectProperty("notes").put("copies", route.copies().word());
+        }
+        if (route.guard() == AuthMiddlewarePresence.LOGIN) {
+            into.withObjectProperty("notes").put("guard", route.guard().word());
+        }
+        if (route.variant(EntryPointScheme.HTTP)
+                .filter(OwnerRouter::beforeRedirect)
+                .isPresent()) {
+            into.withObjectProperty("notes").put(BEFORE_REDIRECT, true);
+        }
+        route.protection()
+                .named()
+                .forEach(guard -> into.withObjectProperty("notes")
+                        .withArrayProperty(GUARDS)
+                        .addObject()
+                        .put("kind", guard.kind())
+                        .put("name", guard.name()));
+        ObjectNode variants = into.putObject("legs");
+        route.variants().forEach((scheme, variant) -> write(variant, variants.putObject(scheme.word())));
+    }
+
+    /**
+     * Writes a route's settings for one scheme as JSON. Default values are left out, because a node may have thousands
+     * of routes.
+     */
+    private static void write(OwnerRouter variant, ObjectNode into) {
+        HeaderHopRequirements needs = variant.needs();
+        into.put("priority", variant.priority());
+        if (variant.highest() != variant.priority()) {
+            into.put("highest", variant.highest());
+        }
+        if (!variant.tlsOptions().isEmpty()) {
+            into.put("tls_options", variant.tlsOptions());
+        }
+        if (!needs.equals(HeaderHopRequirements.NONE)) {
+            into.put("needs", needs.level().name().toLowerCase(Locale.ROOT))
+                    .put("door", needs.exactEntryPoint())
+                    .put("cause", needs.cause())
+                    .put("certain", needs.certain())
+                    .put("excused", needs.excused());
+            needs.allowed().forEach(into.putArray("allowed")::add);
+            needs.repeated().forEach(into.putArray("repeated")::add);
+        }
+    }
+
+    /** Reads a route; empty if the JSON describes none that is safe to put into a proxy's configuration. */
+    public static Optional<NodeRoute> read(JsonNode from) {
+        try {
+            NodeRoute route = new NodeRoute(
+                    from.path("router").asText(),
+                    from.path("service").asText(),
+                    from.path("port").asInt(),
+                    from.path("rule").asText(),
+                    new ClaimedHost(from.path("host").asText()),
+                    from.path("whole").asBoolean(),
+                    from.path("conditional").asBoolean()
+                            ? Optional.empty()
+                            : Optional.of(from.path("path").asText("/")),
+                    guard(from),
+                    from.path("http2").asBoolean(),
+                    from.path("sticky").asBoolean(),
+                    variants(from),
+                    Instant.parse(from.path("since").asText()),
+                    from.has("gone")
+                            ? Optional.of(Instant.parse(from.path("gone").asText()))
+                            : Optional.empty());
+            return Optional.of(route.with(CopyPolicy.reported(
+                            from.path("notes").path("copies").asText())))
+                    .filter(NodeRouteValidator::canBe);
+        } catch (IllegalArgumentException | DateTimeException nonsense) {
+            return Optional.empty();
+        }
+    }
+
+    private static AuthMiddlewarePresence guard(JsonNode route) {
+        if (!route.path("login").asBoolean()) {
+            return AuthMiddlewarePresence.NONE;
+        }
+        return route.at("/notes/guard").asText().equals(AuthMiddlewarePresence.LOGIN.word())
+                ? AuthMiddlewarePresence.LOGIN
+                : AuthMiddlewarePresence.OTHER;
+    }
+
+    private static Map<EntryPointScheme, OwnerRouter> variants(JsonNode route) {
+        Map<EntryPointScheme, OwnerRouter> variants = new EnumMap<>(EntryPointScheme.class);
+        int priority = route.path("priority").asInt();
+        for (EntryPointScheme scheme : EntryPointScheme.values()) {
+            if (route.path("legs").has(scheme.word())) {
+                variants.put(scheme, variant(route.path("legs").path(scheme.word())));
+            } else if (!route.has("legs")
+                    && route.path(scheme == EntryPointScheme.HTTPS ? "secure" : "plain")
+                            .asBoolean()) {
+                variants.put(
+                        scheme,
+                        new OwnerRouter(
+                                priority,
+                                priority,
+                                "",
+                                HeaderHopRequirements.unjudged(
+                                        NodeRoutesJson.texts(route.path("allowed")))));
+            }
+        }
+        if (route.path("notes").path(BEFORE_REDIRECT).asBoolean()) {
+            variants.computeIfPresent(EntryPointScheme.HTTP, (_, variant) -> variant.asBeforeRedirect());
+        }
+        variants.keySet().stream()
+                .findFirst()
+                .ifPresent(
+                        main -> variants.computeIfPresent(main, (_, variant) -> variant.guardedBy(namedGuards(route))));
+        variants.replaceAll((scheme, variant) ->
+                closedIfUnknown(variant, route, route.path("legs").path(scheme.word())));
+        return variants;
+    }
+
+    private static List<AccessMiddleware> namedGuards(JsonNode route) {
+        return route.path("notes")
+                .path(GUARDS)
+                .valueStream()
+                .limit(MAX_GUARDS)
+                .map(one -> new AccessMiddleware(
+                        PrintableText.line(one.path("kind").asText(), LONGEST_NAME),
+                        PrintableText.line(one.path("name").asText(), LONGEST_NAME)))
+                .toList();
+    }
+
+    private static OwnerRouter closedIfUnknown(OwnerRouter variant, JsonNode route, JsonNode from) {
+        List<String> unknown = new ArrayList<>(UnknownJsonKeys.beyond(route, OF_ROUTE));
+        unknown.addAll(UnknownJsonKeys.beyond(from, OF_VARIANT));
+        if (!LEVELS.contains(from.path("needs").asText("nothing"))) {
+            unknown.add("the value of needs");
+        }
+        String cause = "its route has a setting that this release does not know (" + String.join(", ", unknown)
+                + "); upgrade this node";
+        return unknown.isEmpty()
+                ? variant
+                : variant.with(
+                        HeaderHopRequirements.of(HeaderHopRequirements.Level.UNKNOWN, cause, true)
+                                .allowing(variant.needs().allowed()),
+                        variant.highest());
+    }
+
+    private static OwnerRouter variant(JsonNode from) {
+        int priority = from.path("priority").asInt();
+        return new OwnerRouter(
+                priority,
+                from.path("highest").asInt(priority),
+                from.path("tls_options").asText(),
+                new HeaderHopRequirements(
+                        level(from.path("needs").asText("nothing")),
+                        NodeRoutesJson.texts(from.path("allowed")),
+                        NodeRoutesJson.texts(from.path("repeated")),
+                        from.path("door").asBoolean(),
+                        PrintableText.line(from.path("cause").asText(), LONGEST_CAUSE),
+                        from.path("certain").asBoolean(),
+                        from.path("excused").asBoolean()));
+    }
+
+    /**
+     * Parses how a route depends on the visitor's address. An unknown word from a later release gives {@code UNKNOWN},
+     * for which no hop is safe.
+     */
+    private static HeaderHopRequirements.Level level(String word) {
+        return switch (word) {
+            case "nothing" -> HeaderHopRequirements.Level.NOTHING;
+            case "forwarded" -> HeaderHopRequirements.Level.FORWARDED;
+            case "address" -> HeaderHopRequirements.Level.ADDRESS;
+            default -> HeaderHopRequirements.Level.UNKNOWN;
+        };
+    }
+}

@@ -1,0 +1,13 @@
+package org.bolabaden.outrider.fleet.discovery.services;
+
+import org.bolabaden.outrider.config.registry.routes.HopConfig;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+
+/**
+ * A route of another node that this node refuses, because the hop to that node would not be safe for it.
+ *
+ * @param requests which requests are refused
+ * @param node the node that has the route
+ * @param reason the cause and its remedies
+ */
+public record RefusedPeerRoute(HopConfig.Closed requests, NodeName node, String reason) {}

@@ -1,0 +1,197 @@
+package org.bolabaden.outrider.fleet.discovery.services;
+
+import java.net.URI;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
+import org.bolabaden.outrider.config.registry.routes.HopRouterSettings;
+import org.bolabaden.outrider.config.registry.routes.HopConfig;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
+import org.bolabaden.outrider.fleet.discovery.routes.OwnerRouter;
+import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
+import org.bolabaden.outrider.fleet.discovery.routes.HeaderHopRequirements;
+import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
+import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
+import org.bolabaden.outrider.fleet.discovery.hops.HopUnavailableReasons;
+import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
+
+/**
+ * Decides for one route at one entry point which owners this node may pass its requests on to, and by which hop. Pure.
+ *
+ * <p>A route uses the same kind of hop for all its owners. The PROXY hop is preferred. The hop by headers is used only
+ * if it reaches the same owners and at least one more.
+ */
+record RouteHopPlanner(
+        HopChoices hops,
+        FleetWideRoute shared,
+        EntryPointScheme scheme,
+        FleetRoutersForHostName host,
+        HostPatternExclusions patterns) {
+
+    /**
+     * Returns how this node serves the route at this entry point. It is empty if no owner serves that scheme, or this
+     * node has no container and may reach no owner.
+     */
+    Optional<HopRouterSettings> variant() {
+        List<NodeName> proxy = others().filter(node ->
+                        hops.goesByProxy(entryPoint(node)) && barred(node).isEmpty())
+                .toList();
+        List<NodeName> headers =
+                others().filter(node -> whyNotByHeaders(node).isEmpty()).toList();
+        boolean byProxy = !proxy.isEmpty() && (proxy.containsAll(headers) || !headers.containsAll(proxy));
+        List<NodeName> reached = byProxy ? proxy : headers;
+        RouterPriorities priorities = priorities();
+        OptionalInt above = priorities.above(shared.asTwin(hops.self()));
+        int below = priorities.below(shared);
+        HostPatternExclusions.Ranked ranked = new HostPatternExclusions.Ranked(
+                shared.route().host(), shared.route().rule(), scheme, priorities.claimed(shared));
+        List<String> others = patterns.of(ranked);
+        return Stream.concat(reached.stream(), Stream.of(hops.self()))
+                .flatMap(node -> offered(node).stream())
+                .findFirst()
+                .map(first -> new HopRouterSettings(
+                        scheme,
+                        shared.displaces(hops.self()) ? above.orElse(below) : below,
+                        above,
+                        Stream.concat(priorities.except(shared.asTwin(hops.self())).stream(), others.stream())
+                                .toList(),
+                        tlsOptions(),
+                        first.needs().terms(),
+                        priorities.guard(shared).map(guard -> guard.without(others)),
+                        edges(reached),
+                        !byProxy
+                                ? HopRouterSettings.HopKind.HEADERS
+                                : isPool()
+                                        ? HopRouterSettings.HopKind.PROXY_POOL
+                                        : HopRouterSettings.HopKind.PROXY,
+                        patterns.withheld(ranked)));
+    }
+
+    /**
+     * Returns why this node refuses the route's requests instead of forwarding them to an owner. Call it when
+     * {@link #variant} is empty.
+     */
+    Optional<RefusedPeerRoute> unserved() {
+        if (shared.isGone() || shared.apart().containsKey(hops.self())) {
+            return Optional.empty();
+        }
+        return others().flatMap(node ->
+                        whyNotByHeaders(node).map(why -> new RefusedPeerRoute(closed(), node, why)).stream())
+                .findFirst();
+    }
+
+    private HopConfig.Closed closed() {
+        return new HopConfig.Closed(
+                shared.route().host(),
+                shared.route().rule(),
+                scheme,
+                priorities().below(shared));
+    }
+
+    /**
+     * Returns the route's other owners that serve this scheme, the oldest first, so that a new twin changes nothing for
+     * the first.
+     */
+    private Stream<NodeName> others() {
+        return shared.owners().entrySet().stream()
+                .sorted(Comparator.comparing(owner -> owner.getValue().since()))
+                .map(Map.Entry::getKey)
+                .filter(node -> !node.equals(hops.self())
+                        && offered(node).isPresent()
+                        && hops.edge(entryPoint(node)).isPresent());
+    }
+
+    private Optional<OwnerRouter> offered(NodeName node) {
+        return Optional.ofNullable(shared.owners().get(node)).flatMap(route -> route.variant(scheme));
+    }
+
+    private Optional<String> whyNotByHeaders(NodeName node) {
+        HopUnavailableReasons obstacles = new HopUnavailableReasons(hops);
+        return barred(node)
+                .or(() -> shared.route().host().isPattern()
+                        ? Optional.of(obstacles.ofPattern(entryPoint(node)))
+                        : obstacles.whyNotByHeaders(
+                                entryPoint(node), offered(node).orElseThrow().needs()));
+    }
+
+    /** Why neither hop may be used for that owner, with the remedy. */
+    private Optional<String> barred(NodeName node) {
+        return unknown(node)
+                .or(() -> hops.detour(node)
+                        .filter(shared.apart()::containsKey)
+                        .map(via -> "there is no direct link to " + node + ", and " + via
+                                + " (the relay node) has another application under this name;"
+                                + " remove that application, or fix the link"));
+    }
+
+    /** Returns the parts of the node's offer that this release does not know, with the remedy. */
+    private Optional<String> unknown(NodeName node) {
+        return offered(node)
+                .map(OwnerRouter::needs)
+                .filter(needs -> needs.level() == HeaderHopRequirements.Level.UNKNOWN)
+                .map(HeaderHopRequirements::cause);
+    }
+
+    private Map<NodeName, URI> edges(List<NodeName> reached) {
+        Map<NodeName, URI> edges = new LinkedHashMap<>();
+        reached.forEach(node -> edges.put(node, hops.edge(entryPoint(node)).orElseThrow()));
+        return edges;
+    }
+
+    /**
+     * Returns true if HAProxy must balance the route's requests: several other nodes have the route, or it has a sticky
+     * cookie. Nodes that had it lately count too, so that a twin's restart reloads no HAProxy.
+     */
+    private boolean isPool() {
+        long claims = host.routes().entrySet().stream()
+                .filter(one -> !one.getKey().equals(hops.self())
+                        && one.getValue().stream().anyMatch(shared.route()::isUnderSameRule))
+                .count();
+        return claims > 1 || shared.route().sticky();
+    }
+
+    /**
+     * Returns the TLS options that this node's routers must name: those of its own label for the host, or else the first of an
+     * owner that this node has too. All routes of a host get the same, since Traefik gives routers that differ its default options.
+     */
+    private Optional<String> tlsOptions() {
+        List<String> known = hops.own()
+                .flatMap(NodeRoutes::facts)
+                .map(TraefikCapabilities::tlsOptions)
+                .orElse(List.of());
+        String usual = Optional.of(hops.ownSettings(scheme).tlsOptions())
+                .filter(name -> !name.isEmpty())
+                .orElse("default");
+        Comparator<String> defaultLast = Comparator.comparing(TlsOptions.DEFAULT::equals);
+        return Stream.of(
+                        optionsOf(host.routesOf(hops.self()).stream()
+                                .filter(route -> route.gone().isEmpty())),
+                        optionsOf(host.allRoutes().filter(route -> route.gone().isEmpty()))
+                                .sorted(defaultLast),
+                        optionsOf(host.allRoutes()).sorted(defaultLast))
+                .flatMap(Function.identity())
+                .filter(name -> name.equals("default") || known.contains(name))
+                .findFirst()
+                .filter(name -> !name.equals(usual));
+    }
+
+    private Stream<String> optionsOf(Stream<NodeRoute> routes) {
+        return routes.flatMap(route -> route.variant(scheme).stream()).map(OwnerRouter::tlsOptions);
+    }
+
+    private RouterPriorities priorities() {
+        return RouterPriorities.of(hops.self(), scheme, host);
+    }
+
+    private NodeEntryPoint entryPoint(NodeName node) {
+        return new NodeEntryPoint(node, scheme);
+    }
+}

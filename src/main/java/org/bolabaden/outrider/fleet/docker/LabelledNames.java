@@ -1,0 +1,45 @@
+package org.bolabaden.outrider.fleet.docker;
+
+import java.util.Set;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.RegistrySection;
+import org.bolabaden.outrider.fleet.holders.ApplicationId;
+
+/** What the labels of some containers ask for, in the texts of {@link OutriderLabels#requests}. Pure. */
+public record LabelledNames(Set<String> texts) {
+    private static final String OF_A_PORT = "outrider.tcp ";
+
+    /** Returns true if one of them is that of a router for the host, or has that {@link PublishedPortService#key}. */
+    public boolean include(String asker, String host) {
+        return Stream.of(asker, OutriderLabels.request(asker, host), OutriderLabels.request(asker, ""))
+                .anyMatch(texts::contains);
+    }
+
+    /** Returns true if the service is made of one of them. */
+    public boolean make(Service service) {
+        if (service.route().isPresent()) {
+            return include(
+                    service.route().get().router(), service.route().get().host().text());
+        }
+        return service.port().isEmpty()
+                ? texts.contains(PublishedPortService.key(
+                        RegistrySection.HTTP,
+                        ApplicationId.of(service.name().value()),
+                        "0"))
+                : texts.stream()
+                        .anyMatch(text -> text.startsWith(OF_A_PORT)
+                                && text.endsWith(" " + service.port().getAsInt()));
+    }
+
+    public Stream<String> hosts() {
+        return texts.stream()
+                .filter(text -> !text.startsWith(OF_A_PORT))
+                .flatMap(text -> Stream.of(text.split(" ", -1)).skip(1).limit(1))
+                .filter(host -> !host.isEmpty());
+    }
+
+    public boolean name(String host) {
+        return hosts().anyMatch(host::equals);
+    }
+}

@@ -1,0 +1,108 @@
+package org.bolabaden.outrider.fleet.gone;
+
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.fleet.docker.ContainerState;
+import org.bolabaden.outrider.fleet.docker.ContainerStates;
+import org.bolabaden.outrider.fleet.ownership.StoppedContainerClaimRetention;
+
+/**
+ * Finds out from Docker why this node has lost names. Pure.
+ *
+ * @param lacking the names that the node's offers still have although their router or container is gone, each with the time since when;
+ *     also the passed names that have just gone
+ * @param present the {@link RouteClaimKey#id} of each name that the node has now
+ * @param docker empty if Docker is not asked, or has not answered this process
+ * @param asksDocker whether {@code discovery.docker} is set
+ * @param awaited the ids of the names that are down and not forgotten, and so do not end by time
+ */
+public record GoneReasonFinder(
+        Map<RouteClaimKey, Instant> lacking,
+        Set<String> present,
+        Optional<ContainerStates> docker,
+        boolean asksDocker,
+        Set<String> awaited) {
+
+    /** Returns the names that are missing now, given those of the last decision. */
+    public List<GoneNote> after(List<GoneNote> before, Instant now) {
+        Set<String> offered =
+                lacking.keySet().stream().map(RouteClaimKey::id).collect(Collectors.toSet());
+        Map<String, GoneNote> all = new HashMap<>();
+        lacking.forEach((name, since) -> all.put(name.id(), unknown(name, since)));
+        before.forEach(known -> all.put(known.name().id(), known));
+        return all.values().stream()
+                .map(one -> judged(one, now))
+                .filter(one ->
+                        one.isNotRestored() || !present.contains(one.name().id()))
+                .filter(one -> offered.contains(one.name().id())
+                        || (outlastsItsOffer(one)
+                                && (isAwaited(one) || !StoppedContainerClaimRetention.isOver(one.since(), now))))
+                .sorted(Comparator.comparing(one -> one.name().id()))
+                .toList();
+    }
+
+    /** Another name is missing only while it is among the offers. It may have left them because it now stays at home. */
+    private static boolean outlastsItsOffer(GoneNote one) {
+        return one.name().kind() == RouteClaimKey.Kind.PASSED
+                || one.isNotRestored()
+                || one.isPruned()
+                || one.absence() == GoneReason.CRASHED
+                || one.absence().isOnPurpose();
+    }
+
+    private boolean isAwaited(GoneNote one) {
+        return one.absence().keepsClaim() && awaited.contains(one.name().id());
+    }
+
+    private GoneNote judged(GoneNote known, Instant now) {
+        RouteClaimKey name = known.name();
+
+        if (!asksDocker || !name.isOfDocker()) {
+            return unknown(name, known.since());
+        }
+        if (docker.isEmpty()) {
+            return known;
+        }
+        ContainerStates states = docker.get().withRemovedCrashes();
+        Optional<ContainerState> state = name.kind() == RouteClaimKey.Kind.OWN_LABEL
+                ? states.ofRequest(name.asker())
+                : states.ofRouter(name.asker(), name.host());
+        if (state.isEmpty() && (known.isNotRestored() || known.isRemovedCrash() || known.isPruned())) {
+            return known;
+        }
+        // The removal of a container that has long been stopped is told for ten minutes too, so that every node hears
+        // of it.
+        Instant removed = known.absence().keepsClaim() ? now : known.since();
+        return state.map(found -> ofContainer(name, known.since(), found))
+                .orElseGet(() -> GoneNote.removed(
+                        name, removed, states.news().vanishedContainer(name.asker(), name.host())));
+    }
+
+    private static GoneNote ofContainer(RouteClaimKey name, Instant since, ContainerState state) {
+        boolean label = name.kind() == RouteClaimKey.Kind.OWN_LABEL;
+        GoneReason absence =
+                switch (state.kind()) {
+                    case RUNS, UNREADY -> label ? GoneReason.STOPPING : GoneReason.WITHOUT_ROUTER;
+                    case CRASHED -> GoneReason.CRASHED;
+                    case SLEEPS -> GoneReason.SLEEPS;
+                    case STOPPED -> GoneReason.STOPPED;
+                };
+        String rest =
+                state.kind() == ContainerState.Kind.RUNS && !label ? ", but Traefik has no router " + name.asker() : "";
+        return new GoneNote(name, absence, since, state.words() + rest, state.container());
+    }
+
+    private GoneNote unknown(RouteClaimKey name, Instant since) {
+        String what = name.kind() == RouteClaimKey.Kind.OWN_LABEL
+                ? "its container no longer runs"
+                : "Traefik no longer has the router " + name.asker();
+        String why = asksDocker ? "" : ", and without discovery.docker Outrider cannot tell why";
+        return new GoneNote(name, GoneReason.UNKNOWN, since, what + why, "");
+    }
+}

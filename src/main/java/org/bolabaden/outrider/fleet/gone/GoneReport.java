@@ -1,0 +1,20 @@
+package org.bolabaden.outrider.fleet.gone;
+
+import java.util.List;
+
+/**
+ * The part of a node's report that is about gone names.
+ *
+ * @param missing the names that this node has lost
+ * @param forgotten the notes that it knows, about the names of all nodes
+ */
+public record GoneReport(List<GoneNote> missing, List<ForgottenServiceTombstone> forgotten) {
+
+    /** The report of a node that has nothing to say, or of an earlier release. */
+    public static final GoneReport NONE = new GoneReport(List.of(), List.of());
+
+    public GoneReport {
+        missing = List.copyOf(missing);
+        forgotten = List.copyOf(forgotten);
+    }
+}

@@ -1,0 +1,189 @@
+package org.bolabaden.outrider.fleet.gone;
+
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.fleet.ownership.RouteClaim;
+import org.bolabaden.outrider.fleet.ownership.StoppedContainerClaimRetention;
+import org.bolabaden.outrider.health.drain.DrainTarget;
+import org.bolabaden.outrider.support.names.ClaimedHost;
+
+/**
+ * Decides which names are gone, and which of them count as down. Pure.
+ *
+ * @param ledger the ledger, with the notes marked whose outage has ended
+ * @param served the services that a running container serves
+ * @param own the offers of this node, gone or not
+ */
+public record GoneServicesResult(
+        GoneNotes ledger,
+        GoneServices names,
+        Set<ServiceName> served,
+        List<RouteClaimOutcome> own) {
+
+    private static final int LONGEST_NAME = 253;
+
+    /**
+     * What the routing has decided.
+     *
+     * @param offered the offers of all nodes
+     * @param dead the dead nodes, each with the time at which it was last known to be alive
+     * @param forbidden tells whether services.yaml or a node's name keeps a host from a node
+     * @param taken the names of all services
+     */
+    public record Input(
+            NodeName self,
+            List<RouteClaimOutcome> offered,
+            Map<NodeName, Instant> dead,
+            Set<NodeName> unanswered,
+            BiPredicate<NodeName, String> forbidden,
+            Set<ServiceName> taken,
+            Set<DrainTarget> drained) {}
+
+    private record Lost(NodeName node, GoneNote missing) {}
+
+    /**
+     * Judges the missing names of the ledger, and the names of the dead nodes.
+     *
+     * @param before the names that were gone at the last decision
+     */
+    public static GoneServicesResult of(
+            Input fleet, GoneNotes ledger, GoneServices before, Instant now) {
+        Map<String, RouteClaimOutcome> offers = fleet.offered().stream()
+                .collect(Collectors.toMap(
+                        RouteClaimOutcome::copy,
+                        copy -> copy,
+                        (one, other) -> one.claim().runs() ? one : other));
+        Map<String, Lost> lost = lost(fleet, offers, ledger, now);
+        Set<String> wereGone = before.all().stream().map(GoneService::copy).collect(Collectors.toSet());
+        GoneNotes settled = ledger.settled(
+                lost.keySet(), note -> note.node().equals(fleet.self()) || wereGone.contains(note.copy()), now);
+        Set<String> covered = settled.covered();
+        Map<String, ServiceName> ofTwins = new HashMap<>();
+        fleet.offered()
+                .forEach(copy -> copy.service()
+                        .ifPresent(service -> ofTwins.putIfAbsent(copy.claim().id(), service)));
+        List<RouteClaimOutcome> serving = offers.values().stream()
+                .filter(copy -> copy.claim().runs() && !copy.refused() && !lost.containsKey(copy.copy()))
+                .toList();
+        ServingContainers served = ServingContainers.of(serving);
+        List<GoneService> all = lost.entrySet().stream()
+                .map(one -> judged(
+                        fleet,
+                        one.getValue(),
+                        Optional.ofNullable(offers.get(one.getKey())),
+                        served,
+                        ofTwins,
+                        covered.contains(one.getKey())))
+                .sorted(Comparator.comparing(GoneService::service).thenComparing(GoneService::copy))
+                .toList();
+        return new GoneServicesResult(
+                settled,
+                new GoneServices(all, fleet.dead().keySet(), fleet.unanswered()),
+                served.services(),
+                fleet.offered().stream()
+                        .filter(copy -> copy.claim().node().equals(fleet.self()))
+                        .toList());
+    }
+
+    private static Map<String, Lost> lost(
+            Input fleet, Map<String, RouteClaimOutcome> offers, GoneNotes ledger, Instant now) {
+        Map<String, Lost> lost = new HashMap<>();
+        BiConsumer<NodeName, GoneNote> add = (node, missing) -> {
+            String copy = GoneService.copyOf(node, missing.name().id());
+            if (!hasLapsed(
+                    missing, Optional.ofNullable(offers.get(copy)), fleet.dead().containsKey(node), now)) {
+                lost.put(copy, new Lost(node, missing));
+            }
+        };
+        offers.values().stream()
+                .map(RouteClaimOutcome::claim)
+                .forEach(claim -> untold(claim, fleet.dead()).ifPresent(missing -> add.accept(claim.node(), missing)));
+        ledger.missing().forEach((node, names) -> names.forEach(missing -> add.accept(node, missing)));
+        return lost;
+    }
+
+    /** A name of which Docker cannot tell ends with its service, even if its node is out of reach. */
+    private static boolean hasLapsed(
+            GoneNote missing, Optional<RouteClaimOutcome> offer, boolean dead, Instant now) {
+        boolean inService = offer.filter(
+                        copy -> copy.claim().runs() ? !dead : copy.claim().source() == RouteClaim.Source.OUTRIDER)
+                .isPresent();
+        return missing.absence() == GoneReason.UNKNOWN
+                && StoppedContainerClaimRetention.isOver(missing.since(), now)
+                && !inService;
+    }
+
+    /** Returns the absence of a name about which its node says nothing, because it is dead or runs an earlier release. */
+    private static Optional<GoneNote> untold(RouteClaim offer, Map<NodeName, Instant> dead) {
+        if (offer.gone().isPresent()) {
+            return Optional.of(new GoneNote(
+                    RouteClaimKey.of(offer),
+                    GoneReason.UNKNOWN,
+                    offer.gone().get(),
+                    "its container is gone, and its node reports no reason",
+                    ""));
+        }
+        String why = offer.node() + " is dead: neither its Outrider nor its proxy answers";
+        return Optional.ofNullable(dead.get(offer.node()))
+                .map(alive -> new GoneNote(
+                        RouteClaimKey.of(offer), GoneReason.NODE_DEAD, alive, why, ""));
+    }
+
+    private static GoneService judged(
+            Input fleet,
+            Lost lost,
+            Optional<RouteClaimOutcome> offer,
+            ServingContainers served,
+            Map<String, ServiceName> ofTwins,
+            boolean forgotten) {
+        RouteClaimKey name = lost.missing().name();
+        Optional<ServiceName> own =
+                offer.flatMap(RouteClaimOutcome::service).or(() -> Optional.ofNullable(ofTwins.get(name.id())));
+        boolean replaced = offer.filter(RouteClaimOutcome::refused).isPresent()
+                || (name.hasHost() && fleet.forbidden().test(lost.node(), name.host()))
+                || served.replace(name, offer)
+                || own.filter(served.services()::contains).isPresent();
+        ServiceName service = own.orElseGet(() -> names(name, offer)
+                .filter(free -> replaced || !fleet.taken().contains(free))
+                .findFirst()
+                .orElseGet(() -> named(name.host() + "_" + lost.node())));
+        boolean drained = fleet.drained().stream().anyMatch(target -> switch (target) {
+            case DrainTarget.OfNode _ -> target.equals(new DrainTarget.OfNode(lost.node()));
+            case DrainTarget.OfService _ -> target.equals(new DrainTarget.OfService(service));
+            case DrainTarget.OfBackend of -> of.backend().service().equals(service);
+        });
+        return new GoneService(lost.node(), lost.missing(), service, replaced, forgotten, drained);
+    }
+
+    /** Returns the names that the service of a copy would have, the preferred one first. */
+    private static Stream<ServiceName> names(RouteClaimKey name, Optional<RouteClaimOutcome> offer) {
+        ServiceName host = named(name.host());
+        return switch (name.kind()) {
+            case PASSED -> name.sniName().serviceNames().stream();
+            case OWN_LABEL -> Stream.of(host, named(name.host() + "-" + name.port()));
+            case ROUTE -> {
+                ServiceName withRouter = named(name.host() + "_"
+                        + name.asker().replaceFirst("@[^@]*$", "").replaceAll("[^A-Za-z0-9.-]", "-"));
+                yield offer.map(RouteClaimOutcome::whole).orElse(true)
+                        ? Stream.of(host, withRouter)
+                        : Stream.of(withRouter);
+            }
+        };
+    }
+
+    private static ServiceName named(String text) {
+        String name = new ClaimedHost(text).sample();
+        return new ServiceName(name.substring(0, Math.min(name.length(), LONGEST_NAME)));
+    }
+}

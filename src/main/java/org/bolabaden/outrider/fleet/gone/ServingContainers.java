@@ -1,0 +1,51 @@
+package org.bolabaden.outrider.fleet.gone;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughName;
+
+/**
+ * The containers that run and get visitors, on all nodes. Pure.
+ *
+ * @param byPlace by their host, or by their port if they have no host
+ * @param services the services that they serve
+ */
+record ServingContainers(Map<String, List<RouteClaimOutcome>> byPlace, Set<ServiceName> services) {
+
+    static ServingContainers of(List<RouteClaimOutcome> serving) {
+        return new ServingContainers(
+                serving.stream().collect(Collectors.groupingBy(copy -> place(copy.name()))),
+                serving.stream().flatMap(copy -> copy.service().stream()).collect(Collectors.toSet()));
+    }
+
+    private static String place(RouteClaimKey name) {
+        return name.hasHost() ? name.host() : "port " + name.port();
+    }
+
+    /**
+     * Returns true if another container takes what the gone one has served.
+     *
+     * @param offer the gone container's offer; empty if its node has dropped it
+     */
+    boolean replace(RouteClaimKey gone, Optional<RouteClaimOutcome> offer) {
+        return byPlace.getOrDefault(place(gone), List.of()).stream().anyMatch(other -> replaces(other, gone, offer));
+    }
+
+    /** A container for the whole host does not replace one for a path, whose visitors want another application. */
+    private static boolean replaces(
+            RouteClaimOutcome other, RouteClaimKey gone, Optional<RouteClaimOutcome> offer) {
+        if (gone.kind() == RouteClaimKey.Kind.ROUTE && other.name().kind() == RouteClaimKey.Kind.ROUTE) {
+            return offer.map(own -> own.claim().hasRuleOf(other.claim()) || (own.whole() && other.whole()))
+                    .orElseGet(() -> other.whole() || other.name().equals(gone));
+        }
+        return port(gone) == port(other.name());
+    }
+
+    private static int port(RouteClaimKey name) {
+        return name.port() == 0 ? PassthroughName.VISITORS : name.port();
+    }
+}

@@ -1,0 +1,25 @@
+package org.bolabaden.outrider.fleet.holders;
+
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+
+/** An application's container on one node. It stays the same when Compose recreates the container. */
+public record ApplicationCopyId(NodeName node, ApplicationId application) {
+    /** Returns true if both have the same data. Volumes belong to a project, whatever its labels call the service. */
+    boolean covers(ApplicationCopyId other) {
+        return node.equals(other.node)
+                && (application.project().equals(Optional.of(""))
+                        ? application.matches(other.application)
+                        : application.hasProjectOf(other.application));
+    }
+
+    ApplicationCopyId renamed(UnaryOperator<NodeName> name) {
+        return new ApplicationCopyId(name.apply(node), application);
+    }
+
+    @Override
+    public String toString() {
+        return application + " on " + node;
+    }
+}

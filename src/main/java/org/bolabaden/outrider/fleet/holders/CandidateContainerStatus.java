@@ -1,0 +1,22 @@
+package org.bolabaden.outrider.fleet.holders;
+
+import org.bolabaden.outrider.fleet.ownership.ClaimedPlace;
+import org.bolabaden.outrider.support.observe.LowerCaseEnum;
+
+/** What only its own node knows of a container that asks for a place. Every node stores the last notes of each node. */
+public record CandidateContainerStatus(Kind kind, ClaimedPlace place, ApplicationCopyId id) {
+
+    /** What is noted. */
+    public enum Kind implements LowerCaseEnum {
+        /** The container runs in that Compose project, which the offer of a host name does not tell. */
+        RUNS,
+        /** The container was refused while the holder's node could not record that. */
+        REFUSED,
+        /** The container was served while other nodes had another holder, or may have had one. */
+        SERVED_TOO
+    }
+
+    boolean says(Kind wanted, ClaimedPlace at, HolderCandidate one) {
+        return kind == wanted && place.equals(at) && id.covers(one.id());
+    }
+}

@@ -1,0 +1,105 @@
+package org.bolabaden.outrider.fleet.holders;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+
+/**
+ * The fleet as this node sees it now, which limits what it may decide.
+ *
+ * @param addresses the nodes' addresses in services.yaml
+ * @param drained the drained nodes, each with the nodes on which an operator has typed that
+ * @param recovering true if the proxies' files show that this node has lost its state
+ */
+public record FleetView(
+        NodeName self,
+        Set<NodeName> peers,
+        Map<NodeName, String> addresses,
+        PeerHolderReports heard,
+        Map<NodeName, Set<NodeName>> drained,
+        boolean recovering) {
+    boolean isMember(NodeName node) {
+        return node.equals(self) || peers.contains(node);
+    }
+
+    boolean hears(NodeName node) {
+        return node.equals(self) || (peers.contains(node) && heard.answering().contains(node));
+    }
+
+    /** Returns true once each peer has answered or has failed to. Before that, this node's records may be out of date. */
+    boolean hasAskedAll() {
+        return heard.overdue() || peers.stream().noneMatch(heard.pending()::contains);
+    }
+
+    /** Returns true once all peers have answered, or one that was not away itself, or the time is up. */
+    boolean endsTheWait() {
+        boolean informed = peers.stream()
+                .anyMatch(peer -> hears(peer)
+                        && report(peer)
+                                .filter(HolderReport::unsure)
+                                .isEmpty());
+        return heard.overdue()
+                || (hasAskedAll() && (informed || silent().findAny().isEmpty()));
+    }
+
+    boolean isMajority(long nodes) {
+        return 2 * nodes > peers.size() + 1;
+    }
+
+    boolean hearsMajority() {
+        return isMajority(1 + peers.stream().filter(this::hears).count());
+    }
+
+    /** Returns true if the nodes that do not answer are enough to decide without this one. */
+    boolean isOutnumbered() {
+        return isMajority(peers.stream()
+                .filter(peer -> !hears(peer) && !heard.pending().contains(peer))
+                .count());
+    }
+
+    /** Returns true if this node hears most of the nodes that may run. */
+    boolean hasCaughtUp() {
+        return hasAskedAll() && peers.stream().filter(this::hears).count() >= silent().count();
+    }
+
+    /** Returns the peers that do not answer, and may run all the same. */
+    Stream<NodeName> silent() {
+        return peers.stream()
+                .filter(peer -> !hears(peer) && !isDrainedHere(peer))
+                .sorted();
+    }
+
+    boolean isDrained(NodeName node) {
+        return drained.containsKey(node);
+    }
+
+    /** Such a drain is the operator's word that the node is off if it does not answer. A node's own drain says nothing of that. */
+    boolean isDrainedByAnother(NodeName node) {
+        return drained.getOrDefault(node, Set.of()).stream().anyMatch(by -> !by.equals(node));
+    }
+
+    /** A drain that was typed elsewhere may have ended where this node does not hear of it. */
+    boolean isDrainedHere(NodeName node) {
+        return drained.getOrDefault(node, Set.of()).contains(self);
+    }
+
+    boolean runsEarlierRelease(NodeName node) {
+        return heard.reports().containsKey(node) && report(node).isEmpty();
+    }
+
+    public List<NodeName> ofEarlierRelease() {
+        return peers.stream().filter(this::runsEarlierRelease).sorted().toList();
+    }
+
+    /** A node records what happens to its own containers. For a node of an earlier release, those that hear it do. */
+    boolean speaksFor(NodeName node) {
+        return node.equals(self) || (runsEarlierRelease(node) && hears(node));
+    }
+
+    Optional<HolderReport> report(NodeName node) {
+        return heard.reports().getOrDefault(node, Optional.empty());
+    }
+}

@@ -1,0 +1,93 @@
+package org.bolabaden.outrider.fleet.holders;
+
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.ownership.RouteClaim;
+import org.bolabaden.outrider.fleet.ownership.ClaimedPlace;
+
+/**
+ * A claim, with what is known of the container behind it.
+ *
+ * @param id has the node's present name, and the Compose project that runs the container
+ * @param container Docker's name for it, by which its places go together; known only on its own node
+ * @param ended when it stopped, or its node died
+ */
+public record HolderCandidate(
+        RouteClaim claim,
+        ApplicationCopyId id,
+        Presence presence,
+        Optional<String> container,
+        Optional<Instant> ended) {
+
+    /** Times only choose the first holder of a place, and order the copies that stand by. */
+    static final Comparator<HolderCandidate> OLDEST_FIRST =
+            Comparator.comparing((HolderCandidate one) -> one.claim.since()).thenComparing(one -> one.id.toString());
+
+    /** What the container's node has last said of it. */
+    public enum Presence {
+        RUNS,
+        STOPPED,
+        /** An earlier container has run, and the present one has never started, as after {@code docker compose create}. */
+        CREATED,
+        /** The container was removed or forgotten, or is a one-off of {@code docker compose run}. */
+        ENDED
+    }
+
+    public NodeName node() {
+        return id.node();
+    }
+
+    ClaimedPlace place() {
+        return claim.place();
+    }
+
+    CopyPolicy copies() {
+        return claim.copies();
+    }
+
+    boolean runs() {
+        return presence == Presence.RUNS;
+    }
+
+    boolean isStopped() {
+        return presence == Presence.STOPPED || presence == Presence.CREATED;
+    }
+
+    /** Returns true if the container exists, and has run or runs. */
+    boolean hasRun() {
+        return exists() && presence != Presence.CREATED;
+    }
+
+    boolean exists() {
+        return presence != Presence.ENDED;
+    }
+
+    /** Returns true if the container runs, and its node is not dead. */
+    boolean lives() {
+        return runs() && ended.isEmpty();
+    }
+
+    boolean isOf(ApplicationId application) {
+        return id.application().matches(claim.hasHost() ? application.inAnyProject() : application);
+    }
+
+    /** Returns true if this is an HTTP router with the host of that place and the name of that copy. */
+    boolean hasRouter(ClaimedPlace at, ApplicationCopyId other) {
+        return claim.source() == RouteClaim.Source.TRAEFIK
+                && at.kind() == ClaimedPlace.Kind.ROUTE
+                && claim.host().text().equals(at.host())
+                && isOf(other.application());
+    }
+
+    boolean beganAfter(HolderCandidate old) {
+        return old.ended.filter(end -> !claim.since().isBefore(end)).isPresent();
+    }
+
+    /** Returns the id by which the later steps know its offer. That of a host name has no project. */
+    ApplicationCopyId offerId() {
+        return claim.hasHost() ? new ApplicationCopyId(node(), id.application().inAnyProject()) : id;
+    }
+}

@@ -1,0 +1,131 @@
+package org.bolabaden.outrider.fleet.holders;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.ownership.ClaimedPlace;
+
+/**
+ * The containers of all nodes that ask for places, and how far this node knows its own.
+ *
+ * @param byPlace each list has the oldest first
+ * @param listed the nodes that services.yaml gives a host to, in its order
+ * @param dockerRead false until Docker has answered this process, if it is asked
+ * @param traefikRead false until Traefik has answered this process
+ */
+public record HolderCandidates(
+        Map<ClaimedPlace, List<HolderCandidate>> byPlace,
+        Map<ClaimedPlace, List<NodeName>> listed,
+        boolean dockerRead,
+        boolean traefikRead) {
+    /**
+     * Groups the containers by place. A {@code single} router is one application whatever its rule says, so it competes at each rule that
+     * it has on any node, or has a record for.
+     */
+    public static Map<ClaimedPlace, List<HolderCandidate>> grouped(
+            Stream<HolderCandidate> all, Collection<HolderRecord> records) {
+        List<HolderCandidate> sorted =
+                all.sorted(HolderCandidate.OLDEST_FIRST).toList();
+        Map<ClaimedPlace, List<HolderCandidate>> byPlace = new TreeMap<>();
+        for (HolderCandidate one : sorted) {
+            Stream<ClaimedPlace> offered = sorted.stream()
+                    .filter(other -> (one.copies().isSingle() || other.copies().isSingle())
+                            && one.hasRouter(other.place(), other.id()))
+                    .map(HolderCandidate::place);
+            Stream<ClaimedPlace> recorded = records.stream()
+                    .filter(holder -> holder.copies().isSingle() && holder.hasRouterOf(one))
+                    .map(HolderRecord::place);
+            Stream.concat(Stream.of(one.place()), Stream.concat(offered, recorded))
+                    .distinct()
+                    .forEach(place -> byPlace.computeIfAbsent(place, _ -> new ArrayList<>())
+                            .add(one));
+        }
+        return byPlace;
+    }
+
+    Stream<HolderCandidate> at(ClaimedPlace place) {
+        return byPlace.getOrDefault(place, List.of()).stream();
+    }
+
+    List<NodeName> listedFor(ClaimedPlace place) {
+        return listed.getOrDefault(place, List.of());
+    }
+
+    /** Returns true if this process has seen which of its node's containers ask for the place. */
+    boolean knowsOwn(ClaimedPlace place) {
+        return dockerRead && (traefikRead || place.isByOwnLabel());
+    }
+
+    /** Returns what the same container asks for at other places. */
+    Stream<HolderCandidate> siblings(HolderCandidate own) {
+        return own.container().isEmpty()
+                ? Stream.empty()
+                : byPlace.values().stream()
+                        .flatMap(List::stream)
+                        .filter(other -> other.container().equals(own.container())
+                                && !other.place().equals(own.place()));
+    }
+
+    /** Returns the holder's container and its copies on other nodes. */
+    Stream<HolderCandidate> copiesOf(HolderRecord holder) {
+        return at(holder.place()).filter(holder::hasCopy);
+    }
+
+    /** Returns the strictest word that the holder has had, or that a running copy has. */
+    CopyPolicy word(HolderRecord holder) {
+        return CopyPolicy.strictest(
+                        copiesOf(holder).filter(HolderCandidate::runs).map(HolderCandidate::copies))
+                .stricter(holder.copies());
+    }
+
+    /** Returns true for a container that does not share the holder's clients. */
+    boolean isRival(HolderRecord holder, HolderCandidate one) {
+        return !holder.is(one) && (word(holder).takesTurns() || (holder.place().isPort() && !holder.hasCopy(one)));
+    }
+
+    /** Returns true for another application, while a copy is left that serves in place of the holder. */
+    boolean waitsForACopy(HolderRecord holder, HolderCandidate one) {
+        return !holder.hasCopy(one)
+                && !word(holder).isSingle()
+                && copiesOf(holder).anyMatch(HolderCandidate::exists);
+    }
+
+    /**
+     * Returns true if a refused container is gone for good: the holder runs, and the offer has lapsed that outlasts a removal by ten
+     * minutes. A second project at a host name of the holder's node has no offer of its own, and stays refused.
+     */
+    boolean hasLeft(HolderRecord holder, ApplicationCopyId refused) {
+        return (holder.place().isPort() || !refused.node().equals(holder.node()))
+                && at(holder.place()).anyMatch(one -> holder.is(one) && one.lives())
+                && at(holder.place()).noneMatch(one -> refused.covers(one.id()));
+    }
+
+    /**
+     * Returns who holds a place that has no record: the oldest container that says {@code single}. Without one it is the choice of the
+     * releases without records: the oldest, or one that was started after that one's application had ended.
+     */
+    Optional<HolderCandidate> first(ClaimedPlace place) {
+        List<HolderCandidate> existing =
+                at(place).filter(HolderCandidate::exists).toList();
+        if (existing.isEmpty()) {
+            return Optional.empty();
+        }
+        HolderCandidate oldest = at(place).findFirst().orElseThrow();
+        List<HolderCandidate> copies =
+                at(place).filter(one -> one.isOf(oldest.id().application())).toList();
+        return Stream.of(
+                        existing.stream().filter(one -> one.copies().isSingle()),
+                        existing.stream()
+                                .filter(one -> one.lives() && copies.stream().allMatch(one::beganAfter)),
+                        copies.stream().filter(HolderCandidate::exists),
+                        Stream.of(oldest))
+                .flatMap(some -> some)
+                .findFirst();
+    }
+}

@@ -1,0 +1,147 @@
+package org.bolabaden.outrider.fleet.holders;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.cause.Condition;
+
+/** The causes for one holder whose rivals are refused, or whose record the peers have not confirmed. */
+record HolderConflictDiagnostics(HolderStep decision, HolderRecord holder, Instant since) {
+
+    Stream<Cause> all() {
+        List<HolderCandidate> living = contenders()
+                .filter(one -> one.lives() && one.place().equals(holder.place()))
+                .toList();
+        if (living.isEmpty()) {
+            return Stream.empty();
+        }
+        if (decision.mayBeReplaced(holder) || holder.standing() == HolderRecord.Standing.UNDECIDED) {
+            return decision.fleet().hasAskedAll() ? Stream.of(waiting()) : Stream.empty();
+        }
+        return living.stream().flatMap(one -> (decision.refuses(holder, one) ? refused(one) : served(one)).stream());
+    }
+
+    private Optional<Cause> refused(HolderCandidate one) {
+        if (contenders().noneMatch(other -> other.exists() && !decision.refuses(holder, other))) {
+            return Optional.of(down(one));
+        }
+        if (decision.ledger().hasNote(CandidateContainerStatus.Kind.SERVED_TOO, holder.place(), one)) {
+            return Optional.of(twoCopies(
+                    one,
+                    "received traffic before its node learned of the active copy, " + holder.id()
+                            + ", and is denied traffic now"));
+        }
+        if (!holder.place().isByOwnLabel() && one.node().equals(holder.node())) {
+            // A rival whose router outranks the holder's is closed, and the holder with it.
+            return Optional.of(
+                    contenders().anyMatch(other -> holder.is(other) && other.runs())
+                            ? twoCopies(
+                                    one,
+                                    "has the same router rule as " + holder.id() + ", and Traefik may send"
+                                            + " clients to either")
+                            : down(one));
+        }
+        // Another application at a port has a cause of its own.
+        return holder.place().isPort() && !holder.hasCopy(one) ? Optional.empty() : Optional.of(secondCopy(one));
+    }
+
+    private Optional<Cause> served(HolderCandidate one) {
+        if (decision.isAlone()
+                && one.node().equals(decision.fleet().self())
+                && (one.copies().isSingle() || decision.ledger().knowledge() == StoredHolders.Knowledge.LOST)) {
+            return Optional.of(byOwnRecord());
+        }
+        return contenders()
+                .filter(other -> other.lives() && decision.refuses(holder, other))
+                .filter(other -> decision.holders()
+                        .anyMatch(its -> its.place().equals(other.place()) && !decision.refuses(its, other)))
+                .findFirst()
+                .map(other -> twoCopies(
+                        other,
+                        "also gets traffic, because its router has the same name but"
+                                + " a different rule from that of " + holder.id()));
+    }
+
+    private Cause down(HolderCandidate one) {
+        return Cause.ofOutage(
+                CauseKind.SECOND_COPY,
+                name() + " " + one.node(),
+                name() + " is down: the copy on " + one.node() + " is denied traffic",
+                words().state(),
+                "If " + one.id() + " has the data, remove any other copy"
+                        + (decision.canBeForgotten(holder) ? " and run " + words().forget() : "")
+                        + ". If not, remove it and start " + holder.id() + ".",
+                since,
+                List.of(name()));
+    }
+
+    private Cause twoCopies(HolderCandidate one, String how) {
+        return Cause.ofOutage(
+                CauseKind.TWO_COPIES,
+                name(),
+                "two copies of " + name() + " have served clients",
+                one.id() + " " + how,
+                "Compare their data, and run 'docker compose down' for one of them. If you remove " + holder.id()
+                        + ", also run " + words().forget() + ".",
+                since,
+                List.of());
+    }
+
+    private Cause secondCopy(HolderCandidate one) {
+        String earlier = decision.fleet().ofEarlierRelease().stream()
+                .findFirst()
+                .map(node -> "; " + node + " runs an earlier release, which may send its clients to this copy")
+                .orElse("");
+        return Cause.ofConfiguration(
+                CauseKind.SECOND_COPY,
+                name() + " " + one.node(),
+                "a second copy of " + name() + " on " + one.node() + " is denied traffic",
+                words().whyRefused(one) + earlier,
+                "Run 'docker compose down' for each copy that lacks the data. If that includes the one on "
+                        + holder.node() + ", or that node is lost, also run " + words().forget() + ".",
+                since);
+    }
+
+    private Cause waiting() {
+        return Cause.ofOutage(
+                CauseKind.TURN,
+                name(),
+                name() + " is unavailable through this node",
+                HolderText.WAITS,
+                "'outrider peers' shows which nodes do not answer. If they stay silent until the wait ends,"
+                        + " this node uses the"
+                        + " copy that it last knew as active.",
+                since,
+                List.of(name()));
+    }
+
+    private Cause byOwnRecord() {
+        return new Cause(
+                CauseKind.OWN_RECORD,
+                name(),
+                Condition.WELL,
+                name() + " is served by the copy that this node last knew as active",
+                "",
+                "no other node has answered since this one started",
+                "If you have handed " + name()
+                        + " over to another node meanwhile, stop the copy here: it has old data.",
+                since,
+                Cause.About.CONFIGURATION,
+                List.of());
+    }
+
+    private Stream<HolderCandidate> contenders() {
+        return decision.contenders().at(holder.place());
+    }
+
+    private HolderText words() {
+        return new HolderText(decision, holder);
+    }
+
+    private String name() {
+        return words().name();
+    }
+}

@@ -1,0 +1,44 @@
+package org.bolabaden.outrider.fleet.holders;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.ServiceTurn;
+import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.ownership.ClaimedPlace;
+
+/** What the holders mean for the later steps of the routing: who is refused, and whose turn it is. Immutable. */
+public record HolderOutcome(Map<ClaimedPlace, Holding> byPlace) {
+    /** The state in which no place has a holder. */
+    public static final HolderOutcome NONE = new HolderOutcome(Map.of());
+
+    /**
+     * The decision on one place.
+     *
+     * @param service the name that a port's service has had; empty if it has had none
+     * @param turn empty if the copies are a pool, or each node goes by its own checks
+     * @param order the nodes with a running copy, in the order in which they get the turn
+     */
+    public record Holding(
+            CopyPolicy copies,
+            String service,
+            Map<ApplicationCopyId, Refused> refused,
+            Optional<ServiceTurn> turn,
+            List<NodeName> order) {}
+
+    /**
+     * Why a container gets no clients.
+     *
+     * @param secondCopy true if it is a copy of the holder's application
+     */
+    public record Refused(boolean secondCopy, String reason) {}
+
+    public Optional<Holding> at(ClaimedPlace place) {
+        return Optional.ofNullable(byPlace.get(place));
+    }
+
+    public Optional<Refused> refusal(ClaimedPlace place, ApplicationCopyId id) {
+        return at(place).map(holding -> holding.refused().get(id));
+    }
+}

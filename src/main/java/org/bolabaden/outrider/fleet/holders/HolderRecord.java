@@ -1,0 +1,222 @@
+package org.bolabaden.outrider.fleet.holders;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.ownership.ClaimedPlace;
+import org.bolabaden.outrider.support.observe.LowerCaseEnum;
+
+/**
+ * The stored fact of who holds one place. Every node keeps it and tells it on. Of two records for a place the one with the higher
+ * counters is right, so all nodes end with the same one, in whichever order they hear of them. Immutable.
+ *
+ * @param term counts the holders of the place; 0 for a {@linkplain HolderRules#first guess}, which no other node takes over
+ * @param revision counts the changes within a term
+ * @param copies the word in the holder's labels
+ * @param refused the holder's rivals, which do not follow it when it is removed
+ * @param names what the holder is called
+ */
+public record HolderRecord(
+        ClaimedPlace place,
+        long term,
+        long revision,
+        ApplicationCopyId id,
+        CopyPolicy copies,
+        Standing standing,
+        Set<ApplicationCopyId> refused,
+        Names names,
+        InTurn turn) {
+    private static final Comparator<HolderRecord> BY_TERM = Comparator.comparingLong(HolderRecord::term)
+            .thenComparing(holder -> holder.standing != Standing.FORGOTTEN)
+            .thenComparing(HolderRecord::node, Comparator.reverseOrder());
+    private static final Comparator<HolderRecord> BY_REVISION = Comparator.comparingLong(
+                    HolderRecord::revision)
+            .thenComparing(HolderRecord::standing, Comparator.reverseOrder())
+            .thenComparing(holder -> holder.id + " " + holder.names + holder.copies + holder.sortedRefused());
+
+    /** How firmly the place is held. */
+    public enum Standing implements LowerCaseEnum {
+        /** The container exists, whether it runs or not, and whether its node lives or not. */
+        HOLDS,
+        /** The container was removed on purpose, so a new one may take over. */
+        REMOVED,
+        /** An operator has given the place up, so a container that waited may take over too. */
+        FORGOTTEN,
+        /** This node has to hear its peers before it can tell who holds the place. */
+        UNDECIDED
+    }
+
+    /**
+     * The node whose copy gets the clients of a {@code one-at-a-time} application.
+     *
+     * @param count counts the changes of turn within a term
+     */
+    public record InTurn(NodeName node, long count) {
+        private static final Comparator<InTurn> ORDER =
+                Comparator.comparingLong(InTurn::count).thenComparing(InTurn::node);
+    }
+
+    /**
+     * The names of a holder, each empty until its node has recorded it.
+     *
+     * @param service the name of a port's service. It stays, since HAProxy leads from a port to its servers by that name
+     * @param container Docker's name for the container, by which all its places are forgotten together
+     */
+    public record Names(String service, String container) {}
+
+    public HolderRecord {
+        refused = Set.copyOf(refused);
+    }
+
+    static HolderRecord first(
+            ClaimedPlace place, long term, ApplicationCopyId id, CopyPolicy copies, Standing standing) {
+        return new HolderRecord(
+                place, term, 0, id, copies, standing, Set.of(), new Names("", ""), new InTurn(id.node(), 0));
+    }
+
+    public NodeName node() {
+        return id.node();
+    }
+
+    String service() {
+        return names.service();
+    }
+
+    boolean sharesContainerWith(HolderRecord other) {
+        return node().equals(other.node())
+                && !names.container().isEmpty()
+                && names.container().equals(other.names.container());
+    }
+
+    boolean isAgreed() {
+        return term > 0;
+    }
+
+    /** Traefik's router of a removed holder stays open, so that an update needs no Outrider to finish. A published port may be another program's by then. */
+    boolean isServed() {
+        return standing == Standing.HOLDS || (standing == Standing.REMOVED && !place.isByOwnLabel());
+    }
+
+    boolean hasEnded() {
+        return standing == Standing.REMOVED || standing == Standing.FORGOTTEN;
+    }
+
+    /** A node has one router for a rule, whatever it is called. Its project counts only where the data does. */
+    boolean is(HolderCandidate one) {
+        return one.node().equals(node())
+                && (place.isPort()
+                        ? one.isOf(id.application())
+                        : (!copies.isSingle()
+                                || id.application().hasProjectOf(one.id().application())));
+    }
+
+    boolean hasRouterOf(HolderCandidate one) {
+        return one.hasRouter(place, id);
+    }
+
+    /** Returns the same record for another rule of the holder's router. */
+    HolderRecord at(ClaimedPlace other) {
+        return new HolderRecord(other, term, revision, id, copies, standing, refused, names, turn);
+    }
+
+    /** Returns true for the holder and for its copies. Routers that both have the word may differ in their names. */
+    boolean hasCopy(HolderCandidate one) {
+        return is(one)
+                || one.isOf(id.application())
+                || (!place.isPort() && copies.takesTurns() && one.copies().takesTurns());
+    }
+
+    /** Returns true for a container of a {@code single} holder's project on any node. Its name changes when it gets a second port. */
+    boolean hasSingleProjectOf(HolderCandidate one) {
+        return copies.isSingle() && id.covers(one.id().renamed(_ -> node()));
+    }
+
+    public List<ApplicationCopyId> sortedRefused() {
+        return refused.stream()
+                .sorted(Comparator.comparing(ApplicationCopyId::toString))
+                .toList();
+    }
+
+    /** Returns the newer of two records. The turn counts apart, since other nodes than the holder's pass it on. */
+    HolderRecord merge(HolderRecord other) {
+        int order = BY_TERM.compare(this, other);
+        if (order != 0) {
+            return order > 0 ? this : other;
+        }
+        return (BY_REVISION.compare(this, other) >= 0 ? this : other)
+                .with(InTurn.ORDER.compare(turn, other.turn) >= 0 ? turn : other.turn);
+    }
+
+    private HolderRecord with(InTurn next) {
+        return new HolderRecord(place, term, revision, id, copies, standing, refused, names, next);
+    }
+
+    HolderRecord passingTurnTo(NodeName next) {
+        return next.equals(turn.node()) ? this : with(new InTurn(next, turn.count() + 1));
+    }
+
+    /** Returns the record with what the running holder is called and labelled now. */
+    HolderRecord confirmed(HolderCandidate own, String name, Set<ApplicationCopyId> rivals) {
+        return revised(
+                own.id().application().project().isEmpty() && own.isOf(id.application()) ? id : own.id(),
+                own.copies(),
+                Standing.HOLDS,
+                rivals,
+                new Names(name, own.container().orElse(names.container())));
+    }
+
+    HolderRecord refusing(Set<ApplicationCopyId> rivals, boolean removed) {
+        return revised(id, copies, removed ? Standing.REMOVED : standing, rivals, names);
+    }
+
+    private HolderRecord revised(
+            ApplicationCopyId who,
+            CopyPolicy word,
+            Standing next,
+            Set<ApplicationCopyId> others,
+            Names name) {
+        return equals(new HolderRecord(place, term, revision, who, word, next, others, name, turn))
+                ? this
+                : new HolderRecord(place, term, revision + 1, who, word, next, others, name, turn);
+    }
+
+    /** A forgotten guess skips a term, since the holder's node may have begun the first one unheard. */
+    HolderRecord forgotten() {
+        return new HolderRecord(
+                place, Math.max(term, 1) + 1, 0, id, copies, Standing.FORGOTTEN, refused, names, turn);
+    }
+
+    /** A holder that was not removed may come back with its old data, and is refused from now on. */
+    HolderRecord succeededBy(HolderCandidate next, NodeName inTurn) {
+        Set<ApplicationCopyId> rivals = Stream.concat(
+                        refused.stream(), Stream.of(id).filter(_ -> standing != Standing.REMOVED))
+                .filter(one -> !one.covers(next.id()))
+                .collect(Collectors.toSet());
+        return new HolderRecord(
+                place, term + 1, 0, next.id(), next.copies(), Standing.HOLDS, rivals, names, new InTurn(inTurn, 0));
+    }
+
+    HolderRecord inNextTerm() {
+        return new HolderRecord(place, term + 1, 0, id, copies, standing, refused, names, turn);
+    }
+
+    /** Returns the same fact with other names for its nodes. */
+    HolderRecord renamed(UnaryOperator<NodeName> name) {
+
+        return new HolderRecord(
+                place,
+                term,
+                revision,
+                id.renamed(name),
+                copies,
+                standing,
+                refused.stream().map(one -> one.renamed(name)).collect(Collectors.toSet()),
+                names,
+                new InTurn(name.apply(turn.node()), turn.count()));
+    }
+}

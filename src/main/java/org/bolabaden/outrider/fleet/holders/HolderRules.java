@@ -1,0 +1,202 @@
+package org.bolabaden.outrider.fleet.holders;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.ownership.ClaimedPlace;
+
+/**
+ * Decides what this node writes into the record of a place. It writes only about its own containers, and counts no votes.
+ *
+ * <ol>
+ *   <li>A container without a rival holds the place. A holder is a rival until its own node has seen it removed.
+ *   <li>A copy that says {@code single} takes the place of a pool, whose record chose no data.
+ *   <li>A container that was refused gets the place only by {@code outrider forget}.
+ *   <li>While the node {@linkplain StoredHolders#waits waits} for newer records, no place gets a new holder.
+ * </ol>
+ *
+ * @param ledger the stored records, merged with those of the peers
+ * @param removedHere tells whether Docker no longer has a container of this node that asked for a place
+ * @param names the name of the service at each port
+ */
+record HolderRules(
+        StoredHolders ledger,
+        FleetView fleet,
+        HolderCandidates contenders,
+        BiPredicate<ClaimedPlace, ApplicationCopyId> removedHere,
+        Map<ClaimedPlace, String> names) {
+
+    /**
+     * Returns the first record of a place; empty if it needs none, as a host does whose copies are a pool. It is a guess until the
+     * container's node writes it. A node that has never heard a peer only guesses, so that it displaces no holder later.
+     */
+    Optional<HolderRecord> first(
+            ClaimedPlace place, Map<ClaimedPlace, HolderRecord> known, boolean inherited) {
+        return known.values().stream()
+                .filter(other -> other.isAgreed()
+                        && other.copies().isSingle()
+                        && contenders.at(place).anyMatch(other::hasRouterOf))
+                .max(Comparator.comparingLong(HolderRecord::term))
+                .map(other -> other.at(place))
+                .or(() -> contenders.first(place).map(first -> recorded(place, first, known, inherited)))
+                .filter(first -> place.isPort() || contenders.word(first).takesTurns());
+    }
+
+    private HolderRecord recorded(
+            ClaimedPlace place,
+            HolderCandidate first,
+            Map<ClaimedPlace, HolderRecord> known,
+            boolean inherited) {
+        ApplicationCopyId id = new ApplicationCopyId(
+                nodeOfApplication(first, known), first.id().application());
+        boolean asked = fleet.hasAskedAll() && !ledger.waits();
+        boolean writes = asked && ledger.hasHeardAPeer() && fleet.speaksFor(first.node()) && contenders.knowsOwn(place);
+        HolderRecord holder =
+                HolderRecord.first(place, writes ? 1 : 0, id, first.copies(), HolderRecord.Standing.HOLDS);
+        boolean early = inherited || (fleet.hasAskedAll() && ledger.knowledge() != StoredHolders.Knowledge.LOST);
+        return asked
+                        || holder.equals(known.get(place))
+                        || (early && !contenders.word(holder).isSingle())
+                ? holder
+                : HolderRecord.first(place, 0, id, first.copies(), HolderRecord.Standing.UNDECIDED);
+    }
+
+    /** A container that is a second copy at one place is so at a new one too, even if it asks for that one first. */
+    private NodeName nodeOfApplication(HolderCandidate first, Map<ClaimedPlace, HolderRecord> known) {
+        return contenders
+                .siblings(first)
+                .flatMap(sibling -> Stream.ofNullable(known.get(sibling.place()))
+                        .filter(other -> other.isAgreed() || other.place().compareTo(first.place()) < 0)
+                        .filter(other -> !outranks(sibling, other))
+                        .filter(other -> other.standing() != HolderRecord.Standing.FORGOTTEN
+                                && (!other.hasEnded() || wasRefused(other, sibling)))
+                        .filter(other -> (other.hasCopy(sibling) || other.hasSingleProjectOf(sibling))
+                                && contenders.word(other).takesTurns()))
+                .map(HolderRecord::node)
+                .findFirst()
+                .orElse(first.node());
+    }
+
+    /** Returns the record after what has happened to this node's containers. */
+    HolderRecord after(HolderRecord holder) {
+        if (!holder.isAgreed() || !contenders.knowsOwn(holder.place())) {
+            return holder;
+        }
+        List<NodeName> listed = contenders.listedFor(holder.place());
+        boolean givenUp = holder.standing() == HolderRecord.Standing.FORGOTTEN
+                || !(listed.isEmpty() || listed.contains(holder.node()));
+        HolderRecord told = !givenUp && fleet.speaksFor(holder.node()) ? withOwnNews(holder) : holder;
+        return (givenUp ? heir(told) : singleOfAPool(told).or(() -> newcomer(told)))
+                .filter(next -> fleet.speaksFor(next.node()) && !ledger.waits())
+                .map(next -> told.succeededBy(next, inTurnAfter(told, next)))
+                .orElse(told);
+    }
+
+    /** Traefik drops a router seconds after Docker has removed its container, so Docker's word counts. */
+    private HolderRecord withOwnNews(HolderRecord holder) {
+        boolean own = holder.node().equals(fleet.self());
+        Optional<HolderCandidate> running = contenders
+                .at(holder.place())
+                .filter(one -> holder.is(one) && one.runs())
+                .filter(one ->
+                        !own || holder.names().container().isEmpty() || !removedHere.test(holder.place(), one.id()))
+                .min(Comparator.comparing(one ->
+                        !one.container().equals(Optional.of(holder.names().container()))));
+        if (running.isPresent()) {
+            // Several nodes speak for one of an earlier release, and must not correct each other without end.
+            String name = own || holder.service().isEmpty()
+                    ? names.getOrDefault(holder.place(), holder.service())
+                    : holder.service();
+            return holder.confirmed(running.get(), name, rivals(holder, false));
+        }
+        boolean removed = own
+                ? removedHere.test(holder.place(), holder.id())
+                : contenders.at(holder.place()).noneMatch(one -> holder.is(one) && one.exists());
+        return holder.hasEnded() ? holder : holder.refusing(rivals(holder, removed), removed);
+    }
+
+    /**
+     * One list of Docker may show both the removal and a new container, as when a project is renamed. That one is no rival. Nor is a
+     * container that was only created, which is the first step of a move.
+     */
+    private Set<ApplicationCopyId> rivals(HolderRecord holder, boolean removed) {
+        Stream<ApplicationCopyId> present = contenders
+                .at(holder.place())
+                .filter(one -> one.hasRun() && contenders.isRival(holder, one))
+                .filter(one -> !outranks(one, holder))
+                .filter(one -> !removed || !one.node().equals(holder.node()))
+                .map(HolderCandidate::id);
+        Stream<ApplicationCopyId> earlier = holder.refused().stream()
+                .filter(id -> !holder.node().equals(fleet.self())
+                        || !fleet.hears(id.node())
+                        || !contenders.hasLeft(holder, id));
+        return Stream.concat(present, earlier).collect(Collectors.toSet());
+    }
+
+    /** A pool has a record only at its ports. At its hosts {@link HolderCandidates#first} makes the same choice. */
+    private Optional<HolderCandidate> singleOfAPool(HolderRecord holder) {
+        return contenders
+                .at(holder.place())
+                .filter(one -> outranks(one, holder) && one.lives())
+                .findFirst();
+    }
+
+    private boolean outranks(HolderCandidate one, HolderRecord holder) {
+        return one.copies().isSingle()
+                && holder.hasCopy(one)
+                && !holder.copies().takesTurns()
+                && holder.refused().stream().noneMatch(id -> id.covers(one.id()))
+                && contenders
+                        .at(holder.place())
+                        .filter(holder::is)
+                        .noneMatch(own -> own.copies().takesTurns());
+    }
+
+    /** Returns who follows a removed holder: another copy of its pool, or a container that was never refused. */
+    private Optional<HolderCandidate> newcomer(HolderRecord holder) {
+        return contenders
+                .at(holder.place())
+                .filter(one -> holder.hasEnded() && one.exists() && !holder.is(one))
+                .filter(one -> !contenders.isRival(holder, one)
+                        || (one.lives() && !wasRefused(holder, one) && !contenders.waitsForACopy(holder, one)))
+                .min(Comparator.comparing(one -> !holder.hasCopy(one)));
+    }
+
+    private boolean wasRefused(HolderRecord holder, HolderCandidate one) {
+        return holder.refused().stream().anyMatch(id -> id.covers(one.id()))
+                || ledger.hasNote(CandidateContainerStatus.Kind.REFUSED, holder.place(), one);
+    }
+
+    /** Returns who gets a place that the operator has given up: a copy before another application, and none of several that may differ in their data. */
+    private Optional<HolderCandidate> heir(HolderRecord holder) {
+        List<HolderCandidate> living =
+                contenders.at(holder.place()).filter(HolderCandidate::lives).toList();
+        List<HolderCandidate> copies = living.stream().filter(holder::hasCopy).toList();
+        List<HolderCandidate> among = copies.isEmpty() ? living : copies;
+        boolean single = among.stream().anyMatch(one -> one.copies().isSingle());
+        return among.stream()
+                .filter(one -> among.stream()
+                        .allMatch(other -> single
+                                ? other.id().equals(one.id())
+                                : (!copies.isEmpty() || other.isOf(one.id().application()))))
+                .min(Comparator.comparing(
+                        one -> !one.node().equals(holder.turn().node())));
+    }
+
+    /** A copy that stands in keeps the turn until the new holder passes its checks. */
+    private NodeName inTurnAfter(HolderRecord holder, HolderCandidate next) {
+        NodeName inTurn = holder.turn().node();
+        boolean standsIn = holder.hasCopy(next)
+                && !next.copies().isSingle()
+                && contenders
+                        .copiesOf(holder)
+                        .anyMatch(one -> one.node().equals(inTurn) && one.runs() && !holder.is(one));
+        return standsIn ? inTurn : next.node();
+    }
+}

@@ -1,0 +1,66 @@
+package org.bolabaden.outrider.fleet.holders;
+
+/** Describes one holder for the operator. */
+record HolderText(HolderStep decision, HolderRecord holder) {
+    static final String OUTVOTED = "the unreachable nodes may have activated another copy";
+    static final String WAITS = "this node has just started, and waits for the others to report which copy"
+            + " is active, for "
+            + StoredHolders.LONGEST_WAIT.toSeconds() + " s at most";
+
+    /** Returns the name of the service, or of the host. */
+    String name() {
+        if (!holder.place().isPort()) {
+            return holder.place().host();
+        }
+        return holder.service().isEmpty() ? holder.id().application().name() : holder.service();
+    }
+
+    /** Returns the word for {@code outrider forget}: the name, or the port where several holders have had that name. */
+    private String handle() {
+        boolean shared = holder.place().isPort()
+                && decision.holders()
+                        .filter(other -> !other.equals(holder)
+                                && decision.contenders().byPlace().containsKey(other.place()))
+                        .anyMatch(other -> new HolderText(decision, other)
+                                .name()
+                                .equalsIgnoreCase(name()));
+        return shared ? holder.place().detail() : name();
+    }
+
+    boolean isCalled(String text) {
+        return (holder.place().isPort() && holder.place().detail().equals(text))
+                || (name().equalsIgnoreCase(text) && handle().equalsIgnoreCase(text));
+    }
+
+    String forget() {
+        return "'outrider forget " + handle() + "'";
+    }
+
+    String state() {
+        String what = holder.place().isPort() ? "that port" : "that name";
+        return switch (holder.standing()) {
+            case HOLDS -> holder.id() + " has " + what;
+            case REMOVED ->
+                holder.id() + " served " + what
+                        + " and was removed; to protect the data, no other copy takes over automatically";
+            case FORGOTTEN ->
+                holder.id() + " was released by 'outrider forget', and " + what
+                        + " is reassigned as soon as exactly one container claims it";
+            case UNDECIDED -> WAITS;
+        };
+    }
+
+    String whyRefused(HolderCandidate one) {
+        if (decision.canBeForgotten(holder)) {
+            return state() + (holder.hasEnded() ? "" : ", also while it is down") + "; " + forget()
+                    + " moves its traffic to a waiting container";
+        }
+        if (holder.standing() != HolderRecord.Standing.HOLDS) {
+            return state();
+        }
+        return state()
+                + (holder.place().isPort() && !holder.hasCopy(one)
+                        ? "; choose another port with outrider.tcp=OTHER_PORT:CONTAINER_PORT"
+                        : ", and the labels say outrider.copies=single");
+    }
+}

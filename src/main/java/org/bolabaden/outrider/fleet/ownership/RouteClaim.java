@@ -1,0 +1,279 @@
+package org.bolabaden.outrider.fleet.ownership;
+
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.config.registry.RegistrySection;
+import org.bolabaden.outrider.config.registry.routes.AuthMiddlewarePresence;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
+import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.support.names.ClaimedHost;
+
+/**
+ * A node's statement that one of its containers serves a host or a port, by any kind of label.
+ *
+ * @param host its text is empty for {@code outrider.tcp}, which asks for a port alone
+ * @param port the port of a passed name or of {@code outrider.tcp}; else 0
+ * @param id tells the claim from the others of its node. A passed name is one claim, whichever routers it has
+ * @param since when its node first had the container
+ * @param gone when the container went; empty while it runs
+ */
+public record RouteClaim(
+        ClaimedHost host,
+        int port,
+        NodeName node,
+        String id,
+        Asker asker,
+        Requests requests,
+        Guard guard,
+        CopyPolicy copies,
+        Sharing sharing,
+        Instant since,
+        Optional<Instant> gone) {
+
+    public static final Comparator<RouteClaim> OLDEST_FIRST = Comparator.comparing(RouteClaim::since)
+            .thenComparing(RouteClaim::node)
+            .thenComparing(RouteClaim::application)
+            .thenComparing(claim -> claim.requests().rule());
+
+    /** The kind of label that makes a claim. */
+    public enum Source {
+        /** An HTTP router whose TLS any node can end. */
+        TRAEFIK,
+        /** {@code outrider.http} or {@code outrider.tcp}. */
+        OUTRIDER,
+        /** A TCP router, whose connections are passed through. */
+        TCP_ROUTER,
+        /** HTTP routers whose connections are passed through, because they ask for client certificates. */
+        CLIENT_CERTIFICATE
+    }
+
+    /** What the other nodes do with the claim's clients. Only a passed name may be other than shared. */
+    public enum Sharing {
+        SHARED,
+        /** They close its connections. */
+        CLOSED,
+        /** They act as if the claim did not exist. */
+        LOCAL_ONLY
+    }
+
+    /**
+     * The router or container that makes a claim.
+     *
+     * @param name a router with its provider, or the name in a label of Outrider's; empty for a passed name that has stopped
+     * @param project its Compose project, if its node tells that
+     * @param application the labels' names for the container, for the user; twins have the same
+     */
+    public record Asker(Source source, String name, Optional<String> project, String application) {
+
+        public static Asker router(Source source, String name, String application) {
+            return new Asker(source, name, Optional.empty(), application);
+        }
+
+        public static Asker label(RegistrySection section, String name, Optional<String> project) {
+            return new Asker(Source.OUTRIDER, name, project, "the label outrider." + section.key());
+        }
+    }
+
+    /**
+     * Which requests for a host a container asks to serve.
+     *
+     * @param all whether the rule takes every request for the host
+     * @param whole whether its node offers it for the whole host
+     * @param priorities its router's priority for each scheme that it serves
+     */
+    public record Requests(String rule, boolean all, boolean whole, Map<EntryPointScheme, Integer> priorities) {
+
+        /** The requests of a label of Outrider's, which has neither rule nor priority. */
+        public static final Requests ALL = new Requests("", true, true, Map.of());
+    }
+
+    /**
+     * The login and address restrictions in front of a container that claims a host.
+     *
+     * @param allowed the address ranges that it lets in; empty for all
+     * @param middleware its login, or a middleware that may be one
+     * @param byAddress whether its answer may depend on the visitor's address
+     * @param named its guards other than address lists; empty too if its node's release does not name them
+     */
+    public record Guard(
+            List<String> allowed, AuthMiddlewarePresence middleware, boolean byAddress, List<AccessMiddleware> named) {
+        public static final Guard NONE = new Guard(List.of(), AuthMiddlewarePresence.NONE, false);
+
+        /** The address list or the client certificates of a passed name. Only the rules for passed names compare them. */
+        public static final Guard OF_CONNECTIONS = new Guard(List.of(), AuthMiddlewarePresence.NONE, true);
+
+        /** Creates the guard of a container whose node does not name its middlewares. */
+        public Guard(List<String> allowed, AuthMiddlewarePresence middleware, boolean byAddress) {
+            this(allowed, middleware, byAddress, List.of());
+        }
+
+        /** Describes the guard for the user, as a suffix: {@code , with a login, behind staff (basicauth), for 10.0.0.0/8}. */
+        public String description() {
+            String names = named.stream()
+                    .filter(guard -> !guard.equals(AccessMiddleware.BYPASSED_BY_PLAIN_HTTP))
+                    .map(AccessMiddleware::toString)
+                    .collect(Collectors.joining(" and "));
+            return (middleware == AuthMiddlewarePresence.LOGIN ? ", with authentication" : "")
+                    + (names.isEmpty() ? "" : ", behind " + names)
+                    + (allowed.isEmpty() ? "" : ", for " + String.join(", ", allowed))
+                    + (named.contains(AccessMiddleware.BYPASSED_BY_PLAIN_HTTP)
+                            ? ", but plain HTTP bypasses that" + " protection"
+                            : "");
+        }
+
+        /** Returns false if the guards differ in their address lists, or in the kinds and numbers of their middlewares. */
+        public boolean letsInLike(Guard other) {
+            boolean bothNamed = isNamed() && other.isNamed();
+            boolean sameKinds = bothNamed
+                    ? AccessMiddleware.kinds(named).equals(AccessMiddleware.kinds(other.named))
+                    : !middleware.contradicts(other.middleware);
+            return allowed.equals(other.allowed) && sameKinds;
+        }
+
+        /** Returns false if the container has guards that its node's release does not name. */
+        public boolean isNamed() {
+            return middleware == AuthMiddlewarePresence.NONE || !named.isEmpty();
+        }
+    }
+
+    /** Returns a claim by {@code outrider.http} that no offer is behind, to ask the rules for names about it. */
+    static RouteClaim published(String host, NodeName node, Instant since, Optional<Instant> gone) {
+        ClaimedHost name = new ClaimedHost(host);
+        Asker label = Asker.label(RegistrySection.HTTP, host, Optional.empty());
+        return new RouteClaim(
+                name,
+                0,
+                node,
+                host,
+                label,
+                Requests.ALL,
+                Guard.NONE,
+                CopyPolicy.UNSAID,
+                Sharing.SHARED,
+                since,
+                gone);
+    }
+
+    public Source source() {
+        return asker.source();
+    }
+
+    public String application() {
+        return asker.application();
+    }
+
+    public boolean hasHost() {
+        return !host.text().isEmpty();
+    }
+
+    /** Returns true if other nodes cannot end the TLS of its connections. */
+    public boolean isPassed() {
+        return source() == Source.TCP_ROUTER || source() == Source.CLIENT_CERTIFICATE;
+    }
+
+    public boolean isShared() {
+        return sharing == Sharing.SHARED;
+    }
+
+    public ClaimedPlace place() {
+        return switch (source()) {
+            case TRAEFIK -> ClaimedPlace.route(host.text(), requests.rule());
+            case OUTRIDER -> hasHost() ? ClaimedPlace.site(host.text()) : ClaimedPlace.port(port);
+            case TCP_ROUTER, CLIENT_CERTIFICATE -> ClaimedPlace.passed(host.text(), port);
+        };
+    }
+
+    /** Returns the part of this claim that is about that scheme. */
+    public RouteClaim at(EntryPointScheme scheme) {
+        Map<EntryPointScheme, Integer> priorities = new EnumMap<>(EntryPointScheme.class);
+        Optional.ofNullable(requests.priorities().get(scheme)).ifPresent(priority -> priorities.put(scheme, priority));
+        Requests part = new Requests(requests.rule(), requests.all(), requests.whole(), priorities);
+        return new RouteClaim(host, port, node, id, asker, part, guard, copies, sharing, since, gone);
+    }
+
+    public boolean serves(EntryPointScheme scheme) {
+        return requests.priorities().containsKey(scheme);
+    }
+
+    /** Returns true if one of the claims is for HTTPS alone, and the other for plain HTTP alone. */
+    boolean isAtOtherSchemeThan(RouteClaim other) {
+        Set<EntryPointScheme> own = requests.priorities().keySet();
+        return !own.isEmpty()
+                && Collections.disjoint(own, other.requests.priorities().keySet());
+    }
+
+    public boolean isGuarded() {
+        return !guard.equals(Guard.NONE);
+    }
+
+    public boolean runs() {
+        return gone.isEmpty();
+    }
+
+    /**
+     * Returns true if both claims are for copies of one application. If both are labelled {@code one-at-a-time}, their
+     * application names may differ.
+     */
+    boolean isTwinOf(RouteClaim other) {
+        boolean inTurn = copies.takesTurns() && other.copies.takesTurns() && isGuarded() == other.isGuarded();
+        return hasRuleOf(other) && letsInLike(other) && (application().equals(other.application()) || inTurn);
+    }
+
+    public boolean hasRuleOf(RouteClaim other) {
+        return source() == other.source() && requests.rule().equals(other.requests.rule());
+    }
+
+    boolean letsInLike(RouteClaim other) {
+        return guard.letsInLike(other.guard);
+    }
+
+    /**
+     * Returns true if both containers want the same requests for the host. One with Traefik's labels always competes
+     * with one labelled {@code outrider.http}, since the two kinds never share a host.
+     */
+    boolean competesWith(RouteClaim other) {
+        return source() != other.source() || hasRuleOf(other) || (requests.all() && other.requests.all());
+    }
+
+    /**
+     * Returns true if the routers of both claims have the same priority, so that Traefik could not choose between them.
+     * If both serve HTTPS, only that priority counts: the plain HTTP router with the same rule may belong to another
+     * container, such as one that redirects to HTTPS.
+     */
+    boolean ranksLike(RouteClaim other) {
+        Map<EntryPointScheme, Integer> own = requests.priorities();
+        Map<EntryPointScheme, Integer> others = other.requests.priorities();
+        EntryPointScheme deciding =
+                own.containsKey(EntryPointScheme.HTTPS) && others.containsKey(EntryPointScheme.HTTPS)
+                        ? EntryPointScheme.HTTPS
+                        : EntryPointScheme.HTTP;
+        return own.containsKey(deciding) && own.get(deciding).equals(others.get(deciding));
+    }
+
+    /**
+     * Returns true if this container loses requests to the other, a different application that wants them too: by a
+     * lower priority, or by being younger where priorities do not decide.
+     */
+    boolean yieldsTo(RouteClaim other) {
+        boolean younger = OLDEST_FIRST.compare(this, other) > 0;
+        boolean lower = requests.priorities().entrySet().stream()
+                .anyMatch(own ->
+                        own.getValue() < other.requests.priorities().getOrDefault(own.getKey(), Integer.MIN_VALUE));
+        return competesWith(other)
+                && !isTwinOf(other)
+                && (lower || (younger && (source() != other.source() || ranksLike(other))));
+    }
+
+    /** Describes the claim for the user: {@code node1 (router shop@docker)}. */
+    public String description() {
+        return node + " (" + application() + guard.description() + ")";
+    }
+}

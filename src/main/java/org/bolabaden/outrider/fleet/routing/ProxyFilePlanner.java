@@ -1,0 +1,81 @@
+package org.bolabaden.outrider.fleet.routing;
+
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.fleet.discovery.hops.AcmeChallengeRelayStatus;
+import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouting;
+import org.bolabaden.outrider.fleet.traefik.HopProbeRouters;
+import org.bolabaden.outrider.fleet.traefik.OutriderOwnedRouterFile;
+import org.bolabaden.outrider.fleet.traefik.OutriderOwnedRouters;
+import org.bolabaden.outrider.fleet.traefik.PlannedProxyFiles;
+import org.bolabaden.outrider.support.names.Endpoint;
+
+/** Chooses the small files that Outrider keeps beside the rendered ones. Pure. */
+final class ProxyFilePlanner {
+
+    private final NodeSettings settings;
+    private final Map<OutriderOwnedRouterFile, Optional<OutriderOwnedRouters>> routers =
+            new EnumMap<>(OutriderOwnedRouterFile.class);
+
+    ProxyFilePlanner(NodeSettings settings) {
+        this.settings = settings;
+    }
+
+    /** Returns the files of a node on which discovery is off: those that it has written before are removed. */
+    static PlannedProxyFiles none(NodeSettings settings) {
+        ProxyFilePlanner files = new ProxyFilePlanner(settings);
+        Stream.of(OutriderOwnedRouterFile.CHALLENGES, OutriderOwnedRouterFile.HOP, OutriderOwnedRouterFile.PASSED)
+                .forEach(file -> files.routers.put(file, Optional.empty()));
+        return files.with(Optional.empty());
+    }
+
+    /**
+     * Adds the routers with which the other nodes test their hops to this one. They stay as they are until Traefik was read.
+     *
+     * @param holding true if a redeploy wants to hold requests, for which a node that is alone tests its own hop
+     */
+    ProxyFilePlanner hop(HopChoices choices, boolean holding) {
+        if (choices.nodes().peers().isEmpty() && !holding) {
+            routers.put(OutriderOwnedRouterFile.HOP, Optional.empty());
+        } else if (!choices.ownEntryPoints().isEmpty()) {
+            Optional<Endpoint> listener =
+                    choices.carries() ? settings.discovery().map(DiscoverySettings::hopBind) : Optional.empty();
+            keep(new HopProbeRouters(
+                    choices.ownEntryPoints(), choices.nodes().ofAll(), listener));
+        }
+        return this;
+    }
+
+    /** Adds the routers to the relay for HTTP-01 challenges. They stay as they are while the relay is wanted and does not listen. */
+    ProxyFilePlanner challenges(AcmeChallengeRelayStatus challenges, OptionalInt relayPort) {
+        if (challenges instanceof AcmeChallengeRelayStatus.Relayed relayed) {
+            relayPort.ifPresent(port -> keep(relayed.routers(port)));
+        } else if (challenges instanceof AcmeChallengeRelayStatus.None) {
+            routers.put(OutriderOwnedRouterFile.CHALLENGES, Optional.empty());
+        }
+        return this;
+    }
+
+    /** Adds the routers that pass connections through. They stay as they are until Traefik was read. */
+    ProxyFilePlanner passed(PassthroughRouting passed) {
+        if (passed.isDecided()) {
+            routers.put(OutriderOwnedRouterFile.PASSED, passed.routers().map(OutriderOwnedRouters.class::cast));
+        }
+        return this;
+    }
+
+    PlannedProxyFiles with(Optional<PlannedProxyFiles.Authorities> authorities) {
+        return new PlannedProxyFiles(
+                OutriderOwnedRouterFile.rendered(settings.templates()), routers, authorities);
+    }
+
+    private void keep(OutriderOwnedRouters wanted) {
+        routers.put(wanted.file(), Optional.of(wanted));
+    }
+}

@@ -1,0 +1,64 @@
+package org.bolabaden.outrider.fleet.routing;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRoute;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughReservation;
+import org.bolabaden.outrider.fleet.docker.PublishedPortService;
+import org.bolabaden.outrider.fleet.holders.ClaimRank;
+
+/** The offers of all nodes with the holders' ranks written into them, as the later steps and earlier releases read them. Pure. */
+record RankedRoutes(ReportedRoutes all, List<ClaimRank> ranks) {
+
+    static RankedRoutes of(ReportedRoutes told, List<ClaimRank> ranks) {
+        Map<NodeName, NodeRoutes> routes = new TreeMap<>(told.routes());
+        Map<NodeName, List<PublishedPortService>> containers = new TreeMap<>(told.containers());
+        ranks.stream()
+                .filter(rank -> !rank.ended())
+                .collect(Collectors.groupingBy(
+                        rank -> rank.claim().node(),
+                        Collectors.toMap(rank -> rank.claim().id(), ClaimRank::since)))
+                .forEach((node, since) -> {
+                    routes.computeIfPresent(node, (_, offers) -> ranked(offers, since));
+                    containers.computeIfPresent(
+                            node,
+                            (_, all) -> all.stream()
+                                    .map(one -> one.since(since.getOrDefault(one.key(), one.since())))
+                                    .toList());
+                });
+        return new RankedRoutes(
+                new ReportedRoutes(routes, containers, told.nodes(), told.withoutOffers(), told.longDead()),
+                ranks);
+    }
+
+    private static NodeRoutes ranked(NodeRoutes offers, Map<String, Instant> since) {
+        List<NodeRoute> routes = offers.routes().stream()
+                .map(one -> Optional.ofNullable(since.get(one.key()))
+                        .map(one::since)
+                        .orElse(one))
+                .toList();
+        List<PassthroughRoute> names = offers.passed().claims().stream()
+                .map(one ->
+                        one.with(one.standing(), since.getOrDefault(one.name().toString(), one.since())))
+                .toList();
+        List<PassthroughReservation> stopped = offers.passed().stopped().stream()
+                .map(one -> new PassthroughReservation(
+                        one.name(),
+                        one.kind(),
+                        one.priority(),
+                        since.getOrDefault(one.name().toString(), one.since()),
+                        one.gone()))
+                .toList();
+        NodeRoutes next =
+                offers.withRoutes(routes).with(offers.passed().with(names, stopped));
+        // Unchanged offers keep their object, so that later comparisons succeed by identity.
+        return next.equals(offers) ? offers : next;
+    }
+}

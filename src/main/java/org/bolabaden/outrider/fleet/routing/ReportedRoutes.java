@@ -1,0 +1,84 @@
+package org.bolabaden.outrider.fleet.routing;
+
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.config.registry.Node;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
+import org.bolabaden.outrider.fleet.docker.PublishedPortService;
+import org.bolabaden.outrider.fleet.docker.services.NodeRenameMigrator;
+import org.bolabaden.outrider.fleet.docker.services.PeerContainers;
+import org.bolabaden.outrider.fleet.ownership.StoppedContainerClaimRetention;
+import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
+import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
+
+/**
+ * The latest offers of every node, this one included, by all kinds of label. A node that is out of reach keeps its last ones.
+ * Immutable and pure.
+ *
+ * <p>So does, for ten minutes, a node that answers but reports nothing of its Traefik. Discovery may be off there, or the sidecar has
+ * just started without its state directory. Its Traefik may still serve, and the checks show whether it does.
+ *
+ * @param routes the routes and passed names of each node's Traefik
+ * @param containers the containers with Outrider's own labels
+ * @param nodes the nodes of services.yaml at that time, to recognise those that are renamed later
+ * @param withoutOffers since when each such node has answered without offers
+ * @param longDead the nodes that have been dead for ten minutes
+ */
+record ReportedRoutes(
+        Map<NodeName, NodeRoutes> routes,
+        Map<NodeName, List<PublishedPortService>> containers,
+        Map<NodeName, Node> nodes,
+        Map<NodeName, Instant> withoutOffers,
+        Set<NodeName> longDead) {
+
+    /**
+     * Takes over what was heard, and forgets the nodes that have left the fleet.
+     */
+    ReportedRoutes after(
+            ConfiguredNodes members, LatestPeerReports heard, LocalRouteClaims own, Set<NodeName> dead, Instant now) {
+        Map<NodeName, NodeRoutes> nextRoutes = new TreeMap<>(routes);
+        Map<NodeName, Instant> since = new HashMap<>();
+        heard.offers()
+                .forEach((node, offers) -> offers.ifPresentOrElse(
+                        said -> nextRoutes.put(node, said),
+                        () -> since.put(node, withoutOffers.getOrDefault(node, now))));
+        nextRoutes.keySet().retainAll(members.peers());
+        nextRoutes.keySet().removeAll(overdue(since, now));
+        since.keySet().retainAll(nextRoutes.keySet());
+        own.offers().ifPresent(offers -> nextRoutes.put(members.self(), offers));
+        return new ReportedRoutes(
+                nextRoutes, containersAfter(members, heard, own.containers()), members.nodes(), since, dead);
+    }
+
+    private Map<NodeName, List<PublishedPortService>> containersAfter(
+            ConfiguredNodes members, LatestPeerReports heard, List<PublishedPortService> own) {
+        Map<NodeName, List<PublishedPortService>> all = NodeRenameMigrator.carry(containers, nodes, members.nodes());
+        all.putAll(new PeerContainers(heard.containers()).understood());
+        all.keySet().retainAll(members.peers());
+        all.put(members.self(), own);
+        all.values().removeIf(List::isEmpty);
+        return all;
+    }
+
+    /** Returns the nodes that have answered without offers for too long. */
+    Set<NodeName> overdue(Instant now) {
+        return overdue(withoutOffers, now);
+    }
+
+    static Set<NodeName> overdue(Map<NodeName, Instant> since, Instant now) {
+        return since.entrySet().stream()
+                .filter(node -> StoppedContainerClaimRetention.isOver(node.getValue(), now))
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+    }
+
+    List<PublishedPortService> containersOf(NodeName node) {
+        return containers.getOrDefault(node, List.of());
+    }
+}

@@ -1,0 +1,70 @@
+package org.bolabaden.outrider.fleet.routing.names;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.fleet.gone.GoneService;
+import org.bolabaden.outrider.fleet.gone.GoneServices;
+import org.bolabaden.outrider.fleet.gone.RouteClaimKey;
+import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
+
+/** Keeps the names that are down in the {@link RequestedNames}, and takes those out that were removed or forgotten. Pure. */
+public record GoneNameRetention(GoneServices gone, FleetRouteClaims claims) {
+
+    /** Returns the rows of the running containers, corrected for the gone ones. */
+    public Stream<RequestedName> among(Stream<RequestedName> running) {
+        Set<String> ended = gone.all().stream()
+                .filter(GoneService::isEnded)
+                .flatMap(this::rows)
+                .map(GoneNameRetention::request)
+                .collect(Collectors.toSet());
+        List<RequestedName> wanted =
+                running.filter(row -> !ended.contains(request(row))).toList();
+        Set<String> known =
+                wanted.stream().map(GoneNameRetention::request).collect(Collectors.toSet());
+        return Stream.concat(
+                wanted.stream(),
+                gone.all().stream()
+                        .filter(GoneService::isDown)
+                        .flatMap(this::rows)
+                        .filter(row -> !known.contains(request(row))));
+    }
+
+    private static String request(RequestedName row) {
+        return row.node() + " " + row.host() + " " + row.port() + " " + row.asker();
+    }
+
+    private Stream<RequestedName> rows(GoneService one) {
+        RouteClaimKey name = one.name();
+        RequestedName.Source source =
+                switch (name.kind()) {
+                    case ROUTE -> RequestedName.Source.HTTP_ROUTER;
+                    case PASSED -> RequestedName.Source.TCP_ROUTER;
+                    case OWN_LABEL -> RequestedName.Source.OWN_LABEL;
+                };
+        String asker = name.kind() == RouteClaimKey.Kind.OWN_LABEL ? name.host() : name.asker();
+        return ports(one)
+                .map(port -> new RequestedName(
+                        name.hasHost() ? name.host() : "",
+                        port,
+                        source,
+                        Optional.of(one.node()),
+                        asker,
+                        Optional.empty()));
+    }
+
+    private Stream<Integer> ports(GoneService one) {
+        RouteClaimKey name = one.name();
+        if (name.port() > 0) {
+            return Stream.of(name.port());
+        }
+        String id = name.id();
+        return claims.all().stream()
+                .filter(claim -> claim.node().equals(one.node()) && claim.id().equals(id))
+                .findFirst()
+                .map(ContainerRequestedHosts::ports)
+                .orElseGet(() -> Stream.of(RequestedNames.HTTP, RequestedNames.HTTPS));
+    }
+}

@@ -1,0 +1,175 @@
+package org.bolabaden.outrider.fleet.routing.services;
+
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.docker.ContainerState;
+import org.bolabaden.outrider.fleet.docker.ContainerStates;
+import org.bolabaden.outrider.fleet.holders.ApplicationCopyId;
+import org.bolabaden.outrider.fleet.holders.ApplicationId;
+import org.bolabaden.outrider.fleet.holders.CandidateContainerStatus;
+import org.bolabaden.outrider.fleet.holders.HolderCandidate;
+import org.bolabaden.outrider.fleet.holders.HolderCandidates;
+import org.bolabaden.outrider.fleet.holders.HolderStep;
+import org.bolabaden.outrider.fleet.holders.StoredHolders;
+import org.bolabaden.outrider.fleet.gone.GoneNotes;
+import org.bolabaden.outrider.fleet.gone.GoneNote;
+import org.bolabaden.outrider.fleet.gone.GoneReason;
+import org.bolabaden.outrider.fleet.gone.RouteClaimKey;
+import org.bolabaden.outrider.fleet.ownership.AbsentNodes;
+import org.bolabaden.outrider.fleet.ownership.HostNameOwnershipRules;
+import org.bolabaden.outrider.fleet.ownership.RouteClaim;
+import org.bolabaden.outrider.fleet.ownership.ClaimedPlace;
+import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
+import org.bolabaden.outrider.fleet.traefik.model.LabelConfigParser;
+
+/**
+ * Lists the claims of all nodes as contenders for places. Pure.
+ *
+ * @param files the registry of services.yaml
+ * @param withTraefik the nodes whose Traefik's offers count
+ * @param docker this node's containers; empty if Docker is not asked, or has not answered this process
+ */
+public record HolderCandidateCollector(
+        NodeName self,
+        Registry files,
+        FleetRouteClaims claims,
+        Set<NodeName> withTraefik,
+        AbsentNodes nodes,
+        GoneNotes gone,
+        Optional<ContainerStates> docker) {
+
+    /** Returns the contenders for all ports, and for the hosts that have a holder or ask for one. */
+    public HolderCandidates all(StoredHolders known, boolean dockerRead, boolean traefikRead) {
+        List<RouteClaim> asking = asking().toList();
+        Set<String> hosts = known.holders().keySet().stream()
+                .map(ClaimedPlace::host)
+                .collect(Collectors.toCollection(HashSet::new));
+        asking.stream()
+                .filter(claim -> claim.copies().takesTurns())
+                .forEach(claim -> hosts.add(claim.host().text()));
+        HostNameOwnershipRules rules = new HostNameOwnershipRules(files, nodes);
+        Map<ClaimedPlace, List<HolderCandidate>> byPlace = HolderCandidates.grouped(
+                asking.stream()
+                        .filter(claim -> !claim.hasHost()
+                                || (hosts.contains(claim.host().text())
+                                        && rules.whyNot(claim.host().text(), claim.node())
+                                                .isEmpty()))
+                        .flatMap(claim ->
+                                applications(claim, known.notes()).map(application -> contender(claim, application))),
+                known.holders().values());
+        return new HolderCandidates(
+                byPlace,
+                byPlace.keySet().stream()
+                        .filter(place -> !place.isPort())
+                        .collect(Collectors.toMap(
+                                place -> place,
+                                place -> files.discovery().of(place.host()).nodes())),
+                dockerRead,
+                traefikRead);
+    }
+
+    private Stream<RouteClaim> asking() {
+        return Stream.concat(
+                claims.all().stream().filter(claim -> claim.isShared() && !isFormerAddress(claim)),
+                withTraefik.stream()
+                        .flatMap(node -> gone.of(node).stream()
+                                .filter(missing -> missing.name().kind() == RouteClaimKey.Kind.PASSED)
+                                .map(missing -> claims.ofMissing(node, missing))));
+    }
+
+    private boolean isFormerAddress(RouteClaim claim) {
+        return !claim.runs()
+                && claim.source() == RouteClaim.Source.OUTRIDER
+                && claims.all().stream()
+                        .anyMatch(other -> other.runs()
+                                && other.node().equals(claim.node())
+                                && other.id().equals(claim.id()));
+    }
+
+    /** Returns the claim's application once for each Compose project that runs it on that node. */
+    private Stream<ApplicationId> applications(RouteClaim claim, List<CandidateContainerStatus> notes) {
+        ClaimedPlace place = claim.place();
+        ApplicationId application = ApplicationId.of(claim);
+        if (place.isPort()) {
+            return Stream.of(application);
+        }
+        NodeName node = nodes.present(claim.node());
+        List<ApplicationId> running = docker.filter(_ -> node.equals(self))
+                .map(states -> states.running(place, application))
+                .orElseGet(() -> notes.stream()
+                        .filter(note -> note.kind() == CandidateContainerStatus.Kind.RUNS
+                                && note.place().equals(place)
+                                && note.id().node().equals(node))
+                        .map(note -> note.id().application())
+                        .filter(told -> told.name().equals(application.name()))
+                        .toList());
+        return running.isEmpty() ? Stream.of(application) : running.stream();
+    }
+
+    private HolderCandidate contender(RouteClaim claim, ApplicationId application) {
+        RouteClaimKey name = RouteClaimKey.of(claim);
+        NodeName node = nodes.present(claim.node());
+        Optional<GoneNote> missing =
+                gone.of(node).stream().filter(one -> one.name().equals(name)).findFirst();
+        Optional<Instant> stopped = claim.gone().or(() -> missing.map(GoneNote::since));
+        Optional<Instant> ended =
+                stopped.or(() -> Optional.ofNullable(nodes.dead().get(node)));
+        Optional<ContainerStates> own = node.equals(self) ? docker : Optional.empty();
+        boolean over = missing.filter(one -> one.absence() == GoneReason.REMOVED)
+                        .isPresent()
+                || (ended.isPresent() && gone.hasForgotten(node, name))
+                || own.filter(states -> states.isOfOneOff(name.asker(), name.host()))
+                        .isPresent();
+        HolderCandidate.Presence idle =
+                missing.filter(GoneNote::hasNeverStarted).isPresent()
+                        ? HolderCandidate.Presence.CREATED
+                        : HolderCandidate.Presence.STOPPED;
+        HolderCandidate.Presence presence = stopped.isPresent() ? idle : HolderCandidate.Presence.RUNS;
+        return new HolderCandidate(
+                claim,
+                new ApplicationCopyId(node, application),
+                over ? HolderCandidate.Presence.ENDED : presence,
+                own.flatMap(states -> states.of(claim.place(), application)).map(ContainerState::container),
+                ended);
+    }
+
+    /** Returns true if this node's container is known to be removed. Only Docker can tell that, so a router from a file never is. */
+    public boolean isRemoved(ClaimedPlace place, ApplicationCopyId id) {
+        if (!place.isByOwnLabel() && !id.application().name().endsWith("@" + LabelConfigParser.PROVIDER)) {
+            return false;
+        }
+        return !awaitsRestore(place)
+                && docker.map(states -> states.isRemoved(place, id.application()))
+                        .orElse(false);
+    }
+
+    /** Docker on the new host of a restored node has none of its containers, although no operator has removed them. */
+    private boolean awaitsRestore(ClaimedPlace place) {
+        return gone.of(self).stream()
+                .filter(GoneNote::isNotRestored)
+                .map(GoneNote::name)
+                .anyMatch(name -> name.hasHost()
+                        ? name.host().equals(place.host())
+                        : ClaimedPlace.port(name.port()).equals(place));
+    }
+
+    /** Returns the ids of this node's stopped names that have to stay among its offers. */
+    public Set<String> kept(HolderStep decision) {
+        Set<String> stopped = gone.waiting(self);
+        return stopped.isEmpty()
+                ? Set.of()
+                : asking().filter(claim -> claim.node().equals(self) && stopped.contains(claim.id()))
+                        .filter(claim ->
+                                decision.remembers(claim.place(), new ApplicationCopyId(self, ApplicationId.of(claim))))
+                        .map(RouteClaim::id)
+                        .collect(Collectors.toSet());
+    }
+}

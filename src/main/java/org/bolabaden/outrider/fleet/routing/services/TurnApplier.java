@@ -1,0 +1,90 @@
+package org.bolabaden.outrider.fleet.routing.services;
+
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.ServiceTurn;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.fleet.discovery.services.DiscoveredServicesMergeResult;
+import org.bolabaden.outrider.fleet.holders.HolderOutcome;
+import org.bolabaden.outrider.fleet.ownership.AbsentNodes;
+import org.bolabaden.outrider.fleet.ownership.ClaimedPlace;
+
+/** Writes the fleet's turn into each service of containers that has one, so that the plan follows it. Pure. */
+public record TurnApplier(HolderOutcome holdings, AbsentNodes nodes) {
+    /**
+     * Returns the services with their turns.
+     *
+     * @param labelled the names of the services by Outrider's own labels
+     */
+    public DiscoveredServicesMergeResult addTo(DiscoveredServicesMergeResult shared, Set<String> labelled) {
+        if (holdings.byPlace().isEmpty()) {
+            return shared;
+        }
+        Registry registry = shared.registry();
+        Map<ServiceName, Service> changed = new TreeMap<>();
+        labelled.stream()
+                .flatMap(name -> registry.service(new ServiceName(name)).stream())
+                .forEach(service -> inTurn(service, _ -> true).ifPresent(next -> changed.put(next.name(), next)));
+        // A route whose copy in turn has stopped, or has lost the host to a rival, is left to the checks: Traefik hands
+        // its requests on anyway.
+        shared.routes()
+                .forEach(route -> registry.service(route.name())
+                        .filter(service -> service.copies().takesTurns())
+                        .flatMap(service -> inTurn(
+                                service,
+                                node -> route.nodes().stream()
+                                        .map(nodes::present)
+                                        .anyMatch(node::equals)))
+                        .ifPresent(next -> changed.put(next.name(), next)));
+        if (changed.isEmpty()) {
+            return shared;
+        }
+        Map<ServiceName, Service> all = new LinkedHashMap<>(registry.services());
+        all.putAll(changed);
+        String mark = changed.values().stream()
+                .map(service -> service.name() + " " + service.turn() + service.backends())
+                .collect(Collectors.joining());
+        return new DiscoveredServicesMergeResult(
+                shared.routes(),
+                shared.unserved(),
+                shared.refused(),
+                registry.with(all, Integer.toHexString(mark.hashCode())));
+    }
+
+    private Optional<Service> inTurn(Service service, Predicate<NodeName> binding) {
+        return holdings.at(ClaimedPlace.of(service))
+                .flatMap(holding -> holding.turn()
+                        .filter(turn -> turn.node().map(binding::test).orElse(true))
+                        .flatMap(turn -> among(service, turn))
+                        .map(turn -> service.with(
+                                service.copies().stricter(holding.copies()),
+                                Optional.of(turn),
+                                service.backends().stream()
+                                        .sorted(Comparator.comparing(
+                                                backend -> holding.order().indexOf(nodes.present(backend.node()))))
+                                        .toList())));
+    }
+
+    /** A node without a copy may reach the one in turn only by way of another copy's node, which then passes the requests on. */
+    private Optional<ServiceTurn> among(Service service, ServiceTurn turn) {
+        boolean relayed = service.route().isPresent()
+                && !service.hasLocal()
+                && turn.node().isPresent();
+        return service.backends().stream()
+                .map(Backend::node)
+                .filter(node -> turn.isAt(nodes.present(node)))
+                .findFirst()
+                .map(turn::renamed)
+                .or(() -> relayed ? Optional.empty() : Optional.of(turn));
+    }
+}

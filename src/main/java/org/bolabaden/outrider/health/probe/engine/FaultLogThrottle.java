@@ -1,0 +1,29 @@
+package org.bolabaden.outrider.health.probe.engine;
+
+import java.util.concurrent.TimeUnit;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventSink;
+
+/**
+ * Reports a problem when it begins, and again only after a minute without it, so that a problem which occurs a thousand
+ * times a second does not fill the log.
+ */
+final class FaultLogThrottle {
+    private static final long QUIET = TimeUnit.MINUTES.toNanos(1);
+
+    private final EventSink events;
+    private boolean troubled;
+    private long lastSeen;
+
+    FaultLogThrottle(EventSink events) {
+        this.events = events;
+    }
+
+    void seen(Event event, long now) {
+        if (!troubled || now - lastSeen > QUIET) {
+            events.emit(event);
+        }
+        troubled = true;
+        lastSeen = now;
+    }
+}

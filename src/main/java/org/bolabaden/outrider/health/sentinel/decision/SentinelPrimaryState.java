@@ -1,0 +1,269 @@
+package org.bolabaden.outrider.health.sentinel.decision;
+
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.health.sentinel.replies.SentinelId;
+import org.bolabaden.outrider.support.names.Endpoint;
+
+/**
+ * Tracks the primary of one service through its Sentinels. It takes one signal after the other in {@link #next}, and
+ * always knows which backend to offer. Immutable and pure.
+ *
+ * @param followed the service and its master's name
+ * @param standing the latest decision, which is saved to disk after it has come into force
+ * @param reports what the Sentinels and servers have reported
+ * @param ruling the outcome of the last decision
+ * @param majorityAt when a majority of the Sentinels was last heard
+ * @param isolated true if no majority has been heard for longer than the isolation time
+ * @param cutOff tells whether this node is cut off together with the primary
+ * @param serving the backends that HAProxy had ready when it first answered
+ * @param timeline the history of failovers
+ */
+public record SentinelPrimaryState(
+        TrackedService followed,
+        LastPrimaryDecision standing,
+        SentinelReports reports,
+        FailoverDecision ruling,
+        Instant majorityAt,
+        boolean isolated,
+        PartitionState cutOff,
+        Set<BackendId> serving,
+        FailoverHistory timeline)
+        implements PrimaryState {
+    public SentinelPrimaryState {
+        serving = Set.copyOf(serving);
+    }
+
+    /**
+     * Creates a tracker that has heard no Sentinel yet.
+     *
+     * @param standing the decision from before a restart, or {@link LastPrimaryDecision#NONE}
+     */
+    public static SentinelPrimaryState begin(
+            TrackedService followed, LastPrimaryDecision standing, FailoverHistory timeline, Instant now) {
+        return new SentinelPrimaryState(
+                followed,
+                standing,
+                SentinelReports.none(followed, now),
+                new FailoverDecision.Keep("no Sentinel has responded yet"),
+                now,
+                false,
+                PartitionState.begin(now),
+                Set.of(),
+                timeline);
+    }
+
+    @Override
+    public SentinelPrimaryState adopting(Set<BackendId> ready) {
+        return new SentinelPrimaryState(
+                followed, standing, reports, ruling, majorityAt, isolated, cutOff, ready, timeline);
+    }
+
+    /**
+     * Returns the tracker for a changed registry. Decisions and reports are kept unless the master's name changed; in
+     * that case the offered backend goes on serving until a primary of the new master is proven.
+     */
+    public SentinelPrimaryState following(TrackedService other) {
+        if (!other.master().equals(followed.master())) {
+            return begin(other, LastPrimaryDecision.NONE, timeline, reports.at())
+                    .adopting(ready());
+        }
+        return new SentinelPrimaryState(
+                other, standing, reports.counted(other), ruling, majorityAt, isolated, cutOff, serving, timeline);
+    }
+
+    @Override
+    public SentinelPrimaryState forgetting() {
+        return new SentinelPrimaryState(
+                followed,
+                LastPrimaryDecision.NONE,
+                reports,
+                ruling,
+                majorityAt,
+                false,
+                PartitionState.begin(reports.at()),
+                ready(),
+                timeline);
+    }
+
+    private Set<BackendId> ready() {
+        return standing.isNew() ? serving : primary().offered().map(Set::of).orElse(Set.of());
+    }
+
+    /** Returns true if the majority of the Sentinels names a healthy server that is not offered. */
+    public boolean refusesTheNamed() {
+        FailoverInput now = input(reports);
+        return now.named()
+                .filter(named -> !standing.is(named.address()) && now.saysMaster(named.address()))
+                .isPresent();
+    }
+
+    @Override
+    public Primary primary() {
+        if (standing.isNew()) {
+            return new Primary.Unknown(serving, ruling.reason());
+        }
+        if (isolated) {
+            return new Primary.Withheld(majorityAt, "isolated since " + majorityAt + ": " + ruling.reason());
+        }
+        if (standing.primary().isEmpty()) {
+            return new Primary.Withheld(standing.since(), standing.proof());
+        }
+        if (cutOff.cut().isPresent()) {
+            return new Primary.Withheld(
+                    cutOff.cut().get().since(),
+                    "this node seems isolated together with the primary "
+                            + standing.primary().get()
+                            + ": no replica acknowledges its writes, and no majority of the sentinels answers");
+        }
+        BackendId backend = followed.listed().get(standing.primary().get());
+        return backend == null
+                ? new Primary.Withheld(
+                        standing.since(),
+                        standing.primary().get() + " is the primary, but not a backend of the service")
+                : new Primary.Offered(backend, standing.since(), Optional.of(standing.epoch()), standing.proof());
+    }
+
+    @Override
+    public boolean urgent() {
+        return cutOff.urgent(reports.at()) || expectsChange(input(reports));
+    }
+
+    private boolean expectsChange(FailoverInput now) {
+        // Asking the servers more often is useless while no majority of the Sentinels is heard, since no new primary
+        // can be confirmed then.
+        return now.quorate()
+                && (now.troubled()
+                        || standing.primary().isEmpty()
+                        || isolated
+                        || now.named()
+                                .filter(named -> !standing.is(named.address()))
+                                .isPresent()
+                        || timeline.awaits());
+    }
+
+    @Override
+    public boolean needsCloseWatch() {
+        return PartitionState.isPossible(input(reports), followed.ownHosts());
+    }
+
+    /** Returns the Sentinels that are connected. */
+    public Map<SentinelId, Sentinel> heard() {
+        return reports.sentinels();
+    }
+
+    /** Returns the Sentinels that count towards the majority. */
+    public SentinelQuorum roster() {
+        return reports.roster();
+    }
+
+    private FailoverInput input(SentinelReports updated) {
+        return new FailoverInput(updated.roster(), updated.sentinels(), updated.roles(), standing, updated.at());
+    }
+
+    @Override
+    public SentinelPrimaryState next(SentinelObservation signal) {
+        return next(signal, FailoverRules::decide);
+    }
+
+    /** Returns the tracker after one more signal, decided by the given rules instead of {@link FailoverRules}. */
+    SentinelPrimaryState next(
+            SentinelObservation signal, BiFunction<FailoverInput, Set<Endpoint>, FailoverDecision> rules) {
+        SentinelReports updated = reports.after(signal, followed);
+        SentinelReports compared = input(updated)
+                .named()
+                .map(named -> updated.compared(named.epoch()))
+                .orElse(updated);
+        FailoverInput input = input(compared);
+        FailoverDecision next = rules.apply(input, followed.listed().keySet());
+        return decided(input, compared, next, watched(signal, input, next), timeline.after(signal, followed, standing));
+    }
+
+    private PartitionState watched(SentinelObservation signal, FailoverInput input, FailoverDecision next) {
+        Instant now = input.now();
+        // Reset the detection of network cuts for a new primary. Keep it off for a service with one backend, which has
+        // no replica that could be promoted during a cut.
+        if (next instanceof FailoverDecision.Offer || followed.listed().size() < 2) {
+            return PartitionState.begin(now);
+        }
+        boolean resumed = input.roles().listening().equals(now);
+        PartitionState before = resumed ? cutOff.resumed(now) : cutOff;
+        PartitionState watch = (expectsChange(input) ? before.patient() : before).after(signal, input);
+        if (watch.cut().isEmpty() && !PartitionState.isPossible(input, followed.ownHosts())) {
+            return watch.withoutAcks();
+        }
+        return watch.cut().isPresent() && proven(input, next) && !input.failing() ? watch.upheld() : watch;
+    }
+
+    private SentinelPrimaryState decided(
+            FailoverInput input,
+            SentinelReports updated,
+            FailoverDecision next,
+            PartitionState watch,
+            FailoverHistory steps) {
+        Instant now = updated.at();
+        boolean majority = input.quorate();
+        Instant last = majority || majorityAt.isAfter(now) ? now : majorityAt;
+        Instant silent =
+                updated.roles().listening().isAfter(last) ? updated.roles().listening() : last;
+        boolean out = followed.isolation()
+                .filter(limit -> !silent.plus(limit).isAfter(now))
+                .isPresent();
+        boolean back = majority && (!isolated || proven(input, next));
+        return new SentinelPrimaryState(
+                followed,
+                standing(next, now).withoutStale(input::replicates),
+                updated,
+                next,
+                last,
+                out || (isolated && !back),
+                watch,
+                serving,
+                withAbandoned(input, next, steps).ruled(next, standing, followed, now));
+    }
+
+    private static FailoverHistory withAbandoned(FailoverInput input, FailoverDecision next, FailoverHistory steps) {
+        return next instanceof FailoverDecision.Confirm confirm && !input.failing()
+                ? steps.settled(input.now(), confirm.reason())
+                : steps;
+    }
+
+    /** Returns true if a withheld primary may be offered again, which takes the same proof as a new primary. */
+    private boolean proven(FailoverInput input, FailoverDecision next) {
+        return switch (next) {
+            case FailoverDecision.Offer offer -> true;
+            case FailoverDecision.Confirm confirm ->
+                standing.primary().filter(input::saysMaster).isPresent();
+            case FailoverDecision.Depose depose -> true;
+            case FailoverDecision.Keep keep -> upheld(input);
+        };
+    }
+
+    /** Returns true if the majority still names the present primary, though at an earlier epoch than the saved one. */
+    private boolean upheld(FailoverInput input) {
+        return input.named()
+                .filter(named -> standing.is(named.address())
+                        && !input.latest().after(named.epoch())
+                        && input.saysMaster(named.address()))
+                .isPresent();
+    }
+
+    private LastPrimaryDecision standing(FailoverDecision next, Instant now) {
+        return switch (next) {
+            case FailoverDecision.Keep keep -> standing;
+            case FailoverDecision.Confirm confirm ->
+                standing.byVotes() || !confirm.epoch().equals(standing.epoch())
+                        ? standing.confirmed(confirm.epoch(), confirm.reason())
+                        : standing;
+            case FailoverDecision.Offer offer -> standing.replaced(offer, now);
+            case FailoverDecision.Depose depose ->
+                standing.primary().isEmpty() && depose.epoch().equals(standing.epoch())
+                        ? standing
+                        : standing.deposed(depose.epoch(), now, depose.reason());
+        };
+    }
+}

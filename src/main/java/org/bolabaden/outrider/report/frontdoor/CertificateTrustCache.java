@@ -1,0 +1,41 @@
+package org.bolabaden.outrider.report.frontdoor;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.bolabaden.outrider.support.files.FileAttributesFingerprint;
+import org.bolabaden.outrider.support.time.Deadline;
+
+/** Remembers which certificate chains a known authority has signed, since finding that out reads files. Not thread-safe. */
+final class CertificateTrustCache {
+    private static final Duration KEPT = Duration.ofMinutes(10);
+
+    private final Map<PresentedCertificateChain, Boolean> trusted = new HashMap<>();
+    private List<Path> files = List.of();
+    private List<FileAttributesFingerprint> versions = List.of();
+    private Deadline outdated = Deadline.after(KEPT);
+
+    /**
+     * Sets the files with the user's authorities. All answers are forgotten if a file has changed, or they are old.
+     *
+     * @return true if the answers were forgotten
+     */
+    boolean follow(List<Path> authorities) {
+        List<FileAttributesFingerprint> now =
+                authorities.stream().map(FileAttributesFingerprint::of).toList();
+        if (!authorities.equals(files) || !now.equals(versions) || outdated.hasPassed()) {
+            files = authorities;
+            versions = now;
+            outdated = Deadline.after(KEPT);
+            trusted.clear();
+            return true;
+        }
+        return false;
+    }
+
+    boolean isTrusted(PresentedCertificateChain chain) {
+        return trusted.computeIfAbsent(chain, _ -> PresentedCertificateValidator.isTrusted(chain, files));
+    }
+}

@@ -1,0 +1,47 @@
+package org.bolabaden.outrider.report.frontdoor;
+
+import java.util.Comparator;
+import java.util.List;
+import org.bolabaden.outrider.support.observe.LowerCaseEnum;
+
+/**
+ * What this node's containers of a service have answered to a request that went round the proxy.
+ *
+ * @param words the request and its answer, or why there is none
+ */
+public record ContainerProbeResult(Outcome outcome, String words) {
+    /** From the worst to the best. */
+    public enum Outcome implements LowerCaseEnum {
+        /** A container refuses connections, or fails a request that has worked before. */
+        FAILS,
+        /** No container may be asked, or its answer says nothing. */
+        UNKNOWN,
+        SERVES
+    }
+
+    /** The requests for one way's containers, and whether its page has worked and was found. */
+    record Question(List<FrontDoorProbe> containers, boolean worked, boolean found) {}
+
+    /** Asks each container, and returns the worst answer. Blocks. */
+    static ContainerProbeResult ask(List<Question> questions) {
+        return questions.stream()
+                .flatMap(question ->
+                        question.containers().stream().map(visit -> of(question, visit, FrontDoorClient.send(visit))))
+                .min(Comparator.comparing(ContainerProbeResult::outcome))
+                .orElse(new ContainerProbeResult(
+                        Outcome.UNKNOWN,
+                        "no probe was sent: this node's Traefik lists no container of this service,"
+                                + " or none that Outrider is allowed to probe"));
+    }
+
+    private static ContainerProbeResult of(Question question, FrontDoorProbe visit, FrontDoorResult answer) {
+        Outcome outcome =
+                switch (answer.kind()) {
+                    case ANSWERED -> answer.status() == 404 && question.found() ? Outcome.FAILS : Outcome.SERVES;
+                    case REFUSED -> Outcome.FAILS;
+                    case FAILED, UNCLEAR, SILENT, CLOSED -> question.worked() ? Outcome.FAILS : Outcome.UNKNOWN;
+                    case NOT_SENT, UNREACHABLE -> Outcome.UNKNOWN;
+                };
+        return new ContainerProbeResult(outcome, visit + " " + answer.words());
+    }
+}

@@ -1,0 +1,83 @@
+package org.bolabaden.outrider.report.frontdoor;
+
+import org.bolabaden.outrider.health.outliers.SiteWideErrorRate;
+import org.bolabaden.outrider.report.overview.PathObservation;
+import org.bolabaden.outrider.support.cause.RequestPathStep;
+
+/** Says what to do about a request that was not answered well. It guesses no cause. */
+final class FailedProbeRemedies {
+
+    private FailedProbeRemedies() {}
+
+    static String ofFailure(RequestPath way) {
+        if (way.is(RequestPath.Trait.HAND_WRITTEN)) {
+            return "This route worked before, so look at the last change to haproxy.cfg, and at the"
+                    + " servers' logs. If the service has moved on purpose, its next client request clears"
+                    + " this warning.";
+        }
+        return "Read the logs of " + way.proxy() + " and of the application, and test each address in the"
+                + " request path from "
+                + way.proxy() + "'s network.";
+    }
+
+    static PathObservation ofMiddleware(RequestPath way, PathObservation failure) {
+        return failure.with(
+                failure.result(),
+                failure.step(),
+                PathObservation.ofMiddlewares(way.application().guards().deciding()) + ": " + failure.seen()
+                        + ", although the container answers",
+                "Read the logs of Traefik, and of the bouncer or auth server that the middleware asks.");
+    }
+
+    static PathObservation ofLostVisitors(RequestPath way) {
+        return way.known()
+                .with(
+                        way.isPort()
+                                ? PathObservation.Result.PARTLY_FAILED
+                                : PathObservation.Result.FAILED,
+                        RequestPathStep.CONTAINER,
+                        way.isPort()
+                                ? "the server takes connections, but clients keep sending data and get none back"
+                                : "several requests in a row have failed, and none has succeeded since",
+                        "Check that the application still answers, and read its log. The next successful request clears this.")
+                .met();
+    }
+
+    /** Pages that hang look like long polls, so they raise no alert. */
+    static PathObservation ofUnanswered(RequestPath way) {
+        return way.known()
+                .with(
+                        PathObservation.Result.UNVERIFIED,
+                        RequestPathStep.CONTAINER,
+                        "its probe is answered, but the latest clients all left without a response",
+                        "Unless those requests are long polls, open a page of the site, and read the application's log.");
+    }
+
+    static PathObservation ofErrors(RequestPath way, SiteWideErrorRate errors) {
+        return way.known()
+                .with(
+                        PathObservation.Result.ERRORS,
+                        RequestPathStep.CONTAINER,
+                        "its checks pass, but " + errors.words(),
+                        "Look at the application's log, and at what it depends on, such as its database.")
+                .met();
+    }
+
+    static String toVerify(RequestPath way, FrontDoorResult answer) {
+        if (answer.hadNoConnection()) {
+            return "If " + way.proxy()
+                    + " listens in a separate network namespace, run Outrider in the same one,"
+                    + " for example with 'network_mode: host' for both.";
+        }
+        if (way.known().host().isEmpty()) {
+            return "Connect with the service's own client, and read the server's log if that fails too.";
+        }
+        if (way.is(RequestPath.Trait.HAND_WRITTEN)) {
+            return "The next client request verifies the route. To have Outrider probe it, set 'hosts: [NAME]'"
+                    + " in services.yaml to the name that clients use.";
+        }
+        return "If clients get the same response, read the application's log. Otherwise name a page that"
+                + " works, by the label 'outrider.check=/PAGE'"
+                + " or by 'check: {path: /PAGE}' in services.yaml. 'outrider.check=off' disables the probes.";
+    }
+}

@@ -1,0 +1,200 @@
+package org.bolabaden.outrider.report.frontdoor;
+
+import io.netty.handler.codec.http.HttpMethod;
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import javax.net.ssl.SSLException;
+import org.bolabaden.outrider.report.frontdoor.FrontDoorResult.Kind;
+import org.bolabaden.outrider.support.http.BlockingConnection;
+import org.bolabaden.outrider.support.http.HttpExchange;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.observe.Version;
+import org.bolabaden.outrider.support.time.Deadline;
+
+/** Sends a {@link FrontDoorProbe}. It takes any certificate, since it sends no secret and {@link ProxyCertificateMonitor} judges them. */
+final class FrontDoorClient {
+
+    private static final int CONNECT_MILLIS = 2_000;
+    // A PHP application on a small machine takes seconds for a page.
+    private static final Duration SLOWEST_PAGE = Duration.ofSeconds(10);
+    // A proxy that has no server for a connection closes it at once.
+    private static final int HELD_MILLIS = 200;
+    private static final int BODY_BYTES = 1_000;
+    private static final int MAX_REDIRECTS = 8;
+    private static final String WHOLE_SERVER = "*";
+    private static final FrontDoorTls TLS = new FrontDoorTls();
+    private static final String REDIS_IS_FULL = "-ERR max number of clients";
+
+    private FrontDoorClient() {}
+
+    /** The answer to one request, and the request that follows it. */
+    private record Reply(FrontDoorResult answer, Optional<FrontDoorProbe> next) {
+        static Reply without(Kind kind, String words) {
+            return new Reply(FrontDoorResult.without(kind, words), Optional.empty());
+        }
+    }
+
+    /** Blocks for some seconds for each redirect. */
+    static FrontDoorResult send(FrontDoorProbe visit) {
+        FrontDoorProbe.Terms terms = visit.terms();
+        if (!terms.awake().isEmpty() && terms.awake().stream().noneMatch(FrontDoorClient::isOpen)) {
+            return FrontDoorResult.without(Kind.NOT_SENT, "is not sent, since the application may be scaled to zero");
+        }
+        if (!terms.logins().isEmpty() && terms.logins().stream().noneMatch(FrontDoorClient::isDead)) {
+            return FrontDoorResult.without(Kind.NOT_SENT, "is not sent, since the site requires authentication");
+        }
+        try {
+            return follow(visit);
+        } catch (RuntimeException unreadable) {
+            return FrontDoorResult.without(Kind.UNCLEAR, "gets an answer that Outrider cannot read");
+        }
+    }
+
+    /** Any HTTP server answers this request by itself, so it is no attempt to log in, and wakes no application. */
+    private static boolean isDead(Endpoint authServer) {
+        Kind answer = once(FrontDoorProbe.request(authServer, false, authServer.toString(), WHOLE_SERVER))
+                .answer()
+                .kind();
+        return answer == Kind.REFUSED || answer == Kind.SILENT;
+    }
+
+    private static FrontDoorResult follow(FrontDoorProbe first) {
+        List<FrontDoorProbe> followed = new ArrayList<>();
+        Reply reply = once(first);
+        while (reply.answer().isGood() && reply.next().isPresent() && followed.size() < MAX_REDIRECTS) {
+            FrontDoorProbe next = reply.next().get();
+            // A page may be passed twice while a session is made.
+            if (Collections.frequency(followed, next) > 1) {
+                return new FrontDoorResult(
+                        Kind.FAILED, reply.answer().status(), "runs into a redirect loop", List.copyOf(followed));
+            }
+            followed.add(next);
+            reply = once(next);
+        }
+        return reply.answer().after(followed);
+    }
+
+    private static Reply once(FrontDoorProbe visit) {
+        try (Socket socket = new Socket(java.net.Proxy.NO_PROXY)) {
+            connect(socket, visit.address());
+            return exchange(socket, visit);
+        } catch (ConnectException refused) {
+            return Reply.without(Kind.REFUSED, "is refused");
+        } catch (IOException silent) {
+            return Reply.without(Kind.UNREACHABLE, "does not reach that address");
+        }
+    }
+
+    private static void connect(Socket socket, Endpoint to) throws IOException {
+        socket.connect(new InetSocketAddress(to.host(), to.port()), CONNECT_MILLIS);
+    }
+
+    private static boolean isOpen(Endpoint port) {
+        try (Socket socket = new Socket(java.net.Proxy.NO_PROXY)) {
+            connect(socket, port);
+            return true;
+        } catch (IOException closed) {
+            return false;
+        }
+    }
+
+    private static Reply exchange(Socket socket, FrontDoorProbe visit) {
+        try {
+            return switch (visit.scheme()) {
+                case TCP -> hold(socket);
+                case HTTP -> ask(socket, visit);
+                case HTTPS -> ask(secured(socket, visit.host()), visit);
+            };
+        } catch (SocketTimeoutException late) {
+            return Reply.without(Kind.SILENT, "gets no answer in " + SLOWEST_PAGE.toSeconds() + " s");
+        } catch (IOException | IllegalArgumentException broken) {
+            String why = String.valueOf(broken.getMessage());
+            return why.contains("certificate_required") || why.contains("bad_certificate")
+                    ? Reply.without(Kind.ANSWERED, "is asked for a client certificate")
+                    : Reply.without(
+                            Kind.CLOSED,
+                            broken instanceof SSLException
+                                    ? "fails in the TLS handshake"
+                                    : "is closed without an answer");
+        }
+    }
+
+    private static Reply hold(Socket socket) throws IOException {
+        socket.setSoTimeout(HELD_MILLIS);
+        try {
+            byte[] greeting = new byte[BODY_BYTES];
+            if (socket.getInputStream().read(greeting) < 0) {
+                throw new EOFException();
+            }
+            if (new String(greeting, StandardCharsets.ISO_8859_1).startsWith(REDIS_IS_FULL)) {
+                return Reply.without(Kind.FAILED, "is refused, because Redis has reached its maxclients");
+            }
+        } catch (SocketTimeoutException open) {
+            // Most servers wait for the client's first word.
+        }
+        return Reply.without(Kind.ANSWERED, "is accepted");
+    }
+
+    private static Socket secured(Socket plain, String host) throws IOException {
+        plain.setSoTimeout((int) SLOWEST_PAGE.toMillis());
+        plain.setTcpNoDelay(true);
+        return TLS.secure(plain, host);
+    }
+
+    private static Reply ask(Socket socket, FrontDoorProbe visit) throws IOException {
+        try (HttpExchange exchange = new HttpExchange(new Timed(socket, Deadline.after(SLOWEST_PAGE)))) {
+            Map<String, String> headers = new HashMap<>(visit.headers());
+            headers.putAll(Map.of("Host", visit.host(), "User-Agent", Version.userAgent(), "Accept", "*/*"));
+            HttpMethod method = visit.path().equals(WHOLE_SERVER) ? HttpMethod.OPTIONS : HttpMethod.GET;
+            int status = exchange.ask(method, visit.path(), headers, new byte[0]);
+            return new Reply(
+                    FrontDoorResult.of(visit, status, exchange::header, status >= 400 ? start(exchange) : ""),
+                    exchange.header("Location")
+                            .filter(_ -> status / 100 == 3)
+                            .flatMap(location ->
+                                    RedirectFollower.follow(visit, location, exchange.values("Set-Cookie"))));
+        }
+    }
+
+    private static String start(HttpExchange body) {
+        try {
+            return new String(body.readNBytes(BODY_BYTES), StandardCharsets.UTF_8);
+        } catch (IOException brokenOff) {
+            return "";
+        }
+    }
+
+    /** A connection with one deadline for all its reads. */
+    private record Timed(Socket socket, Deadline end) implements BlockingConnection {
+        @Override
+        public int read(byte[] into) throws IOException {
+            if (end.hasPassed()) {
+                throw new SocketTimeoutException();
+            }
+            socket.setSoTimeout((int) end.remaining().toMillis() + 1);
+            return socket.getInputStream().read(into);
+        }
+
+        @Override
+        public void write(byte[] bytes) throws IOException {
+            socket.getOutputStream().write(bytes);
+        }
+
+        @Override
+        public void close() {
+            // The caller closes the plain socket. Closing TLS would wait for the proxy.
+        }
+    }
+}

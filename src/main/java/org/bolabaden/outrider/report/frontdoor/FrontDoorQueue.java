@@ -1,0 +1,112 @@
+package org.bolabaden.outrider.report.frontdoor;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import org.bolabaden.outrider.health.ratelimit.TraefikProbeRateLimiter;
+import org.bolabaden.outrider.report.overview.OverviewInput;
+import org.bolabaden.outrider.support.time.Deadline;
+import org.jspecify.annotations.Nullable;
+
+/** Sends the requests that are due, a few at a time and within the edge's budget. Its threads end when none waits. Thread-safe. */
+final class FrontDoorQueue {
+
+    private static final int AT_ONCE = 3;
+    // Applications that hang must not keep the others from being asked.
+    private static final int MAX_SENDERS = 48;
+    private static final Duration HELD_UP = Duration.ofMillis(900);
+    // An edge that is behind is slow for every request, so it takes longer to tell that an application hangs.
+    private static final Duration HELD_UP_WHILE_BEHIND = Duration.ofSeconds(3);
+    // Thousands of new names thus cost the proxy some dozen handshakes a second.
+    private static final Duration APART = Duration.ofMillis(50);
+
+    private final TraefikProbeRateLimiter budget;
+    private final Consumer<Sent> answered;
+    private final Runnable drained;
+    private final Duration patienceWhileBehind;
+    // The next four fields are guarded by this object's lock.
+    private final Deque<Waiting> waiting = new ArrayDeque<>();
+    private int senders;
+    private Deadline heldUp = Deadline.now();
+    private Deadline heldUpWhileBehind = Deadline.now();
+
+    private record Waiting(RequestPath way, FrontDoorProbe visit) {}
+
+    record Sent(RequestPath way, FrontDoorProbe visit, FrontDoorResult answer, Duration took) {}
+
+    /** Creates the queue, which calls both listeners on its own threads. */
+    FrontDoorQueue(TraefikProbeRateLimiter budget, Consumer<Sent> answered, Runnable drained) {
+        this(budget, answered, drained, HELD_UP_WHILE_BEHIND);
+    }
+
+    FrontDoorQueue(
+            TraefikProbeRateLimiter budget, Consumer<Sent> answered, Runnable drained, Duration patienceWhileBehind) {
+        this.budget = budget;
+        this.answered = answered;
+        this.drained = drained;
+        this.patienceWhileBehind = patienceWhileBehind;
+    }
+
+    synchronized void add(RequestPath way, FrontDoorProbe visit) {
+        waiting.add(new Waiting(way, visit));
+        if (senders < (budget.isBehind() ? 1 : AT_ONCE)) {
+            addSender();
+        }
+    }
+
+    /** Adds senders if the present ones all wait for answers. An edge that is behind gets one more at a time, up to the usual few. */
+    synchronized void relieve() {
+        if (budget.isBehind()) {
+            if (heldUpWhileBehind.hasPassed() && !waiting.isEmpty() && senders < AT_ONCE) {
+                addSender();
+            }
+        } else if (heldUp.hasPassed()) {
+            for (int more = Math.min(waiting.size(), AT_ONCE); more > 0 && senders < MAX_SENDERS; more--) {
+                addSender();
+            }
+        }
+    }
+
+    private void addSender() {
+        Thread.ofPlatform().name("front-door-visit").daemon().start(this::sendAll);
+        senders++;
+        advanced(Duration.ZERO);
+    }
+
+    /** Notes that a sender has got on. Its wait for a turn is the budget's doing, and calls for no other sender. */
+    private synchronized void advanced(Duration turn) {
+        heldUp = Deadline.after(HELD_UP);
+        heldUpWhileBehind = Deadline.after(turn.plus(patienceWhileBehind));
+    }
+
+    /** Returns null if the sender is to end. While the edge is behind, one that was held up leaves the rest to the others. */
+    private synchronized @Nullable Waiting poll(Duration lastTook) {
+        boolean relieved = senders > 1 && budget.isBehind() && lastTook.compareTo(patienceWhileBehind) >= 0;
+        if (waiting.isEmpty() || relieved) {
+            senders--;
+            return null;
+        }
+        advanced(Duration.ZERO);
+        return waiting.poll();
+    }
+
+    private void sendAll() {
+        Waiting next = poll(Duration.ZERO);
+        while (next != null) {
+            Duration turn = next.way().proxy().equals(OverviewInput.TRAEFIK)
+                            && !next.visit().isDirect()
+                    ? budget.spend(TraefikProbeRateLimiter.Cost.HANDSHAKE)
+                    : Duration.ZERO;
+            advanced(turn);
+            LockSupport.parkNanos(Math.max(turn.toNanos(), APART.toNanos()));
+            long began = System.nanoTime();
+            FrontDoorResult answer = FrontDoorClient.send(next.visit());
+            Duration took = Duration.ofNanos(System.nanoTime() - began);
+            answered.accept(new Sent(next.way(), next.visit(), answer, took));
+            next = poll(took);
+        }
+        drained.run();
+    }
+}

@@ -1,0 +1,322 @@
+package org.bolabaden.outrider.report.frontdoor;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.render.OutputStatus;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.settings.ProxyKind;
+import org.bolabaden.outrider.config.registry.settings.FrontDoorSettings;
+import org.bolabaden.outrider.fleet.routing.PlannedRouting;
+import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
+import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
+import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.plan.PlanToApply;
+import org.bolabaden.outrider.report.frontdoor.ProxyCertificateMonitor.HttpsName;
+import org.bolabaden.outrider.report.overview.PathObservation;
+import org.bolabaden.outrider.report.overview.OverviewInput;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.DiagnosticsProvider;
+import org.bolabaden.outrider.support.cause.RequestPathStepFault;
+import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.observe.DynamicLabelMeters;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.observe.FaultTracker;
+import org.bolabaden.outrider.support.observe.MemoizedResult;
+import org.bolabaden.outrider.support.observe.PeriodicWorker;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks on its own thread that this node's proxies have a router and a valid certificate for each host
+ * name that it should serve. The same thread runs the {@link ProxyCertificateMonitor} for its other readers. Most rounds use cached results and ask the proxies nothing.
+ */
+public final class FrontDoorStage implements Stage, DiagnosticsProvider {
+    private static final Duration PACE = Duration.ofSeconds(1);
+
+    private final Inputs inputs;
+    private final EventSink events;
+    private final PeriodicWorker worker;
+    private final TraefikRoutingMonitor routing;
+    private final RequestPathMonitor ways;
+    private final FailingSiteReporter failing;
+    private final ProxyCertificateInventory edge;
+    private final TlsHandshakeProber handshakes;
+    private final ProxyCertificateMonitor certificates;
+    private final MemoizedResult<List<HttpsName>> https = new MemoizedResult<>();
+    private final FaultTracker<String> failingServices = new FaultTracker<>();
+    private final LocalIpAddresses ownAddresses = new LocalIpAddresses();
+    private @Nullable Named named;
+    private volatile List<SiteRequestPathFault> faults = List.of();
+
+    /**
+     * The inputs of the check that this node's proxies have a router and a valid certificate for each host name.
+     *
+     * @param haproxyAnswers false while there is no HAProxy to look at
+     * @param misrouted receives the hosts whose requests Traefik does not give to their routers
+     * @param labels supplies the faults of this node's labels, which get the same events
+     */
+    public record Inputs(
+            Supplier<Optional<PlanToApply>> plan,
+            Supplier<List<OutputStatus>> outputs,
+            TraefikPoller traefik,
+            BooleanSupplier haproxyAnswers,
+            Consumer<Set<String>> misrouted,
+            Supplier<List<SiteRequestPathFault>> labels,
+            MissingDnsRecordCheck lookups) {}
+
+    /** The host names and CA files derived from one plan, cached by the plan's number. */
+    private record Named(
+            long plan,
+            List<ServedHostName> names,
+            List<Path> authorities,
+            Set<String> lookedUp,
+            Set<String> passedOn) {}
+
+    public FrontDoorStage(
+            Inputs inputs,
+            ProxyCertificateInventory edge,
+            HealthRecheckOnCertificateChange.Inputs backends,
+            RequestPathMonitor.Inputs visits,
+            EventSink events) {
+        this.inputs = inputs;
+        this.events = events;
+        this.failing = new FailingSiteReporter(events);
+        this.routing = new TraefikRoutingMonitor(
+                inputs.traefik().allRouters(), inputs.traefik().budget());
+        this.edge = edge;
+        this.handshakes = new TlsHandshakeProber(
+                target -> PresentedCertificateChain.at(target.address(), target.host()),
+                inputs.traefik().budget(),
+                System::nanoTime);
+        this.certificates =
+                new ProxyCertificateMonitor(handshakes, edge, new HealthRecheckOnCertificateChange(backends));
+        this.worker = new PeriodicWorker(
+                "front-door",
+                Duration.ofMinutes(3),
+                PACE,
+                Duration.ZERO,
+                this::turn,
+                bug -> events.emit(Event.error("front_door_fault").reason(bug.toString())));
+        this.ways = new RequestPathMonitor(visits, inputs.traefik().budget(), worker::wake);
+    }
+
+    @Override
+    public List<PeriodicWorker> workers() {
+        return List.of(worker);
+    }
+
+    @Override
+    public void configure(Configuration running) {
+        edge.configure(running);
+        worker.wake();
+    }
+
+    private Duration turn() throws InterruptedException {
+        ownAddresses.refresh();
+        Optional<PlanToApply> update = inputs.plan().get();
+        Optional<FrontDoorSettings> rules =
+                update.flatMap(one -> one.running().settings().healthChecks().frontDoor());
+        publish(rules.isPresent() ? look(update.orElseThrow(), rules.get()) : lookWithoutNames());
+        update.ifPresent(now -> ways.look(
+                now,
+                inputs.traefik().fault().isEmpty() ? inputs.traefik().running() : Optional.empty(),
+                routing.fates(),
+                routing.passed()));
+        update.ifPresent(now -> failing.follow(ways.evidence(true), ways.behindSilentHaproxy(), now.plan()));
+        if (faults.isEmpty()
+                && routing.isAtRest()
+                && certificates.isAtRest()
+                && ways.isAtRest()
+                && inputs.lookups().areAtRest()) {
+            worker.mayRest(handshakes.untilSample());
+        }
+        return handshakes.pause(PACE);
+    }
+
+    /** Judges no name, as before the first plan or with the check switched off. The watcher has other readers too. */
+    private Map<ServedHostName, RequestPathStepFault> lookWithoutNames() {
+        inputs.misrouted().accept(Set.of());
+        inputs.lookups().follow(Set.of());
+        return certificates.look(List.of(), List.of());
+    }
+
+    private Map<ServedHostName, RequestPathStepFault> look(PlanToApply update, FrontDoorSettings rules)
+            throws InterruptedException {
+        Named now = named(update);
+        inputs.lookups().follow(now.lookedUp());
+        Map<ServedHostName, RequestPathStepFault> found = new LinkedHashMap<>();
+        Optional<TraefikConfig> traefik = inputs.traefik().running();
+        Optional<Path> file = liveFile();
+        if (traefik.isPresent() && file.isPresent()) {
+            found.putAll(routing.look(now.names(), now.passedOn(), traefik.get(), file.get()));
+        } else if (traefik.isPresent()) {
+            // The routers are still evidence, but the remedies for a built-in template's file would mislead.
+            routing.look(
+                    now.names(),
+                    now.passedOn(),
+                    traefik.get(),
+                    anyFile(update.running().settings()));
+        }
+        inputs.misrouted()
+                .accept(found.keySet().stream().map(ServedHostName::shown).collect(Collectors.toSet()));
+        List<HttpsName> names = rules.certificates() ? httpsNames(now, update.running(), traefik) : List.of();
+        certificates.look(names, now.authorities()).forEach(found::putIfAbsent);
+        return found;
+    }
+
+    private Named named(PlanToApply update) {
+        if (named == null || named.plan() != update.plan().sequence()) {
+            named = new Named(
+                    update.plan().sequence(),
+                    ServedHostName.of(update.plan(), update.running().settings().traefik()),
+                    ProxyListenAddresses.authorities(update.running()),
+                    ServedHostName.toLookUp(update.plan(), update.running().settings()),
+                    PlannedRouting.of(update.plan()).passed().stream()
+                            .filter(PassthroughService::isPassedOn)
+                            .map(passed -> passed.copies().name().toString())
+                            .collect(Collectors.toSet()));
+        }
+        return named;
+    }
+
+    /**
+     * Returns Traefik's file unless writing it failed. That failure is reported elsewhere, and explains missing
+     * routers.
+     */
+    private Optional<Path> liveFile() {
+        return inputs.outputs().get().stream()
+                .filter(output -> output.template().kind().equals("builtin:traefik-http"))
+                .filter(output -> output.state() == OutputStatus.State.LIVE
+                        || output.state() == OutputStatus.State.CHECKING)
+                .map(output -> output.template().output())
+                .findFirst();
+    }
+
+    private static Path anyFile(NodeSettings settings) {
+        return settings.templates().stream()
+                .filter(template -> ProxyKind.of(template) == ProxyKind.TRAEFIK)
+                .map(NodeSettings.Template::output)
+                .findFirst()
+                .orElse(settings.source());
+    }
+
+    /** Returns each name with each proxy that serves it over HTTPS; the same list while nothing has changed. */
+    private List<HttpsName> httpsNames(Named now, Configuration running, Optional<TraefikConfig> traefik) {
+        boolean haproxyAnswers = inputs.haproxyAnswers().getAsBoolean();
+        Map<String, EntryPoint> entryPoints =
+                traefik.map(TraefikConfig::entryPoints).orElse(Map.of());
+        return https.of(
+                List.of(now.plan(), routing.readings(), running, entryPoints, haproxyAnswers),
+                () -> httpsNames(
+                        now.names(),
+                        ProxyListenAddresses.ofTraefik(running, entryPoints),
+                        haproxyAnswers ? ProxyListenAddresses.ofHaproxy(running.settings()) : Optional.empty()));
+    }
+
+    private List<HttpsName> httpsNames(
+            List<ServedHostName> names, Map<String, Endpoint> traefik, Optional<Endpoint> haproxy) {
+        List<HttpsName> all = new ArrayList<>();
+        for (ServedHostName name : names) {
+            routing.secureEntryPoint(name)
+                    .map(traefik::get)
+                    .ifPresent(address -> all.add(new HttpsName(name, OverviewInput.TRAEFIK, address)));
+            if (name.written() && haproxy.isPresent()) {
+                all.add(new HttpsName(name, OverviewInput.HAPROXY, haproxy.get()));
+            }
+        }
+        return all;
+    }
+
+    private void publish(Map<ServedHostName, RequestPathStepFault> next) {
+        faults = next.entrySet().stream()
+                .map(one -> new SiteRequestPathFault(
+                        one.getKey().shown(), Optional.of(one.getKey().service()), one.getValue()))
+                .toList();
+        Map<String, String> reasons = byService(Stream.concat(faults.stream(), inputs.labels().get().stream()));
+        FaultTracker.Changes<String> changes = failingServices.update(reasons.keySet());
+        for (String service : changes.begun()) {
+            events.emit(Event.warn("front_door_failed")
+                    .service(service)
+                    .reason(Objects.requireNonNull(reasons.get(service))));
+        }
+        for (String service : changes.ended()) {
+            events.emit(Event.info("front_door_recovered")
+                    .service(service)
+                    .reason("the problem that front_door_failed reported for this service is over"));
+        }
+    }
+
+    private static Map<String, String> byService(Stream<SiteRequestPathFault> faults) {
+        Map<String, String> reasons = new LinkedHashMap<>();
+        faults.forEach(name -> reasons.putIfAbsent(
+                name.service().orElse(name.host()),
+                name.fault().titleFor(List.of(name.host())) + ": "
+                        + name.fault().why() + ". " + name.fault().next()));
+        return reasons;
+    }
+
+    /** Returns the faults of the routers and certificates that this node's proxies have. */
+    public List<SiteRequestPathFault> faults() {
+        return faults;
+    }
+
+    /** Returns the services whose requests Traefik was seen to give to their routers. */
+    public Set<String> routed() {
+        return routing.routed();
+    }
+
+    /** Returns what was seen of each way through this node's proxies. */
+    public List<PathObservation> ways() {
+        return ways.evidence(inputs.traefik().answersNow());
+    }
+
+    /** Has a service, or a host that has become none, asked at once. Waits that long for the evidence. */
+    public void askNow(String name, Duration patience) throws InterruptedException {
+        ways.askNow(name, patience);
+    }
+
+    /** Asks this node's containers of a service directly, also while they are drained. Blocks for up to ten seconds for each page. */
+    public ContainerProbeResult askOwnCopy(String service) {
+        return ways.askOwnCopy(service);
+    }
+
+    public void register(DynamicLabelMeters meters) {
+        failing.register(meters);
+    }
+
+    /** Returns the requests for this node's shared containers that fail. */
+    public List<SiteRequestPathFault> failedContainers() {
+        return ways.failedContainers();
+    }
+
+    /** Returns the addresses of this machine that a DNS record could have. */
+    public List<String> ownAddresses() {
+        return ownAddresses.all();
+    }
+
+    public MissingDnsRecordCheck lookups() {
+        return inputs.lookups();
+    }
+
+    @Override
+    public List<Cause> causes(Instant now) {
+        return edge.causes(now);
+    }
+}

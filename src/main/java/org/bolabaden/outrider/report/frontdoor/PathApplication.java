@@ -1,0 +1,41 @@
+package org.bolabaden.outrider.report.frontdoor;
+
+import java.util.List;
+import java.util.Optional;
+import org.bolabaden.outrider.support.names.Endpoint;
+
+/**
+ * The application at the end of a way, as far as this node can ask it.
+ *
+ * @param name equal for all ways that end at the same containers; empty if this node repeats no request at rest
+ * @param containers the request for each of this node's containers, which goes round the proxy
+ * @param logins the login servers before it
+ * @param frontPage the request for a second opinion, where a health path may pass while visitors fail
+ */
+record PathApplication(
+        String name,
+        List<FrontDoorProbe> containers,
+        List<Endpoint> logins,
+        Optional<FrontDoorProbe> frontPage,
+        PathAccessControl guards) {
+    static final PathApplication UNKNOWN =
+            new PathApplication("", List.of(), List.of(), Optional.empty());
+
+    /** Creates an application without guards before it. */
+    PathApplication(
+            String name, List<FrontDoorProbe> containers, List<Endpoint> logins, Optional<FrontDoorProbe> frontPage) {
+        this(name, containers, logins, frontPage, PathAccessControl.NONE);
+    }
+
+    PathApplication withRequestsOf(PathApplication other) {
+        return new PathApplication(name, other.containers, other.logins, other.frontPage, guards);
+    }
+
+    PathApplication behind(PathAccessControl others) {
+        return new PathApplication(name, containers, logins, frontPage, others);
+    }
+
+    PathApplication with(List<FrontDoorProbe> others) {
+        return new PathApplication(name, others, logins, frontPage, guards);
+    }
+}

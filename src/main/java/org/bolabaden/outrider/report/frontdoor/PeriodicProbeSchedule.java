@@ -1,0 +1,55 @@
+package org.bolabaden.outrider.report.frontdoor;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Lets evidence age. A healthy application gets one probe a minute, for which its hosts and paths take turns. */
+final class PeriodicProbeSchedule {
+    private static final Duration PERIOD = Duration.ofMinutes(1);
+    // A site that flaps could pass one probe a minute, and its recovery would be reported.
+    private static final Duration AFTER_OUTAGE = Duration.ofSeconds(10);
+    private static final Duration RECOVERING = Duration.ofMinutes(2);
+
+    private final Collection<List<PathProbeHistory>> applications;
+
+    PeriodicProbeSchedule(Collection<PathProbeHistory> all) {
+        applications = all.stream()
+                .filter(record -> record.way().isProbedAtRest())
+                .collect(Collectors.groupingBy(
+                        record -> record.way().application().name()))
+                .values();
+    }
+
+    /** Makes the requests due whose turn has come. */
+    void repeat(Instant now) {
+        applications.forEach(ways -> due(ways, now).forEach(record -> record.repeat(now)));
+    }
+
+    private static List<PathProbeHistory> due(List<PathProbeHistory> ways, Instant now) {
+        boolean recovering = ways.stream().anyMatch(way -> way.recoveredAt().isAfter(now.minus(RECOVERING)));
+        Instant aged = now.minus(recovering ? AFTER_OUTAGE : PERIOD);
+        Optional<Instant> failing =
+                ways.stream().flatMap(way -> way.failingSince().stream()).max(Instant::compareTo);
+        if (failing.isPresent()) {
+            // What fails for one host of an application may well fail for the others.
+            return ways.stream()
+                    .filter(way -> way.isQuietSince(Collections.max(List.of(aged, failing.get()))))
+                    .toList();
+        }
+        return ways.stream()
+                        .anyMatch(
+                                way -> way.awaitsAnswer(now) || way.answeredAt().isAfter(aged))
+                ? List.of()
+                : ways.stream()
+                        .filter(way -> way.isQuietSince(aged))
+                        .min(Comparator.comparing(PathProbeHistory::answeredAt))
+                        .stream()
+                        .toList();
+    }
+}

@@ -1,0 +1,28 @@
+package org.bolabaden.outrider.report.frontdoor;
+
+import java.time.Duration;
+import java.time.Instant;
+import org.bolabaden.outrider.fleet.certificates.CertificateNames;
+
+/** A certificate that this node's proxy presented in a handshake. */
+public record PresentedCertificate(CertificateNames names, Instant notBefore, Instant notAfter) {
+    private static final Duration LONGEST_WARNING = Duration.ofDays(14);
+    // Warn at a sixth of the lifetime: ACME clients renew with a third left, so by then renewal has been failing for a
+    // while.
+    private static final int WARNING_PART = 6;
+
+    public Duration lifetime() {
+        return Duration.between(notBefore, notAfter);
+    }
+
+    public boolean isExpired(Instant now) {
+        return now.isAfter(notAfter);
+    }
+
+    /** Returns whether the certificate should have been renewed by now. */
+    boolean endsSoon(Instant now) {
+        // Duration.dividedBy is avoided: it uses BigDecimal, and each verdict asks this of every name.
+        return isExpired(
+                now.plusSeconds(Math.min(LONGEST_WARNING.toSeconds(), lifetime().toSeconds() / WARNING_PART)));
+    }
+}

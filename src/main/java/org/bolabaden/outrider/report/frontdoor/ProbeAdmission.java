@@ -1,0 +1,65 @@
+package org.bolabaden.outrider.report.frontdoor;
+
+import java.net.HttpURLConnection;
+import java.time.Duration;
+import java.time.Instant;
+
+/**
+ * Knows whether a bouncer or auth server has let the probe pass, and so whether its 403 means that it now refuses everybody. Clients alone
+ * cannot show that, since a banned one looks the same. Time is an argument. Not thread-safe.
+ */
+final class ProbeAdmission {
+    // A little less than a minute, so that each request of a monitor can bring on a probe.
+    private static final Duration BETWEEN_PROBES = Duration.ofSeconds(50);
+    // A guard that has refused the probe and served clients must serve none for this long.
+    private static final Duration WITHOUT_CLIENTS = Duration.ofMinutes(2);
+
+    private PathAccessControl guards = PathAccessControl.NONE;
+    private boolean tried;
+    private boolean passed;
+    private boolean contradicted;
+    private Instant askedAt = Instant.MIN;
+
+    /** Takes the route's guards. What others have answered says nothing of them. */
+    void follow(PathAccessControl next) {
+        if (!next.equals(guards)) {
+            guards = next;
+            tried = false;
+            passed = false;
+            contradicted = false;
+        }
+    }
+
+    /**
+     * Returns true if these clients call for a probe through the guards. The first one waits for a client who is served, since a guard may
+     * start a sleeping application.
+     */
+    boolean callsForProbe(ClientRequestCounts grown, Instant now) {
+        boolean wanted = grown.served() > 0 ? !tried : passed && grown.forbidden() > 0;
+        if (guards.deciding().isEmpty() || !wanted || now.isBefore(askedAt.plus(BETWEEN_PROBES))) {
+            return false;
+        }
+        askedAt = now;
+        return true;
+    }
+
+    /** Notes that clients are served while the probe is refused. */
+    void contradict() {
+        contradicted = true;
+    }
+
+    /** Takes the answer to a request through the guards, and returns it as it counts. */
+    FrontDoorResult weigh(FrontDoorResult answer, Instant lastServed, Instant now) {
+        if (guards.deciding().isEmpty() || answer.kind() == FrontDoorResult.Kind.NOT_SENT) {
+            return answer;
+        }
+        askedAt = tried ? askedAt : Instant.MIN;
+        tried = true;
+        if (answer.status() != HttpURLConnection.HTTP_FORBIDDEN) {
+            passed |= answer.isGood();
+            contradicted &= !answer.isGood();
+            return answer;
+        }
+        return passed && (!contradicted || lastServed.isBefore(now.minus(WITHOUT_CLIENTS))) ? answer.doubted() : answer;
+    }
+}

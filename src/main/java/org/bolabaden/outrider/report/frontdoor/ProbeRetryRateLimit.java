@@ -1,0 +1,43 @@
+package org.bolabaden.outrider.report.frontdoor;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * Limits the repeated requests of all routes that are known to fail. They take turns, so a login server that takes hundreds of names down
+ * costs the proxy no more than six names would. When one route works again, each other gets a request at once. Not thread-safe.
+ */
+final class ProbeRetryRateLimit {
+    private static final int AT_ONCE = 2;
+    private static final Duration APART = Duration.ofSeconds(1);
+    // One route that comes and goes must not have all others asked each time.
+    private static final Duration BETWEEN_SWEEPS = Duration.ofSeconds(30);
+
+    private Instant nextTurn = Instant.MIN;
+    private Instant swept = Instant.MIN;
+    private int failing;
+
+    /** Returns the routes that may send their request now, if one is due. */
+    List<PathProbeHistory> admit(Collection<PathProbeHistory> all, Instant now) {
+        List<PathProbeHistory> known =
+                all.stream().filter(PathProbeHistory::isKnownToFail).toList();
+        if (known.size() < failing && !now.isBefore(swept.plus(BETWEEN_SWEEPS))) {
+            swept = now;
+        }
+        failing = known.size();
+        List<PathProbeHistory> turn = known.stream()
+                .filter(way -> way.isDue(now))
+                .sorted(Comparator.comparing(PathProbeHistory::answeredAt))
+                .limit(now.isBefore(nextTurn) ? 0 : AT_ONCE)
+                .toList();
+        if (!turn.isEmpty()) {
+            nextTurn = now.plus(APART);
+        }
+        return all.stream()
+                .filter(way -> !way.isKnownToFail() || way.answeredAt().isBefore(swept) || turn.contains(way))
+                .toList();
+    }
+}

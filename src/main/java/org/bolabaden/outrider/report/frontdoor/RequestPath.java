@@ -1,0 +1,165 @@
+package org.bolabaden.outrider.report.frontdoor;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.report.overview.PathObservation;
+import org.bolabaden.outrider.report.overview.PathObservation.Result;
+import org.bolabaden.outrider.support.cause.RequestPathStep;
+
+/**
+ * The route to one host or port through one of this node's proxies, and how to verify it.
+ *
+ * @param known the evidence without a request
+ * @param visit empty if no request is to be sent
+ * @param version all that lies on the route; when it changes, the last answer no longer counts
+ * @param counters the names under which the proxy may count the visitors, the most exact first
+ * @param serving the backend that gets the requests, or one of them
+ * @param router tells the routes of one host apart, where its paths are no services of their own
+ */
+record RequestPath(
+        String proxy,
+        PathObservation known,
+        Optional<FrontDoorProbe> visit,
+        Set<Trait> traits,
+        List<?> version,
+        List<String> counters,
+        Optional<Backend> serving,
+        PathApplication application,
+        String router) {
+
+    enum Trait {
+        /** The request may be unlike a visitor's, so its failure counts only if it has been answered before. */
+        UNSURE,
+        /** The user's rules in HAProxy may lead elsewhere, so the service's backend must have counted a request. */
+        HAND_WRITTEN,
+        /** The request could wake an application or use up a rate limit, so it is sent only after visitors have failed. */
+        ONLY_IN_DOUBT,
+        /** The connection goes to the server of a TCP router, because only its clients know what to say to the router. */
+        DIRECT,
+        /** A login, an allowlist or the demand for a certificate answers in the application's place, so the container itself is asked. */
+        SHIELDED,
+        /** No request may be sent to this node's container, so its visitors are all the evidence. */
+        NEVER_ASKED,
+        /** The user has named the page, so it is probed even if it answers 401. */
+        NAMED_PAGE,
+        /** The route ends at a container of this node that the peers use too, so they are told of a failure. */
+        OWN_CONTAINER
+    }
+
+    /** Returns a route that gets no request. */
+    static RequestPath of(String proxy, String name, String host, Result result, String seen, String next) {
+        return new RequestPath(
+                proxy,
+                new PathObservation(name, host, result, RequestPathStep.ROUTER, seen, next, ""),
+                Optional.empty(),
+                Set.of(),
+                List.of(),
+                List.of(),
+                Optional.empty(),
+                PathApplication.UNKNOWN,
+                "");
+    }
+
+    /** Returns a route that waits for its request. */
+    static RequestPath pending(String proxy, String name, String host) {
+        return of(proxy, name, host, Result.PENDING, "no request has been answered yet", "");
+    }
+
+    static RequestPath spared(String proxy, String name, String host) {
+        return of(proxy, name, host, Result.SPARED, "Outrider cannot probe this route", "");
+    }
+
+    RequestPath asking(FrontDoorProbe request) {
+        return new RequestPath(
+                proxy, known, Optional.of(request), traits, version, counters, serving, application, router);
+    }
+
+    RequestPath with(Trait trait, boolean applies) {
+        return applies
+                ? new RequestPath(
+                        proxy,
+                        known,
+                        visit,
+                        Stream.concat(traits.stream(), Stream.of(trait)).collect(Collectors.toSet()),
+                        version,
+                        counters,
+                        serving,
+                        application,
+                        router)
+                : this;
+    }
+
+    RequestPath dependingOn(Object... parts) {
+        return new RequestPath(
+                proxy, known, visit, traits, List.of(version, List.of(parts)), counters, serving, application, router);
+    }
+
+    RequestPath countedAs(String... names) {
+        return new RequestPath(proxy, known, visit, traits, version, List.of(names), serving, application, router);
+    }
+
+    RequestPath servedBy(Backend backend) {
+        return new RequestPath(
+                proxy, known, visit, traits, version, counters, Optional.of(backend), application, router);
+    }
+
+    RequestPath passing(String words) {
+        return new RequestPath(
+                proxy,
+                new PathObservation(
+                        known.name(), known.host(), known.result(), known.step(), known.seen(), known.next(), words),
+                visit,
+                traits,
+                version,
+                counters,
+                serving,
+                application,
+                router);
+    }
+
+    RequestPath endingAt(PathApplication end) {
+        return new RequestPath(proxy, known, visit, traits, version, counters, serving, end, router);
+    }
+
+    RequestPath byRouter(String name) {
+        return new RequestPath(proxy, known, visit, traits, version, counters, serving, application, name);
+    }
+
+    /** Returns the request that goes round what shields the container. */
+    Optional<FrontDoorProbe> atContainer() {
+        return application.containers().stream().findFirst().filter(_ -> is(Trait.SHIELDED) && !isIdle());
+    }
+
+    boolean reachesApplication(FrontDoorProbe request) {
+        return request.isDirect() || !is(Trait.SHIELDED);
+    }
+
+    boolean isProbedAtRest() {
+        return !application.name().isEmpty();
+    }
+
+    boolean isFrontPage(FrontDoorProbe request) {
+        return application.frontPage().equals(Optional.of(request));
+    }
+
+    boolean is(Trait trait) {
+        return traits.contains(trait);
+    }
+
+    /** Returns true if the route waits for a backend or for the proxy, so that earlier answers say nothing. */
+    boolean isIdle() {
+        return visit.isEmpty() && known.result() == Result.PENDING;
+    }
+
+    boolean isPort() {
+        return known.host().isEmpty();
+    }
+
+    String key() {
+        return proxy + " " + known.name() + " " + known.host() + " " + router;
+    }
+}

@@ -1,0 +1,121 @@
+package org.bolabaden.outrider.report.frontdoor;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.bolabaden.outrider.apply.haproxy.HaproxyFrontends;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.RegistrySection;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.settings.ProxyKind;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.fleet.routing.ExpectedServicesCalculator;
+import org.bolabaden.outrider.fleet.routing.PlannedRouting;
+import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.plan.PlanToApply;
+import org.bolabaden.outrider.plan.ServicePlan;
+import org.bolabaden.outrider.report.overview.PathObservation.Result;
+import org.bolabaden.outrider.report.overview.ServiceHostNameIndex;
+import org.bolabaden.outrider.report.overview.OverviewInput;
+import org.bolabaden.outrider.support.observe.KeyedMemoizer;
+
+/** Lists the routes of all wanted names through this node's proxies. Pure. */
+final class RequestPathFinder {
+
+    private RequestPathFinder() {}
+
+    /**
+     * Returns at least one route for each service, and for each other host that a router of this node asks for.
+     *
+     * @param traefik empty if Traefik's API does not answer
+     * @param haproxy empty if HAProxy's socket does not answer, or takes no commands
+     * @param last the routes of the last call, which the services that have not changed keep
+     */
+    static List<RequestPath> of(
+            PlanToApply update,
+            Optional<TraefikPathFinder> traefik,
+            Optional<HaproxyFrontends.Reading> haproxy,
+            KeyedMemoizer<ServiceName, List<RequestPath>> last) {
+        NodeSettings settings = update.running().settings();
+        Plan plan = update.plan();
+        Map<String, List<Service>> byHost = ServiceHostNameIndex.of(ExpectedServicesCalculator.of(plan));
+        last.begin(List.of(settings, traefik.map(TraefikPathFinder::sharedInputs)));
+        List<RequestPath> all = new ArrayList<>();
+        for (ServicePlan planned : plan.services().values()) {
+            ProbedService visited = ProbedService.of(planned, byHost);
+            List<?> inputs = List.of(
+                    visited,
+                    traefik.map(proxy -> proxy.fatesOf(visited)),
+                    haproxy.filter(_ -> visited.service().route().isEmpty()));
+            all.addAll(last.of(planned.service().name(), inputs, () -> ofService(visited, settings, traefik, haproxy)));
+        }
+        traefik.ifPresent(proxy ->
+                proxy.ofOtherNames(PlannedRouting.of(plan), byHost.keySet()).forEach(all::add));
+        return settings.healthChecks().frontDoor().isPresent()
+                ? all
+                : all.stream().map(RequestPathFinder::switchedOff).toList();
+    }
+
+    private static List<RequestPath> ofService(
+            ProbedService visited,
+            NodeSettings settings,
+            Optional<TraefikPathFinder> traefik,
+            Optional<HaproxyFrontends.Reading> haproxy) {
+        Service service = visited.service();
+        boolean forTraefik =
+                settings.templates().stream().anyMatch(template -> ProxyKind.of(template) == ProxyKind.TRAEFIK);
+        boolean byTraefik =
+                service.route().isPresent() || (forTraefik && service.section() == RegistrySection.HTTP);
+        List<RequestPath> ways = new ArrayList<>();
+        if (byTraefik) {
+            traefik.ifPresent(proxy -> proxy.of(visited).forEach(ways::add));
+        }
+        if (service.route().isEmpty()) {
+            haproxy.ifPresent(
+                    read -> new HaproxyPathFinder(settings, read).of(visited).forEach(ways::add));
+        }
+        if (ways.isEmpty()) {
+            ways.add(unseen(visited.name(), byTraefik, settings, haproxy.isPresent()));
+        }
+        if (service.route().isEmpty()) {
+            PathApplication application = visited.written();
+            ways.replaceAll(way -> way.endingAt(way.application().withRequestsOf(application)));
+        }
+        return ways;
+    }
+
+    private static RequestPath unseen(String name, boolean byTraefik, NodeSettings settings, boolean haproxyAnswers) {
+        if (byTraefik) {
+            return unverified(
+                    name,
+                    "Outrider cannot see what Traefik has loaded",
+                    "Switch on Traefik's API, and write its address into watcher.yaml, as in 'traefik: {api: \"http://127.0.0.1:8080\"}'.");
+        }
+        if (settings.haproxy().socket().isEmpty()) {
+            return unverified(
+                    name,
+                    "Outrider is not connected to a proxy that serves it",
+                    "Write HAProxy's runtime socket into watcher.yaml, as in 'haproxy: {socket: /run/haproxy/admin.sock}'.");
+        }
+        // A socket that fails has a cause of its own, with the remedy.
+        return haproxyAnswers
+                ? unverified(
+                        name,
+                        "HAProxy has no backend for it",
+                        "Name its backend in haproxy.cfg after the service,"
+                                + " or add a template for it to watcher.yaml.")
+                : RequestPath.pending(OverviewInput.HAPROXY, name, "");
+    }
+
+    private static RequestPath switchedOff(RequestPath way) {
+        return unverified(
+                way.known().name(),
+                "this node does not probe its own proxies",
+                "Write 'health_checks: {front_door: on}' into watcher.yaml.");
+    }
+
+    private static RequestPath unverified(String name, String why, String next) {
+        return RequestPath.of("", name, "", Result.UNVERIFIED, why, next);
+    }
+}

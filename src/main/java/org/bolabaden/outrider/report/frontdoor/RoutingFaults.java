@@ -1,0 +1,108 @@
+package org.bolabaden.outrider.report.frontdoor;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.bolabaden.outrider.fleet.traefik.model.Protocol;
+import org.bolabaden.outrider.fleet.traefik.model.Router;
+import org.bolabaden.outrider.report.frontdoor.TraefikRouterMatcher.Fate;
+import org.bolabaden.outrider.support.cause.RequestPathStep;
+import org.bolabaden.outrider.support.cause.RequestPathStepFault;
+import org.bolabaden.outrider.support.observe.PrintableText;
+
+/**
+ * Says why a request does not reach its router, and what to do. Pure.
+ *
+ * @param file the file that Outrider writes for Traefik
+ * @param written tells whether that file has a router for a host
+ * @param unreadable the files beside it that Outrider cannot read either
+ * @param slow whether Traefik answers late, and so needs long to load a file
+ */
+record RoutingFaults(Path file, Predicate<String> written, List<String> unreadable, boolean slow) {
+    private static final int LONGEST_ERROR = 200;
+
+    Optional<RequestPathStepFault> of(ServedHostName name, Fate fate) {
+        return switch (fate) {
+            case Fate.Routed _ -> Optional.empty();
+            case Fate.Taken taken -> Optional.of(taken(taken.by()));
+            case Fate.Disabled disabled -> Optional.of(disabled(disabled.router()));
+            case Fate.Unknown _ -> Optional.of(written.test(name.shown()) ? notLoaded() : notWritten());
+        };
+    }
+
+    /** Describes the fault of a catch-all router. Its rule is not quoted, since it may hold a secret key. */
+    private static RequestPathStepFault taken(Router by) {
+        String router = "the router " + PrintableText.line(by.shortName(), LONGEST_ERROR);
+        if (by.protocol() == Protocol.TCP) {
+            return new RequestPathStepFault(
+                    RequestPathStep.ROUTER,
+                    "catch_all",
+                    "a conflicting catch-all router",
+                    router + " takes every connection at the entry point",
+                    "Give that TCP router an entry point of its own.",
+                    true);
+        }
+        return new RequestPathStepFault(
+                RequestPathStep.ROUTER,
+                "catch_all",
+                "a conflicting catch-all router",
+                router + " comes first with its priority of " + by.priority() + ", and gets the requests",
+                by.provider().equals("internal")
+                        ? "That router is Traefik's own, for a redirection or the API. Serve the name at another entry point."
+                        : lowerRank(by),
+                true);
+    }
+
+    private static String lowerRank(Router catchAll) {
+        if (catchAll.isOwn()) {
+            return "That router forwards another node's host pattern. On that node, give the router with the pattern 'priority: 10', so that it ranks below this one.";
+        }
+        return catchAll.priority() > 1
+                ? "Give that router 'priority: 1', or narrow its rule."
+                : "Give the site's own router a priority above 1, or narrow the other one's rule.";
+    }
+
+    private static RequestPathStepFault disabled(Router router) {
+        return new RequestPathStepFault(
+                RequestPathStep.ROUTER,
+                "disabled",
+                "a router that Traefik has disabled",
+                "Traefik says: " + PrintableText.line(router.errors(), LONGEST_ERROR),
+                "Fix the error that Traefik reports. Its log and its dashboard show the router.",
+                true);
+    }
+
+    private RequestPathStepFault notLoaded() {
+        if (slow && unreadable.isEmpty()) {
+            return new RequestPathStepFault(
+                    RequestPathStep.ROUTER,
+                    "not_loaded",
+                    "no router in Traefik",
+                    "Traefik is slow, and has not loaded " + file + " yet",
+                    "Give Traefik more CPU. If the router stays missing, Traefik's log says why.",
+                    true);
+        }
+        return new RequestPathStepFault(
+                RequestPathStep.ROUTER,
+                "not_loaded",
+                "no router in Traefik",
+                "Traefik has not loaded " + file
+                        + (unreadable.isEmpty()
+                                ? ""
+                                : ", and " + unreadable.getFirst() + " in the same directory cannot be read"),
+                "Traefik's log says why. One invalid file blocks the whole directory: correct or remove it."
+                        + " If the log is silent, check that providers.file.directory is this directory, with 'watch: true'.",
+                true);
+    }
+
+    private RequestPathStepFault notWritten() {
+        return new RequestPathStepFault(
+                RequestPathStep.ROUTER,
+                "not_written",
+                "no router in Traefik",
+                "Outrider has written no router for it to " + file,
+                "'outrider lint' and 'outrider discovered' say why.",
+                true);
+    }
+}

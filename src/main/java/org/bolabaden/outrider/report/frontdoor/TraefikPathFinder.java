@@ -1,0 +1,345 @@
+package org.bolabaden.outrider.report.frontdoor;
+
+import java.net.URI;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.HealthCheckLabels;
+import org.bolabaden.outrider.config.registry.routes.AuthMiddlewarePresence;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.routing.PlannedRouting;
+import org.bolabaden.outrider.fleet.routing.names.RequestedName;
+import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
+import org.bolabaden.outrider.fleet.traefik.model.Middleware;
+import org.bolabaden.outrider.fleet.traefik.model.Protocol;
+import org.bolabaden.outrider.fleet.traefik.model.Router;
+import org.bolabaden.outrider.fleet.traefik.model.RouterChainResolver;
+import org.bolabaden.outrider.fleet.traefik.model.Rule;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikService;
+import org.bolabaden.outrider.report.frontdoor.RequestPath.Trait;
+import org.bolabaden.outrider.report.frontdoor.TraefikRouterMatcher.Fate;
+import org.bolabaden.outrider.report.overview.PathObservation.Result;
+import org.bolabaden.outrider.report.overview.OverviewInput;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.names.HostName;
+import org.bolabaden.outrider.support.observe.PrintableText;
+
+/** Finds the routes through Traefik, from the routers that were read back from it. Pure. */
+final class TraefikPathFinder {
+
+    private static final int HTTP = 80;
+    private static final int HTTPS = 443;
+    private static final int LONGEST = 300;
+
+    private final Configuration running;
+    private final TraefikConfig traefik;
+    private final RouterChainResolver chains;
+    private final List<Long> templates;
+    private final Map<String, Boolean> passedOn;
+    private final Map<List<String>, Fate> fates = new HashMap<>();
+    private final Map<String, List<Router>> byShortName;
+
+    /**
+     * Indexes what Traefik has.
+     *
+     * @param traefik its configuration apart from Outrider's
+     * @param passedOn whether it has the router of each name that is passed to another node
+     * @param templates the versions of the user's templates, whose services are not read back
+     */
+    TraefikPathFinder(
+            Configuration running,
+            TraefikConfig traefik,
+            Map<ServedHostName, Fate> read,
+            Map<String, Boolean> passedOn,
+            List<Long> templates) {
+        this.passedOn = passedOn;
+        this.running = running;
+        this.traefik = traefik;
+        this.chains = new RouterChainResolver(traefik);
+        this.templates = templates;
+        read.forEach((name, fate) -> fates.put(List.of(name.service(), name.host()), fate));
+        this.byShortName = Stream.concat(
+                        traefik.http().routers().values().stream(), traefik.tcp().routers().values().stream())
+                .sorted(Comparator.comparing(router -> router.tlsOptions().isEmpty()))
+                .collect(Collectors.groupingBy(Router::shortName));
+    }
+
+    /** Returns all that {@link #of} reads beside the service and its {@link #fatesOf fates}. */
+    List<?> sharedInputs() {
+        return List.of(
+                traefik,
+                templates,
+                running.settings(),
+                running.registry().nodes(),
+                running.registry().discovery());
+    }
+
+    List<Optional<Fate>> fatesOf(ProbedService visited) {
+        return visited.hosts()
+                .map(host -> Optional.ofNullable(fates.get(List.of(visited.name(), host))))
+                .toList();
+    }
+
+    Stream<RequestPath> of(ProbedService visited) {
+        List<String> hosts = visited.hosts().toList();
+        return hosts.isEmpty()
+                ? Stream.of(RequestPath.spared(OverviewInput.TRAEFIK, visited.name(), ""))
+                : hosts.stream().map(host -> of(visited, host));
+    }
+
+    private RequestPath of(ProbedService visited, String host) {
+        RequestPath waiting = RequestPath.pending(OverviewInput.TRAEFIK, visited.name(), host);
+        Fate fate = fates.get(List.of(visited.name(), host));
+        if (fate == null || visited.serving().isEmpty()) {
+            return ownRouter(visited, host)
+                    .map(router -> through(waiting, router, visited))
+                    .orElse(waiting);
+        }
+        if (!(fate instanceof Fate.Routed routed)) {
+            String why =
+                    switch (fate) {
+                        case Fate.Taken taken ->
+                            "Traefik sends the requests to the router "
+                                    + taken.by().shortName();
+                        case Fate.Disabled disabled ->
+                            "Traefik has disabled the router: "
+                                    + disabled.router().errors();
+                        default -> "Traefik has no router for " + host;
+                    };
+            return withoutRouter(visited.name(), host, why).with(Trait.UNSURE, !(fate instanceof Fate.Disabled));
+        }
+        boolean matches = visited.service()
+                .route()
+                .map(route -> takes(Rule.readOrGuess(route.rule()), host, visited.path()))
+                .orElse(true);
+        if (!matches || visited.isNeverAsked()) {
+            RequestPath spared = RequestPath.spared(OverviewInput.TRAEFIK, visited.name(), host);
+            return ownRouter(visited, host)
+                    .filter(_ -> visited.serving().getFirst().local())
+                    .map(router -> through(spared, router, visited).with(Trait.OWN_CONTAINER, true))
+                    .orElse(spared);
+        }
+        return request(routed.entrance(), host, visited.path())
+                .map(visit -> routed(visited.asking(waiting, visit), visited, routed))
+                .orElseGet(() -> RequestPath.spared(OverviewInput.TRAEFIK, visited.name(), host));
+    }
+
+    private static RequestPath withoutRouter(String name, String host, String why) {
+        return RequestPath.of(
+                OverviewInput.TRAEFIK,
+                name,
+                host,
+                Result.FAILED,
+                PrintableText.line(why, LONGEST),
+                "Correct the router or the file that Traefik's log names.");
+    }
+
+    private static boolean takes(Rule rule, String host, String path) {
+        return rule.answer(host, path.split("\\?", 2)[0]) == Rule.Answer.YES;
+    }
+
+    private Optional<FrontDoorProbe> request(TraefikRouterMatcher.Entrance entrance, String host, String path) {
+        return Optional.ofNullable(traefik.entryPoints().get(entrance.entryPoint()))
+                .flatMap(entryPoint -> ProxyListenAddresses.ofEntrance(running, entryPoint, entrance.tls()))
+                .map(address -> FrontDoorProbe.request(address, entrance.tls(), host, path));
+    }
+
+    private RequestPath routed(RequestPath asking, ProbedService visited, Fate.Routed routed) {
+        RequestPath way = asking.dependingOn(routed, traefik.entryPoints());
+        Optional<Router> own = ownRouter(visited, way.known().host());
+        if (own.isPresent() && visited.serving().getFirst().local()) {
+            return through(way, own.get(), visited).with(Trait.OWN_CONTAINER, true);
+        }
+        List<Middleware> middlewares =
+                RouterChainResolver.flatten(Protocol.HTTP, traefik.http().middlewares(), routed.middlewares());
+        // Only the container's node knows whether a guard starts the container, and that node reports its own request.
+        boolean guarded = visited.service()
+                .route()
+                .filter(route -> route.guard() != AuthMiddlewarePresence.NONE)
+                .isPresent();
+        // A drained copy is off this route, but redeploy has it asked.
+        List<FrontDoorProbe> aside = own.map(
+                        router -> through(way, router, visited).application().containers())
+                .orElse(way.application().containers());
+        PathAccessControl guards = visited.service().route().isEmpty() ? PathAccessControl.of(middlewares) : PathAccessControl.NONE;
+        return way.endingAt(way.application().with(aside).behind(guards))
+                .dependingOn(RouterMiddlewareChain.settingsOf(middlewares), templates)
+                .with(Trait.ONLY_IN_DOUBT, guarded)
+                .countedAs(ClientRequestCounts.ofService(visited.name()))
+                .passing(RequestPathText.of(middlewares, visited.addresses()));
+    }
+
+    private Optional<Router> ownRouter(ProbedService visited, String host) {
+        if (!visited.service().hasLocal()) {
+            return Optional.empty();
+        }
+        return visited.service().route().stream()
+                .flatMap(route -> byShortName.getOrDefault(route.router(), List.of()).stream())
+                .filter(router -> router.protocol() == Protocol.HTTP
+                        && router.rule().filter(rule -> rule.mayTake(host)).isPresent())
+                .findFirst();
+    }
+
+    private RequestPath through(RequestPath way, Router router, ProbedService visited) {
+        Optional<String> page = visited.hasWrittenPage()
+                ? Optional.of(visited.path())
+                : page(router, way.known().host());
+        return RouterMiddlewareChain.of(router, traefik, chains)
+                .addTo(way, page, visited.scope(), visited.hasWrittenPage())
+                .with(Trait.NAMED_PAGE, visited.hasWrittenPage() || hasNamedPage(router));
+    }
+
+    private boolean hasNamedPage(Router router) {
+        return running.registry().discovery().checks().path(router.shortName()).isPresent();
+    }
+
+    /** Returns the page that the container's label names, or else one that the router takes among others. */
+    private Optional<String> page(Router router, String host) {
+        HealthCheckLabels labels = running.registry().discovery().checks();
+        return labels.path(router.shortName())
+                .or(() -> router.rule()
+                        .filter(_ -> !labels.isOff(router.shortName()))
+                        .flatMap(rule -> rule.examplePath(host)
+                                .filter(path -> takes(rule, host, path) && !rule.isExactPath(host, path))));
+    }
+
+    /** Returns the routes of the passed names, and of the hosts that this node's routers ask for without their becoming a service. */
+    Stream<RequestPath> ofOtherNames(PlannedRouting routing, Set<String> served) {
+        Optional<NodeName> self =
+                Optional.of(running.registry().nameOf(running.settings().node()));
+        Map<String, List<RequestedName>> own = routing.names().rows().stream()
+                .filter(row -> row.node().equals(self) && !row.host().isEmpty())
+                .filter(row -> row.source() == RequestedName.Source.HTTP_ROUTER
+                        || row.source() == RequestedName.Source.TCP_ROUTER)
+                .collect(Collectors.groupingBy(RequestedName::host, TreeMap::new, Collectors.toList()));
+        return Stream.concat(
+                routing.passed().stream()
+                        .flatMap(name -> passed(
+                                name, own.getOrDefault(name.copies().name().host(), List.of()))),
+                own.entrySet().stream()
+                        .filter(host -> !served.contains(host.getKey()))
+                        .flatMap(host -> atHome(host.getKey(), host.getValue())));
+    }
+
+    private Stream<Router> routers(RequestedName row) {
+        Protocol protocol = row.source() == RequestedName.Source.TCP_ROUTER ? Protocol.TCP : Protocol.HTTP;
+        return byShortName.getOrDefault(row.asker(), List.of()).stream()
+                .filter(router -> router.protocol() == protocol);
+    }
+
+    private Stream<RequestPath> passed(PassthroughService passed, List<RequestedName> rows) {
+        String name = passed.service().name().value();
+        String host = passed.copies().name().host();
+        if (passed.isPassedOn()) {
+            return Stream.of(Optional.ofNullable(
+                            passedOn.get(passed.copies().name().toString()))
+                    .map(loaded -> loaded
+                            ? RequestPath.spared(OverviewInput.TRAEFIK, name, host)
+                            : withoutRouter(name, host, "Traefik has no router for " + host + " (TLS passthrough)"))
+                    .orElseGet(() -> RequestPath.pending(OverviewInput.TRAEFIK, name, host)));
+        }
+        boolean here = passed.byBackend().entrySet().stream()
+                .anyMatch(copy -> copy.getKey().local() && copy.getValue().serves());
+        List<RequestedName> served = rows.stream()
+                .filter(row -> here && row.port() == passed.copies().name().port())
+                .toList();
+        return ofRouters(name, host, served)
+                .map(way -> way.with(Trait.OWN_CONTAINER, here)
+                        .with(Trait.SHIELDED, !way.application().containers().isEmpty()));
+    }
+
+    /** Returns one route for each rule of the host's routers on this node. The rows are sorted by port, so HTTPS comes before HTTP. */
+    private Stream<RequestPath> ofRouters(String name, String host, List<RequestedName> rows) {
+        List<String> rules = rows.stream()
+                .flatMap(this::routers)
+                .flatMap(router -> router.rule().stream())
+                .map(Rule::text)
+                .toList();
+        Map<String, RequestPath> byRule = new LinkedHashMap<>();
+        for (RequestedName row : rows.reversed()) {
+            routers(row)
+                    .filter(Router::enabled)
+                    .forEach(router -> direct(name, host, router)
+                            .or(() -> ofRouter(name, row, router, rules))
+                            .ifPresent(way -> byRule.putIfAbsent(router.ruleText(), way.byRouter(router.shortName()))));
+        }
+        return byRule.isEmpty()
+                ? Stream.of(RequestPath.spared(OverviewInput.TRAEFIK, name, host))
+                : byRule.values().stream();
+    }
+
+    /** A server that is given by its name is left out, since the name may lead elsewhere in Traefik's network. */
+    private Optional<RequestPath> direct(String name, String host, Router router) {
+        if (router.protocol() != Protocol.TCP) {
+            return Optional.empty();
+        }
+        return Optional.ofNullable(traefik.tcp().services().get(router.service()))
+                .map(TraefikService::servers)
+                .filter(servers -> servers.size() == 1)
+                .flatMap(servers -> address(servers.getFirst()))
+                .map(server -> RequestPath.pending(OverviewInput.TRAEFIK, name, host)
+                        .asking(FrontDoorProbe.connection(server))
+                        .with(Trait.DIRECT, true)
+                        .passing(PrintableText.line(
+                                "The probed address is the server of the TCP router " + router.shortName(), LONGEST)));
+    }
+
+    private static Optional<Endpoint> address(String server) {
+        try {
+            return Optional.of(URI.create("tcp://" + server))
+                    .filter(url -> url.getPort() > 0)
+                    .map(Endpoint::of)
+                    .filter(at -> HostName.isAddress(at.host()));
+        } catch (IllegalArgumentException nowhere) {
+            return Optional.empty();
+        }
+    }
+
+    private Stream<RequestPath> atHome(String host, List<RequestedName> rows) {
+        List<Router> all = rows.stream().flatMap(this::routers).toList();
+        if (!all.isEmpty() && all.stream().noneMatch(Router::enabled)) {
+            return Stream.of(withoutRouter(
+                    host,
+                    host,
+                    "Traefik refuses the router " + all.getFirst().shortName() + ": "
+                            + all.getFirst().errors()));
+        }
+        return ofRouters(host, host, rows);
+    }
+
+    /** Only the entry points for visitors have a known address. At others, and behind client certificates, the container is asked. */
+    private Optional<RequestPath> ofRouter(String name, RequestedName row, Router router, List<String> rules) {
+        String host = row.host();
+        if (router.protocol() != Protocol.HTTP
+                || !HostName.isValid(host)
+                || router.service().endsWith("@internal")
+                || router.rule().isEmpty()) {
+            return Optional.empty();
+        }
+        Rule rule = router.rule().get();
+        boolean tls = router.tlsOptions().isPresent();
+        boolean reachable = row.port() == (tls ? HTTPS : HTTP)
+                && !router.hasOwnTlsOptions()
+                && (tls || router.entryPoints().size() == 1);
+        Optional<String> page = page(router, host);
+        Optional<String> scope = page.map(path -> RouterMiddlewareChain.scope(rule.text(), rules.stream(), host, path));
+        RequestPath way = page.filter(path -> reachable && takes(rule, host, path))
+                .flatMap(path -> request(
+                        new TraefikRouterMatcher.Entrance(router.entryPoints().getFirst(), tls), host, path))
+                .map(visit ->
+                        RequestPath.pending(OverviewInput.TRAEFIK, name, host).asking(visit.following(scope)))
+                .orElseGet(() -> RequestPath.spared(OverviewInput.TRAEFIK, name, host));
+        return Optional.of(RouterMiddlewareChain.of(router, traefik, chains)
+                .addTo(way, page, scope, false)
+                .with(Trait.NAMED_PAGE, hasNamedPage(router)));
+    }
+}

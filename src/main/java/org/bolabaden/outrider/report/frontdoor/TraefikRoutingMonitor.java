@@ -1,0 +1,173 @@
+package org.bolabaden.outrider.report.frontdoor;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.fleet.traefik.LiveRouterQuery;
+import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
+import org.bolabaden.outrider.fleet.traefik.model.HostToRegexpRewriter;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.health.ratelimit.TraefikProbeRateLimiter;
+import org.bolabaden.outrider.report.frontdoor.TraefikRouterMatcher.Fate;
+import org.bolabaden.outrider.support.cause.RequestPathStepFault;
+import org.bolabaden.outrider.support.files.FileContent;
+import org.bolabaden.outrider.support.time.Deadline;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Knows what this node's Traefik does with each name. It reads all routers when a name, Outrider's file or Traefik has
+ * changed, while a name has a fault, and every five minutes. Not thread-safe.
+ */
+final class TraefikRoutingMonitor {
+    private static final Duration SHORTEST_PAUSE = Duration.ofSeconds(1);
+    private static final Duration LONGEST_PAUSE = Duration.ofMinutes(5);
+    // The pause is ten times as long as the last reading, since thousands of routers cost Traefik tenths of a second.
+    private static final int SHARE = 10;
+    private static final Duration BETWEEN_OLD_FAULTS = Duration.ofSeconds(3);
+
+    private final LiveRouterQuery source;
+    private final TraefikProbeRateLimiter budget;
+    private final TraefikRouterMatcher.Kept matched = new TraefikRouterMatcher.Kept();
+    private final RoutingFaultDelay delay = new RoutingFaultDelay();
+    private List<ServedHostName> names = List.of();
+    private @Nullable TraefikConfig traefik;
+    private Map<ServedHostName, Fate> fates = Map.of();
+    private volatile Set<String> routed = Set.of();
+    private Map<ServedHostName, RequestPathStepFault> faults = Map.of();
+    private Set<String> toPass = Set.of();
+    private Map<String, Boolean> passed = Map.of();
+    private long readings;
+    private Deadline earliestReading = Deadline.now();
+    private Deadline latestReading = Deadline.now();
+    private long fileModified;
+    private Instant fileChangedAt = monotonicTime();
+    private Deadline fileLoaded = Deadline.now();
+    private boolean readSinceFileLoaded;
+
+    TraefikRoutingMonitor(LiveRouterQuery source, TraefikProbeRateLimiter budget) {
+        this.budget = budget;
+        this.source = source;
+    }
+
+    /**
+     * Returns the host names that Traefik persistently fails to route, each with its fault; none while Traefik's API
+     * does not answer. Blocks while it reads the API.
+     *
+     * @param passedOn the TLS server names whose connections are to go to other nodes
+     * @param now Traefik's configuration apart from Outrider's; the same instance while nothing has changed
+     * @param file the file that Outrider writes for Traefik
+     */
+    @SuppressWarnings("ReferenceEquality")
+    Map<ServedHostName, RequestPathStepFault> look(
+            List<ServedHostName> wanted, Set<String> passedOn, TraefikConfig now, Path file)
+            throws InterruptedException {
+        long modified = file.toFile().lastModified();
+        if (modified != fileModified) {
+            fileModified = modified;
+            fileChangedAt = monotonicTime();
+            fileLoaded = Deadline.after(RoutingFaultDelay.LOADING);
+            readSinceFileLoaded = false;
+        }
+        boolean changed =
+                !passedOn.equals(toPass) || !wanted.equals(names) || traefik == null || now.http() != traefik.http();
+        boolean due = changed || !readSinceFileLoaded || delay.isAnyPending() || latestReading.hasPassed();
+        if (due && earliestReading.hasPassed()) {
+            toPass = passedOn;
+            read(wanted, now, file);
+        }
+        return faults;
+    }
+
+    private void read(List<ServedHostName> wanted, TraefikConfig now, Path file) throws InterruptedException {
+        boolean needless = wanted.isEmpty() && toPass.isEmpty();
+        Optional<LiveRouterQuery.Reading> reading = needless ? Optional.empty() : source.read();
+        readings++;
+        readSinceFileLoaded = fileLoaded.hasPassed();
+        Duration share = reading.map(one -> one.took().multipliedBy(SHARE)).orElse(Duration.ZERO);
+        earliestReading = Deadline.after(
+                Collections.max(List.of(SHORTEST_PAUSE, share, budget.spend(TraefikProbeRateLimiter.Cost.LIGHT))));
+        names = wanted;
+        traefik = reading.isPresent() || needless ? now : null;
+        Map<ServedHostName, Fate> found = new LinkedHashMap<>();
+        reading.map(one -> new TraefikRouterMatcher(one.routers(), now, matched))
+                .ifPresent(table -> wanted.forEach(name -> found.put(name, table.fate(name))));
+        fates = found;
+        routed = found.entrySet().stream()
+                .filter(one -> one.getValue() instanceof Fate.Routed)
+                .map(one -> one.getKey().service())
+                .collect(Collectors.toUnmodifiableSet());
+        passed = reading.map(one -> PassthroughRouters.passingOn(one.tcp()))
+                .map(had -> toPass.stream().collect(Collectors.toMap(name -> name, had::contains)))
+                .orElse(Map.of());
+        judge(now, file);
+        latestReading =
+                Deadline.after(faults.isEmpty() && !passed.containsValue(false) ? LONGEST_PAUSE : BETWEEN_OLD_FAULTS);
+    }
+
+    private void judge(TraefikConfig now, Path file) {
+        Set<ServedHostName> wrong = delay.faulty(fates, fileChangedAt, monotonicTime());
+        String text = wrong.isEmpty() ? "" : HostToRegexpRewriter.withoutExceptions(text(file));
+        RoutingFaults routingFaults = new RoutingFaults(
+                file, host -> HostToRegexpRewriter.hasRuleFor(host, text), now.unreadableFiles(), budget.answersLate());
+        Map<ServedHostName, RequestPathStepFault> lasting = new LinkedHashMap<>();
+        fates.forEach((name, fate) -> {
+            if (wrong.contains(name)) {
+                routingFaults.of(name, fate).ifPresent(fault -> lasting.put(name, fault));
+            }
+        });
+        faults = lasting;
+    }
+
+    private static Instant monotonicTime() {
+        return Instant.EPOCH.plusNanos(System.nanoTime());
+    }
+
+    private static String text(Path file) {
+        try {
+            return FileContent.of(file).text();
+        } catch (IOException missing) {
+            return "";
+        }
+    }
+
+    /** Returns true if every name was routed at the last reading, and Traefik had loaded its file by then. */
+    boolean isAtRest() {
+        return delay.areAllRouted() && (readings == 0 || (readSinceFileLoaded && traefik != null));
+    }
+
+    /** Returns how often the routers were read. {@link #secureEntryPoint} changes only with this number. */
+    long readings() {
+        return readings;
+    }
+
+    /** Returns the services whose requests Traefik gave to their routers at the last reading. Any thread may call this. */
+    Set<String> routed() {
+        return routed;
+    }
+
+    /** Returns the entry point at which Traefik serves the host name over HTTPS; empty if it does not. */
+    Optional<String> secureEntryPoint(ServedHostName name) {
+        return fates.get(name) instanceof Fate.Routed routed
+                        && routed.entrance().tls()
+                ? Optional.of(routed.entrance().entryPoint())
+                : Optional.empty();
+    }
+
+    /** Returns what Traefik did with each name at the last reading. */
+    Map<ServedHostName, Fate> fates() {
+        return fates;
+    }
+
+    /** Returns whether Traefik had the router of each name that is passed on, at the last reading. */
+    Map<String, Boolean> passed() {
+        return passed;
+    }
+}

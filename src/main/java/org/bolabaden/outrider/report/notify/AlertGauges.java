@@ -1,0 +1,46 @@
+package org.bolabaden.outrider.report.notify;
+
+import io.micrometer.core.instrument.Tags;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.report.overview.LatestOverview;
+import org.bolabaden.outrider.report.overview.Overview;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.observe.AlertType;
+import org.bolabaden.outrider.support.observe.DynamicLabelMeters;
+
+/** The verdict as gauges, with the levels that messages have. Nothing has a series while all is well. */
+public final class AlertGauges {
+    private AlertGauges() {}
+
+    public static void register(LatestOverview verdict, DynamicLabelMeters meters) {
+        meters.gauges(
+                "outrider.service.down",
+                "1 while 'outrider status' reports the service as down, or the service is flapping.",
+                () -> verdict.get().map(AlertGauges::down).orElse(Map.of()));
+        meters.gauges(
+                "outrider.causes",
+                "Problems that 'outrider status' lists as faults.",
+                () -> verdict.get().map(AlertGauges::causes).orElse(Map.of()));
+    }
+
+    private static Map<Tags, Integer> down(Overview verdict) {
+        FiringAlerts alarms = new FiringAlerts(verdict, _ -> false);
+        return alarms.raised().values().stream()
+                .filter(alarm -> alarm.type() == AlertType.SITE_DOWN)
+                .collect(Collectors.toMap(alarm -> Tags.of("service", alarm.subject()), _ -> 1));
+    }
+
+    private static Map<Tags, Long> causes(Overview verdict) {
+        return verdict.causes().stream()
+                .filter(cause -> cause.condition().isBad())
+                .collect(Collectors.groupingBy(AlertGauges::labels, Collectors.counting()));
+    }
+
+    private static Tags labels(Cause cause) {
+        return Tags.of("kind", cause.kind().word())
+                .and("level", Alert.level(cause).word())
+                .and("service", cause.about().service().orElse(""))
+                .and("node", cause.about().node().orElse(""));
+    }
+}

@@ -1,0 +1,55 @@
+package org.bolabaden.outrider.report.overview;
+
+import java.util.Optional;
+import java.util.Set;
+import org.bolabaden.outrider.health.probe.FailureReason;
+import org.bolabaden.outrider.health.ratelimit.TraefikProbeRateLimiter;
+import org.bolabaden.outrider.health.ratelimit.TraefikResponsiveness;
+
+/** Recognises health checks that failed for a reason outside the checked backend. */
+public final class CheckFailureClassifier {
+
+    /** The failures of a check that got no connection. */
+    public static final Set<FailureReason.Kind> NO_CONNECTION =
+            Set.of(FailureReason.Kind.REFUSED, FailureReason.Kind.CONNECT_TIMEOUT, FailureReason.Kind.UNREACHABLE);
+
+    private CheckFailureClassifier() {}
+
+    /**
+     * Returns the fault outside the backend that explains a failed check; empty if the backend itself is to blame.
+     *
+     * @param node whether the backend's host is a node; any other host may be a container, whose name goes when it
+     *     stops
+     */
+    public static Optional<NonBackendCheckFailure> of(FailureReason why, boolean node) {
+        if (why.isOfOwnFile()) {
+            return Optional.of(NonBackendCheckFailure.UNREADABLE_FILE);
+        }
+        if (why.kind().equals(FailureReason.Kind.DNS)) {
+            return node && !why.isForbidden() ? Optional.of(NonBackendCheckFailure.UNRESOLVED_NAME) : Optional.empty();
+        }
+        return switch (why.kind().equals(FailureReason.Kind.TLS) ? why.detail() : "") {
+            case "untrusted" -> Optional.of(NonBackendCheckFailure.UNTRUSTED_CERTIFICATE);
+            case "expired", "expires_soon", "not_yet_valid" -> Optional.of(NonBackendCheckFailure.OUTDATED_CERTIFICATE);
+            case "name_mismatch" -> Optional.of(NonBackendCheckFailure.OTHER_NAME_IN_CERTIFICATE);
+            default -> Optional.empty();
+        };
+    }
+
+    /** Returns the fault of a Traefik that explains why a check through it has timed out; empty if it does not. */
+    public static Optional<NonBackendCheckFailure> ofEdge(FailureReason why, TraefikProbeRateLimiter edge) {
+        boolean inHandshake =
+                why.kind().equals(FailureReason.Kind.TLS) && why.detail().equals("timeout");
+        if (!inHandshake && !why.kind().equals(FailureReason.Kind.RESPONSE_TIMEOUT)) {
+            return Optional.empty();
+        }
+        TraefikResponsiveness speed = edge.speed();
+        if (speed != TraefikResponsiveness.STALLED && edge.answersLate()) {
+            return Optional.of(NonBackendCheckFailure.SLOW_TRAEFIK);
+        }
+        // No container takes part in a handshake.
+        return inHandshake || speed == TraefikResponsiveness.STALLED
+                ? Optional.of(NonBackendCheckFailure.STALLED_TRAEFIK)
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,73 @@
+package org.bolabaden.outrider.report.overview;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import org.bolabaden.outrider.report.overview.OverviewInput.OfBackend;
+import org.bolabaden.outrider.report.overview.OverviewInput.OfService;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.cause.Condition;
+
+/** One cause for all backends of a node that are down by the same {@link NonBackendCheckFailure}. */
+final class CheckFailureGrouper {
+
+    private record Place(String node, NonBackendCheckFailure fault) {}
+
+    private record Victims(List<OfBackend> backends, Set<String> down) {}
+
+    private CheckFailureGrouper() {}
+
+    static List<Cause> of(
+            OverviewInput facts, OverviewPhrases words, ServiceFaultDiagnoser judged, RequestPathDiagnostics names) {
+        Map<Place, Victims> found = new LinkedHashMap<>();
+        for (OfService service : facts.services()) {
+            boolean down = judged.conditions().get(service.name()) == Condition.DOWN
+                    && service.deadProxy().isEmpty();
+            for (OfBackend backend : service.backends()) {
+                if (names.leavesCheckFault(backend) && !facts.isOutOfSight(backend.node())) {
+                    Victims victims = found.computeIfAbsent(
+                            new Place(backend.node(), backend.fault().orElseThrow()),
+                            any -> new Victims(new ArrayList<>(), new LinkedHashSet<>()));
+                    victims.backends().add(backend);
+                    if (down) {
+                        victims.down().add(service.name());
+                    }
+                }
+            }
+        }
+        return found.entrySet().stream()
+                .map(one -> cause(
+                        words,
+                        one.getKey(),
+                        one.getValue().backends(),
+                        judged.withDependents(one.getValue().down())))
+                .toList();
+    }
+
+    static String subject(String node, NonBackendCheckFailure fault) {
+        return node + "/" + fault.name().toLowerCase(Locale.ROOT);
+    }
+
+    private static Cause cause(OverviewPhrases words, Place place, List<OfBackend> backends, List<String> down) {
+        return new Cause(
+                CauseKind.CHECK,
+                subject(place.node(), place.fault()),
+                down.isEmpty() ? Condition.TROUBLE : Condition.DOWN,
+                place.fault().title(words.node(place.node())),
+                words.outage(down),
+                backends.getFirst().name() + ": " + backends.getFirst().why(),
+                place.fault().next(),
+                backends.stream()
+                        .map(OfBackend::since)
+                        .min(Comparator.naturalOrder())
+                        .orElseThrow(),
+                Cause.About.ofNode(place.node()),
+                down);
+    }
+}

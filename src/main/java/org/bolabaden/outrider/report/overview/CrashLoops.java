@@ -1,0 +1,143 @@
+package org.bolabaden.outrider.report.overview;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.cause.Condition;
+import org.bolabaden.outrider.support.cause.RequestPathStepFault;
+import org.bolabaden.outrider.support.observe.NameListFormatter;
+
+/**
+ * Finds the services that go down again and again, and gives each one cause that lasts through its short recoveries. The
+ * service is then not called well between two crashes, and the loop is one incident and one message. Immutable and pure.
+ */
+public final class CrashLoops {
+
+    /** The state in which no service has been down. */
+    public static final CrashLoops NONE = new CrashLoops(Map.of());
+
+    private static final int OUTAGES_OF_A_LOOP = 3;
+    // A shorter recovery is only the moment between two causes of one outage.
+    private static final Duration SHORTEST_RECOVERY = Duration.ofMillis(500);
+    private static final Duration LONGEST_RECOVERY = Duration.ofSeconds(30);
+    // A loop is over when the service has stayed up for this much longer than it did between any two crashes.
+    private static final Duration MARGIN = Duration.ofSeconds(10);
+
+    private final Map<String, Outages> recent;
+
+    /**
+     * The outages of one service that followed each other closely.
+     *
+     * @param backSince empty while the service is down
+     * @param last the cause of the latest outage
+     */
+    private record Outages(
+            Instant began, int count, Duration longestRecovery, Optional<Instant> backSince, Cause last) {
+        Outages down(Cause cause, Instant now) {
+            Duration recovery = Duration.between(backSince.orElse(now), now);
+            return new Outages(
+                    began,
+                    recovery.compareTo(SHORTEST_RECOVERY) < 0 ? count : count + 1,
+                    Collections.max(List.of(recovery, longestRecovery)),
+                    Optional.empty(),
+                    cause);
+        }
+
+        Outages back(Instant now) {
+            return new Outages(began, count, longestRecovery, Optional.of(backSince.orElse(now)), last);
+        }
+
+        boolean isLoop() {
+            return count >= OUTAGES_OF_A_LOOP;
+        }
+
+        boolean isOver(Instant now) {
+            Duration needed = isLoop()
+                    ? Collections.min(List.of(longestRecovery.plus(MARGIN), LONGEST_RECOVERY))
+                    : LONGEST_RECOVERY;
+            return Duration.between(backSince.orElse(now), now).abs().compareTo(needed) >= 0;
+        }
+
+        Cause cause(String service) {
+            return Cause.ofService(
+                    CauseKind.CRASH_LOOP, service, service + " keeps going down", last.why(), last.next(), began);
+        }
+    }
+
+    private CrashLoops(Map<String, Outages> recent) {
+        this.recent = recent;
+    }
+
+    /** Returns the state after a verdict. Only an outage with a cause of the service's own counts, and not that of a node or proxy. */
+    public CrashLoops after(Overview verdict, Instant now) {
+        Map<String, Outages> next = new TreeMap<>();
+        recent.forEach((service, outages) -> {
+            if (!outages.isOver(now)
+                    && verdict.services().getOrDefault(service, Condition.PLANNED) != Condition.PLANNED) {
+                next.put(service, outages.back(now));
+            }
+        });
+        for (Cause cause : verdict.causes().reversed()) {
+            // The wait for a first certificate shows and hides as a new site's routers arrive.
+            if (cause.subject().startsWith(RequestPathStepFault.AWAITED)) {
+                continue;
+            }
+            cause.about()
+                    .service()
+                    .filter(cause.down()::contains)
+                    .ifPresent(service -> next.merge(
+                            service,
+                            new Outages(now, 1, Duration.ZERO, Optional.empty(), cause),
+                            (known, _) -> known.down(cause, now)));
+        }
+        return new CrashLoops(next);
+    }
+
+    /** Returns the verdict with the loops. Unless something else is down, its headline is the same during a crash and after it. */
+    public Overview addedTo(Overview verdict) {
+        List<Cause> loops = causes();
+        if (loops.isEmpty()) {
+            return verdict;
+        }
+        List<String> names = loops.stream().map(Cause::subject).toList();
+        Map<String, Condition> services = new LinkedHashMap<>(verdict.services());
+        names.forEach(name -> services.computeIfPresent(name, (_, condition) -> atBestTrouble(condition)));
+        boolean otherOutage = verdict.causes().stream()
+                .anyMatch(cause -> cause.condition() == Condition.DOWN
+                        && cause.about().service().filter(names::contains).isEmpty());
+        return new Overview(
+                atBestTrouble(verdict.condition()),
+                otherOutage
+                        ? verdict.headline()
+                        : NameListFormatter.of(names) + (names.size() == 1 ? " keeps" : " keep") + " going down",
+                Stream.concat(verdict.causes().stream(), loops.stream())
+                        .sorted(Comparator.comparing(Cause::condition))
+                        .toList(),
+                services,
+                verdict.nodes(),
+                verdict.unverified(),
+                verdict.pending(),
+                verdict.grace(),
+                verdict.servedElsewhere());
+    }
+
+    private static Condition atBestTrouble(Condition condition) {
+        return condition.isBad() ? condition : Condition.TROUBLE;
+    }
+
+    private List<Cause> causes() {
+        return recent.entrySet().stream()
+                .filter(one -> one.getValue().isLoop())
+                .map(one -> one.getValue().cause(one.getKey()))
+                .toList();
+    }
+}

@@ -1,0 +1,64 @@
+package org.bolabaden.outrider.report.overview;
+
+import java.util.List;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
+
+/** Words a dry run's verdict, in which no change of Outrider's is a fact. Incidents and alerts take their words from there. Pure. */
+public final class DryRunWording {
+    private DryRunWording() {}
+
+    /** Returns true if these causes are those of a dry run. */
+    static boolean appliesTo(List<Cause> causes) {
+        return causes.stream().anyMatch(cause -> cause.kind() == CauseKind.OBSERVING);
+    }
+
+    /** Returns the verdict with a headline that names the dry run, if there is one. */
+    public static Overview inHeadline(Overview verdict) {
+        return appliesTo(verdict.causes())
+                ? verdict.headed(verdict.headline() + " (dry run: Outrider changes nothing in HAProxy)")
+                : verdict;
+    }
+
+    /** Returns the cause without what only a change in HAProxy would bring about. */
+    static Cause of(Cause cause) {
+        return switch (cause.kind()) {
+            case OUTLIER ->
+                reworded(
+                        cause,
+                        cause.title(),
+                        "in this dry run it keeps its traffic",
+                        "Look at that backend's log, at what it depends on, and at the network to it."
+                                + " 'outrider observed' says what Outrider would have done.");
+            case DRAIN ->
+                reworded(
+                        cause,
+                        cause.title()
+                                .replace(" is drained and stopped", " is stopped and would be drained")
+                                .replace(" is drained", " would be drained"),
+                        cause.effect(),
+                        cause.next());
+            case PANIC ->
+                reworded(
+                        cause,
+                        cause.subject() + " would be in panic mode",
+                        "Outrider would take none of its backends out",
+                        cause.next());
+            default -> cause;
+        };
+    }
+
+    private static Cause reworded(Cause cause, String title, String effect, String next) {
+        return new Cause(
+                cause.kind(),
+                cause.subject(),
+                cause.condition(),
+                title,
+                effect,
+                cause.why(),
+                next,
+                cause.since(),
+                cause.about(),
+                cause.down());
+    }
+}

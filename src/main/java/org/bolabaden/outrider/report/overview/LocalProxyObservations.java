@@ -1,0 +1,30 @@
+package org.bolabaden.outrider.report.overview;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.bolabaden.outrider.fleet.discovery.hops.HopToPeerEntryPoint;
+
+/**
+ * What this node has seen of its own proxies. A service for which it has no way is not verified.
+ *
+ * @param faults what Traefik's routers, the handshakes and Docker's health checks hold against a name
+ * @param ofOwners the requests that other nodes have sent to their own containers in vain
+ * @param routed the services whose routers were read back from Traefik
+ * @param certificates describes the certificate that the proxy shows for each host
+ * @param labelled the services that come from Outrider's own labels
+ */
+public record LocalProxyObservations(
+        List<PathObservation> ways,
+        List<OverviewInput.OfName> faults,
+        List<OverviewInput.OfName> ofOwners,
+        Set<String> routed,
+        Map<String, String> certificates,
+        List<HopToPeerEntryPoint> hops,
+        Set<String> labelled) {
+
+    /** Returns the evidence of a node that has seen these ways, and nothing else. */
+    public static LocalProxyObservations of(List<PathObservation> ways) {
+        return new LocalProxyObservations(ways, List.of(), List.of(), Set.of(), Map.of(), List.of(), Set.of());
+    }
+}

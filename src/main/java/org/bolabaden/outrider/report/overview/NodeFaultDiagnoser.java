@@ -1,0 +1,351 @@
+package org.bolabaden.outrider.report.overview;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.bolabaden.outrider.health.drain.Drain;
+import org.bolabaden.outrider.health.drain.DrainTarget;
+import org.bolabaden.outrider.health.verdicts.SuspectedPartition;
+import org.bolabaden.outrider.report.overview.OverviewInput.Contact;
+import org.bolabaden.outrider.report.overview.OverviewInput.OfBackend;
+import org.bolabaden.outrider.report.overview.OverviewInput.OfNode;
+import org.bolabaden.outrider.report.overview.OverviewInput.OfService;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.cause.Condition;
+import org.bolabaden.outrider.support.observe.NameListFormatter;
+
+/** Works out the condition of each node, and the causes that concern a node as a whole. */
+final class NodeFaultDiagnoser {
+    // If up to this many containers of a node fail together, each is told with what its node has found.
+    private static final int FEW = 3;
+
+    private final OverviewInput facts;
+    private final RequestPathDiagnostics names;
+    private final OverviewPhrases words;
+    private final ServiceFaultDiagnoser judged;
+    private final Map<String, List<OfBackend>> backends = new HashMap<>();
+    /** By node, the services that are down and have a backend there. */
+    private final Map<String, Set<String>> down = new HashMap<>();
+
+    /** The nodes that have a backend of a service which is not down on several nodes at once. */
+    private final Set<String> withOwnServices = new HashSet<>();
+
+    private final List<Cause> causes = new ArrayList<>();
+    private final Set<String> failed = new HashSet<>();
+    private final Map<String, Condition> conditions = new LinkedHashMap<>();
+
+    NodeFaultDiagnoser(
+            OverviewInput facts, OverviewPhrases words, ServiceFaultDiagnoser judged, RequestPathDiagnostics names) {
+        this.names = names;
+        this.judged = judged;
+        this.facts = facts;
+        this.words = words;
+        for (OfService service : facts.services()) {
+            boolean isDown = judged.conditions().get(service.name()) == Condition.DOWN
+                    && service.deadProxy().isEmpty();
+            boolean everywhere = service.backends().stream().allMatch(OfBackend::isDown)
+                    && service.backends().stream()
+                                    .map(OfBackend::node)
+                                    .distinct()
+                                    .count()
+                            > 1;
+            for (OfBackend backend : service.backends()) {
+                if (!everywhere) {
+                    withOwnServices.add(backend.node());
+                }
+                backends.computeIfAbsent(backend.node(), any -> new ArrayList<>())
+                        .add(backend);
+                if (isDown) {
+                    down.computeIfAbsent(backend.node(), any -> new LinkedHashSet<>())
+                            .add(service.name());
+                }
+            }
+        }
+        Optional<Cause> lost = OverviewInput.lostAddress(facts.noted()).map(this::withoutAddress);
+        lost.ifPresent(_ -> failed.add(facts.self().name()));
+        lost.or(() -> facts.isolation().map(this::cutOff)).ifPresent(causes::add);
+        facts.nodes().forEach(node -> conditions.put(node.name(), judge(node)));
+        facts.drains().forEach(drain -> causes.add(drained(drain)));
+    }
+
+    List<Cause> causes() {
+        return causes;
+    }
+
+    /** Returns the nodes whose backends are all down for one reason, which a cause of the node explains. */
+    Set<String> failed() {
+        return failed;
+    }
+
+    Map<String, Condition> conditions() {
+        return conditions;
+    }
+
+    private Condition judge(OfNode node) {
+        if (facts.isOutOfSight(node.name())) {
+            return Condition.UNKNOWN;
+        }
+        if (node.planned()) {
+            return Condition.PLANNED;
+        }
+        List<OfBackend> own = backends.getOrDefault(node.name(), List.of());
+        new TreeMap<>(node.deadProxies()).forEach((proxy, why) -> causes.add(deadProxy(node, proxy, why)));
+        if (failed.contains(node.name())) {
+            return Condition.DOWN;
+        }
+        if (node.slow() && own.stream().noneMatch(NodeFaultDiagnoser::isDownBySlowness)) {
+            causes.add(slow(node));
+        }
+        if (node.link().isPresent()) {
+            return judgeWithoutLink(node, node.link().get(), own);
+        }
+        boolean allDown =
+                own.stream().allMatch(OfBackend::isDown) && own.stream().anyMatch(OfBackend::isTrouble);
+        // A single failed backend does not show that its host has failed.
+        boolean hostFailed = allDown
+                && !areApplicationsToBlame(node, own)
+                && own.stream().noneMatch(backend -> backend.hasCheckFault() || names.replaces(backend))
+                && (own.size() > FEW
+                        || own.stream()
+                                .allMatch(backend -> names.ofContainer(backend).isEmpty()))
+                && (own.size() > 1 || node.contact() == Contact.SILENT);
+        if (hostFailed) {
+            failed.add(node.name());
+            causes.add(failure(node, own));
+            return isGone(node, own) || !node.deadProxies().isEmpty() ? Condition.DOWN : Condition.TROUBLE;
+        }
+        if (node.contact() == Contact.SILENT) {
+            causes.add(silent(node));
+        }
+        if ((allDown && isGone(node, own))
+                || !node.deadProxies().isEmpty()
+                || facts.isolation().isPresent()) {
+            return Condition.DOWN;
+        }
+        return node.contact() == Contact.SILENT || node.slow() || own.stream().anyMatch(OfBackend::isTrouble)
+                ? Condition.TROUBLE
+                : Condition.WELL;
+    }
+
+    /** An application that answers has a host and a container, and one that fails on all its nodes says nothing of any. */
+    private boolean areApplicationsToBlame(OfNode node, List<OfBackend> own) {
+        return own.stream().anyMatch(backend -> backend.answer().isPresent())
+                || (!isGone(node, own) && !withOwnServices.contains(node.name()));
+    }
+
+    /** Returns true if nothing on a host whose backends are down shows that it runs. */
+    private static boolean isGone(OfNode node, List<OfBackend> own) {
+        return switch (node.contact()) {
+            case ANSWERS -> false;
+            case NONE -> own.stream().allMatch(OfBackend::silent);
+            case SILENT, DOUBTFUL ->
+                own.stream().allMatch(backend -> backend.answer().isEmpty());
+        };
+    }
+
+    /**
+     * Returns the condition of a node that other nodes reach but this one does not. Its backends that give no answer at
+     * all are blamed on that broken link; its other failed backends are reported separately.
+     */
+    private Condition judgeWithoutLink(OfNode node, OverviewInput.MissingLink link, List<OfBackend> own) {
+        boolean cut = own.stream().anyMatch(backend -> backend.isDown() && backend.silent());
+        if (cut) {
+            failed.add(node.name());
+        }
+        List<String> services = cut ? judged.withDependents(down.getOrDefault(node.name(), Set.of())) : List.of();
+        causes.add(PeerLinkDiagnostics.of(words, node, link, services));
+        if (node.contact() == Contact.SILENT) {
+            causes.add(silent(node));
+        }
+        return node.deadProxies().isEmpty() ? Condition.TROUBLE : Condition.DOWN;
+    }
+
+    private Cause failure(OfNode node, List<OfBackend> own) {
+        String name = words.node(node.name());
+        boolean silent = node.contact() != Contact.ANSWERS && own.stream().allMatch(OfBackend::silent);
+        boolean host = isGone(node, own);
+        List<String> services = judged.withDependents(down.getOrDefault(node.name(), Set.of()));
+        return new Cause(
+                CauseKind.NODE,
+                node.name(),
+                services.isEmpty() ? Condition.TROUBLE : Condition.DOWN,
+                host ? name + " does not answer" : "all backends on " + name + " are down",
+                words.outage(services),
+                silent
+                        ? "connections to it time out or find no route"
+                        : own.getFirst().name() + ": " + own.getFirst().why(),
+                withDns(
+                        node,
+                        silent
+                                ? "Look at that host's power and network. If the downtime is planned: 'outrider drain "
+                                        + name
+                                        + "'."
+                                        + (services.isEmpty()
+                                                ? ""
+                                                : " If a site defined by labels is gone for good: 'outrider"
+                                                        + " forget NAME'.")
+                                : "Look at Docker on " + name + ": 'docker ps -a'."),
+                own.stream()
+                        .map(OfBackend::since)
+                        .max(Comparator.naturalOrder())
+                        .orElseThrow(),
+                Cause.About.ofNode(node.name()),
+                services);
+    }
+
+    private static String withDns(OfNode node, String next) {
+        return node.dns().isEmpty() ? next : next + " " + node.dns();
+    }
+
+    private Cause deadProxy(OfNode node, String proxy, String why) {
+        String name = words.node(node.name());
+        List<String> services = facts.services().stream()
+                .filter(service ->
+                        node.equals(facts.self()) && service.deadProxy().equals(Optional.of(proxy)))
+                .map(OfService::name)
+                .toList();
+        return new Cause(
+                CauseKind.PROXY,
+                node.name() + "/" + proxy,
+                Condition.DOWN,
+                proxy + " on " + name + " is down",
+                "its clients get nothing",
+                why,
+                withDns(
+                        node,
+                        "Start " + proxy + " on " + name + ". If it is already running, correct "
+                                + (proxy.equals(OverviewInput.HAPROXY)
+                                        ? "haproxy.socket in watcher.yaml there. HAProxy needs 'stats socket ADDRESS mode 660 level admin' for that address."
+                                        : "traefik.api in watcher.yaml there.")),
+                facts.now(),
+                Cause.About.ofNode(node.name()),
+                services);
+    }
+
+    private static boolean isDownBySlowness(OfBackend backend) {
+        return backend.hasCheckFault() && backend.fault().equals(Optional.of(NonBackendCheckFailure.SLOW_TRAEFIK));
+    }
+
+    /** Returns the cause for a slow Traefik that has taken no backend out. It has the key of the one that has. */
+    private Cause slow(OfNode node) {
+        return new Cause(
+                CauseKind.CHECK,
+                CheckFailureGrouper.subject(node.name(), NonBackendCheckFailure.SLOW_TRAEFIK),
+                Condition.TROUBLE,
+                NonBackendCheckFailure.SLOW_TRAEFIK.title(words.node(node.name())),
+                "its clients wait",
+                "it is repeatedly slow to answer new connections, so Outrider probes it less often",
+                NonBackendCheckFailure.SLOW_TRAEFIK.next(),
+                facts.now(),
+                Cause.About.ofNode(node.name()),
+                List.of());
+    }
+
+    private Cause silent(OfNode node) {
+        String name = words.node(node.name());
+        if (node.why().contains(OverviewInput.OTHER_NAME)) {
+            return new Cause(
+                    CauseKind.SIDECAR,
+                    node.name(),
+                    Condition.TROUBLE,
+                    "the machine at " + name + "'s address has another node's name",
+                    "two machines may have the same name",
+                    node.why(),
+                    "Correct 'node:' in watcher.yaml there, or the address that this node has for " + name + ".",
+                    node.since(),
+                    Cause.About.ofNode(node.name()),
+                    List.of());
+        }
+        return new Cause(
+                CauseKind.SIDECAR,
+                node.name(),
+                Condition.TROUBLE,
+                "Outrider on " + name + " does not answer",
+                "its proxies may get no updates",
+                node.why(),
+                withDns(
+                        node,
+                        "If that host is up and reachable, start Outrider there, or allow this node to connect to"
+                                + " its api.listen address."),
+                node.since(),
+                Cause.About.ofNode(node.name()),
+                List.of());
+    }
+
+    /** The node's own containers are reached at that address too, so its loss explains their failures. */
+    private Cause withoutAddress(Cause lost) {
+        String self = facts.self().name();
+        List<String> unreached = facts.nodes().stream()
+                .filter(node -> node.contact() == Contact.SILENT || node.contact() == Contact.DOUBTFUL)
+                .map(node -> words.node(node.name()))
+                .toList();
+        List<String> services = judged.withDependents(down.getOrDefault(self, Set.of()));
+        return new Cause(
+                lost.kind(),
+                lost.subject(),
+                lost.condition(),
+                words.node(self)
+                        + lost.title().substring(lost.subject().length())
+                        + (unreached.isEmpty() ? "" : ", and cannot reach " + NameListFormatter.of(unreached)),
+                services.isEmpty() ? "" : "other nodes cannot serve " + NameListFormatter.of(services),
+                lost.why(),
+                lost.next(),
+                lost.since(),
+                lost.about(),
+                services);
+    }
+
+    private Cause cutOff(SuspectedPartition cut) {
+        String self = facts.self().name();
+        return new Cause(
+                CauseKind.ISOLATION,
+                self,
+                Condition.DOWN,
+                "this node seems isolated by a network partition",
+                "the other nodes' state is unknown",
+                cut.reason(),
+                "Check this node's network, and run 'outrider status' on another node.",
+                cut.since(),
+                Cause.About.ofNode(self),
+                List.of());
+    }
+
+    private Cause drained(Drain drain) {
+        String target = drain.target().toString();
+        Cause.About about =
+                switch (drain.target()) {
+                    case DrainTarget.OfNode _ -> Cause.About.ofNode(target);
+                    case DrainTarget.OfService _ -> Cause.About.ofService(target);
+                    case DrainTarget.OfBackend of ->
+                        Cause.About.ofService(of.backend().service().value());
+                };
+        String name = about.node().map(words::node).orElse(target);
+        List<OfBackend> there = about.node().map(backends::get).orElse(List.of());
+        boolean stopped = !there.isEmpty() && there.stream().allMatch(OfBackend::isDown);
+        boolean broken = drain.reason().orElse("").startsWith(RedeployAlertSuppression.BROKEN_RELEASE);
+        return new Cause(
+                CauseKind.DRAIN,
+                target + " by " + drain.by(),
+                broken ? Condition.TROUBLE : Condition.PLANNED,
+                name + " is drained" + (stopped ? " and stopped" : ""),
+                drain.reason().orElse(""),
+                "",
+                broken
+                        ? "On " + drain.by()
+                                + ", undo your change and repeat the redeploy. If you have fixed it another way, type 'outrider undrain "
+                                + name + "'."
+                        : "'outrider undrain " + name + "' ends the drain.",
+                drain.since(),
+                about,
+                List.of());
+    }
+}

@@ -1,0 +1,69 @@
+package org.bolabaden.outrider.report.overview;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.health.verdicts.BackendHealth;
+import org.bolabaden.outrider.health.verdicts.SuspectedPartition;
+import org.bolabaden.outrider.plan.BackendsReceivingTraffic;
+import org.bolabaden.outrider.plan.EventMutingRules;
+import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.RequestPathStep;
+
+/**
+ * All that one node knows at one moment, and all that its verdict may read. Immutable.
+ *
+ * @param plan the wanted services, with the table of all wanted names
+ * @param proxies the servers as they were read back from HAProxy
+ * @param planned the registry, with its drains and maintenance windows
+ * @param nodes all nodes, this one first
+ * @param downSince since when backends are down, where an earlier process saw that first
+ * @param failures the sources and appliers that keep failing, and what visitors' results and checks hold against a service
+ * @param findings the explanations, without which the same names are not well
+ */
+public record NodeState(
+        Instant now,
+        Plan plan,
+        Map<BackendId, BackendHealth> health,
+        BackendsReceivingTraffic proxies,
+        EventMutingRules planned,
+        List<OverviewInput.OfNode> nodes,
+        Optional<SuspectedPartition> isolation,
+        Map<BackendId, Instant> downSince,
+        List<Cause> failures,
+        LocalProxyObservations edge,
+        DiagnosedCauses findings) {
+
+    /** Returns this state with other findings, such as {@link DiagnosedCauses#NONE}. */
+    public NodeState with(DiagnosedCauses others) {
+        return new NodeState(now, plan, health, proxies, planned, nodes, isolation, downSince, failures, edge, others);
+    }
+
+    OverviewInput.OfNode self() {
+        return nodes.getFirst();
+    }
+
+    /** Returns the steps that fail. An order says why a certificate is bad, so its words take the place of the handshake's. */
+    List<OverviewInput.OfName> faults() {
+        Set<String> ordered = findings.names().stream()
+                .filter(NodeState::isOfCertificate)
+                .map(name -> name.name().host())
+                .collect(Collectors.toSet());
+        return Stream.concat(
+                        edge.faults().stream()
+                                .filter(name -> !isOfCertificate(name)
+                                        || !ordered.contains(name.name().host())),
+                        findings.names().stream())
+                .toList();
+    }
+
+    private static boolean isOfCertificate(OverviewInput.OfName name) {
+        return name.fault().step() == RequestPathStep.CERTIFICATE;
+    }
+}

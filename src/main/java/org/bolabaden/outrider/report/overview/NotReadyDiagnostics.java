@@ -1,0 +1,107 @@
+package org.bolabaden.outrider.report.overview;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.cause.Condition;
+
+/**
+ * Makes the causes for services, proxies and files that are not ready although nothing has failed: they are out as
+ * planned, or their first check has not ended. Such a cause makes the status {@code degraded}, and is no incident.
+ */
+public final class NotReadyDiagnostics {
+    private static final int MAX_NAMED = 3;
+
+    private NotReadyDiagnostics() {}
+
+    /** Returns true if the cause is one of those that this class makes. */
+    public static boolean includes(Cause cause) {
+        return cause.kind() == CauseKind.NOT_READY;
+    }
+
+    /** Returns the cause for a part of this node whose check has not ended yet. */
+    public static Cause waiting(String subject, String title, String why, Instant since) {
+        return new Cause(
+                CauseKind.NOT_READY,
+                subject,
+                Condition.UNKNOWN,
+                title,
+                "",
+                why,
+                "Wait for the check to finish.",
+                since,
+                Cause.About.CONFIGURATION,
+                List.of());
+    }
+
+    /** Returns a cause for each dead proxy of this node while the node is drained or in a maintenance window. */
+    static List<Cause> ofProxies(OverviewInput facts, OverviewPhrases words) {
+        OverviewInput.OfNode self = facts.self();
+        if (!self.planned()) {
+            return List.of();
+        }
+        return new TreeMap<>(self.deadProxies())
+                .entrySet().stream()
+                        .map(dead -> new Cause(
+                                CauseKind.NOT_READY,
+                                self.name() + "/" + dead.getKey(),
+                                Condition.PLANNED,
+                                dead.getKey() + " on " + words.node(self.name()) + " is stopped",
+                                "",
+                                dead.getValue(),
+                                "Start " + dead.getKey() + " before the drain or the maintenance window ends.",
+                                facts.now(),
+                                Cause.About.ofNode(self.name()),
+                                List.of()))
+                        .toList();
+    }
+
+    /**
+     * Returns the causes for the services that have no serving backend and do not count as down: one for those that
+     * are being checked, and one for those that are out as planned.
+     */
+    static List<Cause> ofServices(
+            OverviewInput facts, OverviewPhrases words, Map<String, Condition> conditions, List<Cause> causes) {
+        List<String> updating = RedeployAlertSuppression.updating(causes);
+        Map<Condition, List<String>> unserved = new EnumMap<>(Condition.class);
+        for (OverviewInput.OfService service : facts.services()) {
+            Condition condition = conditions.getOrDefault(service.name(), Condition.UNKNOWN);
+            if (condition != Condition.DOWN
+                    && !updating.contains(service.name())
+                    && service.backends().stream().noneMatch(OverviewInput.OfBackend::serving)) {
+                unserved.computeIfAbsent(condition, _ -> new ArrayList<>()).add(service.name());
+            }
+        }
+        return unserved.entrySet().stream()
+                .map(group -> unserved(facts, words, group.getKey(), group.getValue()))
+                .toList();
+    }
+
+    private static Cause unserved(
+            OverviewInput facts, OverviewPhrases words, Condition condition, List<String> services) {
+        String named = services.stream().limit(MAX_NAMED).collect(Collectors.joining(", "))
+                + (services.size() > MAX_NAMED ? " and " + (services.size() - MAX_NAMED) + " more" : "");
+        String why = condition == Condition.PLANNED
+                ? "the backends are drained or in a maintenance window"
+                : "this node does not know yet whether the backends are healthy";
+        return new Cause(
+                CauseKind.NOT_READY,
+                "services " + condition.word(),
+                condition,
+                "no backend takes new sessions for " + words.services(services),
+                "",
+                named + ": " + why,
+                "'outrider explain " + services.getFirst() + "' says more.",
+                facts.now(),
+                services.size() == 1
+                        ? Cause.About.ofService(services.getFirst())
+                        : Cause.About.ofNode(facts.self().name()),
+                List.of());
+    }
+}

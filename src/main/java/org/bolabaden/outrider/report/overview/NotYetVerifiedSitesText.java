@@ -1,0 +1,68 @@
+package org.bolabaden.outrider.report.overview;
+
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.report.overview.PathObservation.Result;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.cause.Condition;
+
+/** Words the names that lack the evidence to be called well. That is no alarm. Pure. */
+record NotYetVerifiedSitesText(List<PathObservation> lacking, OverviewPhrases words) {
+    private static final int MAX_NAMED = 3;
+    private static final int MAX_NOTES = 5;
+
+    List<String> names() {
+        return lacking.stream().map(PathObservation::name).toList();
+    }
+
+    /** Returns the names whose answer is awaited. */
+    Set<String> pending() {
+        return lacking.stream()
+                .filter(way -> way.result() == Result.PENDING)
+                .map(PathObservation::name)
+                .collect(Collectors.toSet());
+    }
+
+    String sentence() {
+        return notVerified(names()) + (pending().size() == lacking.size() ? " yet" : "");
+    }
+
+    private String notVerified(List<String> names) {
+        return (names.size() == 1 ? names.getFirst() + " is" : words.services(names) + " are") + " not verified";
+    }
+
+    /** Returns one note for all names that the same line would verify. */
+    List<Cause> notes(Predicate<String> withoutFault, Instant now) {
+        return lacking.stream()
+                .filter(way -> way.result() == Result.UNVERIFIED && withoutFault.test(way.name()))
+                .collect(
+                        Collectors.groupingBy(PathObservation::account, LinkedHashMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .limit(MAX_NOTES)
+                .map(alike -> note(alike, now))
+                .toList();
+    }
+
+    private Cause note(List<PathObservation> alike, Instant now) {
+        PathObservation first = alike.getFirst();
+        List<String> names = alike.stream().map(PathObservation::name).toList();
+        String named = names.size() == 1 || names.size() > MAX_NAMED ? "" : String.join(", ", names);
+        return new Cause(
+                CauseKind.UNVERIFIED,
+                first.name(),
+                Condition.WELL,
+                notVerified(names),
+                named,
+                first.account(),
+                first.next(),
+                now,
+                Cause.About.CONFIGURATION,
+                List.of());
+    }
+}

@@ -1,0 +1,197 @@
+package org.bolabaden.outrider.report.overview;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.cause.Condition;
+
+/**
+ * Makes a node's verdict in three steps. The checks and the findings give the causes. Then each name is {@linkplain SiteHealthVerdict judged} once,
+ * from its causes and its evidence. The headline is worded last. Pure.
+ */
+final class OverviewEvaluator {
+    private static final Comparator<Cause> WORST_FIRST = Comparator.comparing(Cause::condition)
+            .thenComparing(cause -> -cause.down().size())
+            .thenComparing(cause -> cause.about().service().isPresent());
+    // What a node finds while its programs stop and start for a reboot.
+    private static final Set<CauseKind> OF_A_REBOOT =
+            Set.of(CauseKind.ISOLATION, CauseKind.SOCKET, CauseKind.DISCOVERY, CauseKind.HOP, CauseKind.PART);
+
+    private final OverviewInput facts;
+    private final SiteHealthEvidence names;
+    private final OverviewPhrases words;
+    private final Map<String, Condition> checked;
+    private final Map<String, Condition> nodes;
+    private final List<Cause> found;
+    private final Map<String, SiteHealthVerdict> judged = new LinkedHashMap<>();
+
+    OverviewEvaluator(OverviewInput facts, SiteHealthEvidence names) {
+        this.facts = facts;
+        this.names = names;
+        this.words = new OverviewPhrases(facts);
+        RequestPathDiagnostics steps = new RequestPathDiagnostics(facts);
+        ServiceFaultDiagnoser services = new ServiceFaultDiagnoser(facts, words, steps);
+        NodeFaultDiagnoser ofNodes = new NodeFaultDiagnoser(facts, words, services, steps);
+        List<Cause> ofSteps = steps.causes(services);
+        this.nodes = ofNodes.conditions();
+        this.checked = new LinkedHashMap<>(services.conditions());
+        // A name that is wanted and has not even become a service is down too.
+        Stream.concat(
+                        ofSteps.stream(),
+                        facts.noted().stream()
+                                .filter(cause -> cause.kind() == CauseKind.SECOND_COPY
+                                        || (cause.kind() == CauseKind.GONE && !steps.replaces(cause))))
+                .forEach(cause -> cause.down().forEach(name -> checked.putIfAbsent(name, Condition.DOWN)));
+        this.found = Stream.of(
+                        ofNodes.causes(),
+                        NotReadyDiagnostics.ofProxies(facts, words),
+                        ofSteps,
+                        CheckFailureGrouper.of(facts, words, services, steps),
+                        facts.noted().stream()
+                                .filter(cause -> !steps.replaces(cause) && cause.kind() != CauseKind.ISOLATION)
+                                .toList(),
+                        services.causes(ofNodes.failed()))
+                .flatMap(List::stream)
+                .map(DryRunWording.appliesTo(facts.noted()) ? DryRunWording::of : UnaryOperator.<Cause>identity())
+                .sorted(WORST_FIRST)
+                .toList();
+    }
+
+    Overview verdict() {
+        judgeNames();
+        Map<String, Condition> conditions = conditions();
+        List<Cause> causes = Stream.concat(
+                        StartingContainerDiagnostics.named(found).stream()
+                                .flatMap(cause -> unlessExcused(cause).stream())
+                                .map(this::withItsWay),
+                        judged.values().stream().flatMap(name -> name.cause().stream()))
+                .sorted(WORST_FIRST)
+                .toList();
+        NotYetVerifiedSitesText unverified = new NotYetVerifiedSitesText(
+                judged.values().stream()
+                        .flatMap(name -> name.lacking().stream())
+                        .toList(),
+                words);
+        StatusHeadline top = StatusHeadline.of(facts, words, causes, conditions, unverified);
+        // The headline counts the names that are not ready or not verified by itself, so their causes come after it.
+        List<Cause> all = Stream.concat(
+                        Stream.concat(
+                                        causes.stream(),
+                                        NotReadyDiagnostics.ofServices(facts, words, conditions, causes)
+                                                .stream())
+                                .sorted(WORST_FIRST),
+                        unverified.notes(name -> conditions.get(name) != Condition.TROUBLE, facts.now()).stream())
+                .toList();
+        Overview verdict = new Overview(
+                top.condition(),
+                top.text(),
+                all,
+                conditions,
+                nodes,
+                unverified.names(),
+                unverified.pending(),
+                RedeployAlertSuppression.NONE,
+                servedElsewhere());
+        return verdict.allowing(RedeployAlertSuppression.of(facts, verdict, names.containers(), names.updating()));
+    }
+
+    /** A container with Traefik's labels is reached only through its own node's Traefik. */
+    private Set<String> servedElsewhere() {
+        String self = facts.self().name();
+        if (facts.self().deadProxies().isEmpty()
+                || facts.nodes().stream()
+                        .noneMatch(node -> node.contact() == OverviewInput.Contact.ANSWERS
+                                && node.deadProxies().isEmpty())) {
+            return Set.of();
+        }
+        boolean traefikRuns = !facts.self().deadProxies().containsKey(OverviewInput.TRAEFIK);
+        return facts.services().stream()
+                .filter(service -> service.deadProxy().isPresent())
+                .filter(service -> service.backends().stream()
+                        .filter(backend -> backend.status() == BackendVerdict.Status.UP && !backend.planned())
+                        .anyMatch(backend -> traefikRuns
+                                || !backend.node().equals(self)
+                                || !names.containers().contains(service.name())))
+                .map(OverviewInput.OfService::name)
+                .collect(Collectors.toSet());
+    }
+
+    private void judgeNames() {
+        Map<String, List<Cause>> byName = new HashMap<>();
+        found.stream()
+                .filter(cause -> cause.condition().isBad())
+                .forEach(cause -> Stream.concat(cause.about().service().stream(), cause.down().stream())
+                        .distinct()
+                        .forEach(name -> byName.computeIfAbsent(name, _ -> new ArrayList<>())
+                                .add(cause)));
+        // A host that stays on its node has no checks. A dead proxy explains its failure.
+        Condition unchecked = facts.self().deadProxies().isEmpty() ? Condition.WELL : Condition.UNKNOWN;
+        Stream.of(checked.keySet(), names.evidence().keySet(), names.drained())
+                .flatMap(Set::stream)
+                .distinct()
+                .forEach(name -> judged.put(
+                        name,
+                        SiteHealthVerdict.of(
+                                name,
+                                checked.getOrDefault(name, unchecked),
+                                byName.getOrDefault(name, List.of()),
+                                names,
+                                facts.now())));
+    }
+
+    /** A host without a service is listed only while it is out. */
+    private Map<String, Condition> conditions() {
+        Map<String, Condition> conditions = new LinkedHashMap<>();
+        judged.forEach((name, one) -> {
+            if (checked.containsKey(name) || one.condition() == Condition.DOWN || one.excused()) {
+                conditions.put(name, one.condition());
+            }
+        });
+        return conditions;
+    }
+
+    /** Returns the cause without what the owner has done himself; empty if nothing else is left of it. */
+    private Optional<Cause> unlessExcused(Cause cause) {
+        List<String> down =
+                cause.down().stream().filter(name -> !isExcused(name)).toList();
+        if (!down.isEmpty()) {
+            return Optional.of(cause.as(cause.condition(), down));
+        }
+        if (facts.self().planned() && cause.condition().isBad() && OF_A_REBOOT.contains(cause.kind())) {
+            return Optional.of(cause.as(Condition.PLANNED, down));
+        }
+        boolean excused = cause.down().isEmpty()
+                ? cause.kind() != CauseKind.DRAIN
+                        && cause.about().service().filter(this::isExcused).isPresent()
+                : cause.kind() != CauseKind.PROXY;
+        return excused ? Optional.empty() : Optional.of(cause.as(cause.condition(), down));
+    }
+
+    private boolean isExcused(String name) {
+        SiteHealthVerdict one = judged.get(name);
+        return one != null && one.excused();
+    }
+
+    /** Adds what lies on the way to an outage that no finder explains. */
+    private Cause withItsWay(Cause cause) {
+        PathObservation way =
+                cause.kind() == CauseKind.SERVICE ? names.evidence().get(cause.subject()) : null;
+        if (way == null
+                || way.passes().isEmpty()
+                || facts.names().stream().anyMatch(fault -> fault.services().contains(cause.subject()))) {
+            return cause;
+        }
+        return cause.worded(cause.effect(), cause.why() + ". " + (way.result().fails() ? way.account() : way.passes()));
+    }
+}

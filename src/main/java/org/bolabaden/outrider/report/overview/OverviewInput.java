@@ -1,0 +1,220 @@
+package org.bolabaden.outrider.report.overview;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import org.bolabaden.outrider.health.drain.Drain;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
+import org.bolabaden.outrider.health.verdicts.SuspectedPartition;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.cause.RequestPathStepFault;
+import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
+
+/**
+ * The inputs from which an overview is made.
+ *
+ * @param nodes all nodes, this one first
+ * @param noted causes that need no reasoning, such as a refused file
+ * @param names the steps that fail on the way to the names that anything asks for
+ */
+public record OverviewInput(
+        Instant now,
+        List<OfNode> nodes,
+        List<OfService> services,
+        List<Drain> drains,
+        Optional<SuspectedPartition> isolation,
+        List<Cause> noted,
+        List<OfName> names) {
+
+    /** Creates facts in which no step to a name is known to fail. */
+    public OverviewInput(
+            Instant now,
+            List<OfNode> nodes,
+            List<OfService> services,
+            List<Drain> drains,
+            Optional<SuspectedPartition> isolation,
+            List<Cause> noted) {
+        this(now, nodes, services, drains, isolation, noted, List.of());
+    }
+    /** The proxies' names, as causes and the nodes' reports spell them. */
+    public static final String HAPROXY = "HAProxy";
+
+    public static final String TRAEFIK = "Traefik";
+
+    /** The words that a peer's fault message contains if an Outrider with another name answers at its address. */
+    public static final String OTHER_NAME = "it is the sidecar of ";
+
+    /** Whether a node's Outrider answers. */
+    public enum Contact {
+        ANSWERS,
+        /** The last request to the node failed, or none was sent yet. */
+        DOUBTFUL,
+        SILENT,
+        /** The node is only a host with backends, and no peer. */
+        NONE
+    }
+
+    /**
+     * The facts about one node.
+     *
+     * @param since when its contact last changed
+     * @param why why it does not answer
+     * @param deadProxies why each of its dead proxies counts as dead, by the proxy's name
+     * @param planned whether it is drained or in a maintenance window
+     * @param link this node's detour around a missing link to it; empty if the link works, or no other node reaches it
+     *     either
+     * @param slow whether its Traefik keeps answering this node late
+     * @param dns what the user has to do in DNS because the node serves no visitors; empty if nothing
+     */
+    public record OfNode(
+            String name,
+            Contact contact,
+            Instant since,
+            String why,
+            Map<String, String> deadProxies,
+            boolean planned,
+            Optional<MissingLink> link,
+            boolean slow,
+            String dns) {
+
+        /** Creates the overview's facts about a node, with no known break in the network path to it. */
+        public OfNode(
+                String name,
+                Contact contact,
+                Instant since,
+                String why,
+                Map<String, String> deadProxies,
+                boolean planned) {
+            this(name, contact, since, why, deadProxies, planned, Optional.empty(), false, "");
+        }
+    }
+
+    /**
+     * A missing link to a node that a third node still reaches.
+     *
+     * @param via the third node
+     * @param requests true if visitors' requests take that detour; otherwise only the reports of the node's Outrider do
+     */
+    public record MissingLink(String via, boolean requests) {}
+
+    /**
+     * The facts about one service.
+     *
+     * @param site whether it speaks HTTP
+     * @param backends without those that are absent
+     * @param deadProxy this node's proxy that its visitors need, if that is dead
+     */
+    public record OfService(
+            String name,
+            boolean site,
+            List<OfBackend> backends,
+            List<String> dependsOn,
+            Optional<String> panic,
+            Optional<String> deadProxy) {}
+
+    /**
+     * The facts about one backend.
+     *
+     * @param status its status by Outrider's checks; also down if the proxy has taken it out
+     * @param serving whether it gets new sessions
+     * @param silent true if not even its host answers
+     * @param planned whether it is drained or in a maintenance window
+     * @param fault why its checks fail, if that is no fault of the backend
+     * @param server its name in a followed HAProxy, as {@code backend/server}
+     * @param answer the status with which the application itself has failed its last check
+     */
+    public record OfBackend(
+            String name,
+            String node,
+            BackendVerdict.Status status,
+            boolean serving,
+            boolean silent,
+            boolean planned,
+            Instant since,
+            String why,
+            Optional<NonBackendCheckFailure> fault,
+            Optional<String> server,
+            OptionalInt answer) {
+        /** Creates the facts of a backend that is no server of a followed HAProxy. */
+        public OfBackend(
+                String name,
+                String node,
+                BackendVerdict.Status status,
+                boolean serving,
+                boolean silent,
+                boolean planned,
+                Instant since,
+                String why,
+                Optional<NonBackendCheckFailure> fault) {
+            this(
+                    name,
+                    node,
+                    status,
+                    serving,
+                    silent,
+                    planned,
+                    since,
+                    why,
+                    fault,
+                    Optional.empty(),
+                    OptionalInt.empty());
+        }
+
+        /** Creates the facts of a backend whose checks have no {@link NonBackendCheckFailure}. */
+        public OfBackend(
+                String name,
+                String node,
+                BackendVerdict.Status status,
+                boolean serving,
+                boolean silent,
+                boolean planned,
+                Instant since,
+                String why) {
+            this(name, node, status, serving, silent, planned, since, why, Optional.empty());
+        }
+
+        boolean hasCheckFault() {
+            return fault.isPresent() && isDown() && !planned;
+        }
+
+        boolean isDown() {
+            return status == BackendVerdict.Status.DOWN;
+        }
+
+        boolean isTrouble() {
+            return !planned && (isDown() || status == BackendVerdict.Status.HELD);
+        }
+    }
+
+    /**
+     * A step that fails for one name.
+     *
+     * @param node the node at which it fails
+     * @param services the services that it concerns; none if the name has become no service
+     */
+    public record OfName(SiteRequestPathFault name, String node, List<String> services) {
+
+        public RequestPathStepFault fault() {
+            return name.fault();
+        }
+    }
+
+    OfNode self() {
+        return nodes.getFirst();
+    }
+
+    /** Returns true if this node is isolated, so that its knowledge of that other node is out of date. */
+    boolean isOutOfSight(String node) {
+        return isolation.isPresent() && !node.equals(self().name());
+    }
+
+    /** Returns the noted cause that this node has lost its own address. */
+    static Optional<Cause> lostAddress(List<Cause> noted) {
+        return noted.stream()
+                .filter(cause -> cause.kind() == CauseKind.ISOLATION)
+                .findFirst();
+    }
+}

@@ -1,0 +1,114 @@
+package org.bolabaden.outrider.report.overview;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.support.cause.RequestPathStep;
+
+/**
+ * What was seen of the route to one host or port through one of this node's proxies.
+ *
+ * @param name the service, or the host if it has become none
+ * @param host empty for a port
+ * @param step the step to which the result belongs
+ * @param seen the request and its answer, or why there is none
+ * @param next what to do; empty if nothing
+ * @param passes the middlewares and addresses on the route, as a sentence; empty if they are not known
+ * @param curl the command that shows the text of a bad answer; empty without such an answer
+ * @param metByVisitors whether visitors have failed too
+ */
+public record PathObservation(
+        String name,
+        String host,
+        Result result,
+        RequestPathStep step,
+        String seen,
+        String next,
+        String passes,
+        String curl,
+        boolean metByVisitors) {
+
+    /** The kind of the faults that a failed request makes. */
+    public static final String KIND = "visit";
+
+    /** How long probes must fail before that counts. Meanwhile the health checks and the finders can give the better cause. */
+    public static final Duration CONFIRMATION = Duration.ofSeconds(5);
+
+    private static final String MIDDLEWARE = "its middleware ";
+
+    /** What the evidence shows, from the worst to the best. */
+    public enum Result {
+        /** Nothing is served. */
+        FAILED,
+        /** Nothing is served at one of the name's hosts, paths or proxies, or to the new clients of a port. */
+        PARTLY_FAILED,
+        /** Some requests fail while the site answers. */
+        ERRORS,
+        /** This node cannot see whether the route works. */
+        UNVERIFIED,
+        /** The request has not been answered yet. */
+        PENDING,
+        /** The proxy has the route, and no request applies: it could wake an application, or would not match. */
+        SPARED,
+        ANSWERED;
+
+        public boolean fails() {
+            return this == FAILED || this == PARTLY_FAILED || this == ERRORS;
+        }
+
+        public boolean passes() {
+            return this == ANSWERED || this == SPARED;
+        }
+    }
+
+    /** Words an answer. A peer's report has only these words, and no status. */
+    public static String answeredWith(int status) {
+        return "is answered with " + status;
+    }
+
+    /** Returns true if the words tell of an error that a running application gives. Many answer 404 while they start. */
+    static boolean tellsOfOwnError(String words) {
+        return Stream.of(400, 500).map(PathObservation::answeredWith).anyMatch(words::contains);
+    }
+
+    /** Words the failure of a site's middlewares, which are all that lies between a failing request and a container that answers. */
+    public static String ofMiddlewares(List<String> names) {
+        return MIDDLEWARE + String.join(" or ", names) + " fails";
+    }
+
+    /** Returns true if the words tell of such a failure. */
+    static boolean blamesMiddleware(String words) {
+        return words.contains(MIDDLEWARE);
+    }
+
+    /** Creates evidence that has no answer to show. */
+    public PathObservation(
+            String name, String host, Result result, RequestPathStep step, String seen, String next, String passes) {
+        this(name, host, result, step, seen, next, passes, "", false);
+    }
+
+    /** Returns evidence about the proxy's part of the route, which needs no remedy. */
+    public static PathObservation of(String name, String host, Result result, String seen) {
+        return new PathObservation(name, host, result, RequestPathStep.ROUTER, seen, "", "");
+    }
+
+    /** Returns other evidence for the same route. */
+    public PathObservation with(Result other, RequestPathStep at, String words, String remedy) {
+        return new PathObservation(name, host, other, at, words, remedy, passes, curl, metByVisitors);
+    }
+
+    /** Returns this evidence with the command that shows the answer's text. */
+    public PathObservation shownBy(String command) {
+        return new PathObservation(name, host, result, step, seen, next, passes, command, metByVisitors);
+    }
+
+    /** Returns this evidence as of a failure that visitors have met. */
+    public PathObservation met() {
+        return new PathObservation(name, host, result, step, seen, next, passes, curl, true);
+    }
+
+    /** Returns what was seen, and what lies on the route. */
+    public String account() {
+        return passes.isEmpty() ? seen : seen + ". " + passes;
+    }
+}

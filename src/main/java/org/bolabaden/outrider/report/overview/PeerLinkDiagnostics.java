@@ -1,0 +1,34 @@
+package org.bolabaden.outrider.report.overview;
+
+import java.util.List;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.cause.Condition;
+
+/** Says that the link to a living node is missing, and what follows for visitors. */
+final class PeerLinkDiagnostics {
+    private PeerLinkDiagnostics() {}
+
+    /**
+     * Returns the cause for a missing link. The given services are down because no other way leads to their backends.
+     */
+    static Cause of(OverviewPhrases words, OverviewInput.OfNode node, OverviewInput.MissingLink link, List<String> down) {
+        String name = words.node(node.name());
+        String via = words.node(link.via());
+        String served = link.requests()
+                ? "requests for its containers are relayed through " + via
+                : "its status reports are relayed through " + via;
+        return new Cause(
+                CauseKind.LINK,
+                node.name(),
+                down.isEmpty() ? Condition.TROUBLE : Condition.DOWN,
+                "no direct link to " + name,
+                down.isEmpty() ? served : words.outage(down),
+                via + " can reach " + name + ", but this node cannot"
+                        + (node.why().isEmpty() ? "" : ": " + node.why()),
+                "Check the private network and the firewalls between the two nodes. With WireGuard: 'wg show'.",
+                node.since(),
+                Cause.About.ofNode(node.name()),
+                down);
+    }
+}

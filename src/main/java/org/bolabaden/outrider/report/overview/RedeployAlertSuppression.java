@@ -1,0 +1,93 @@
+package org.bolabaden.outrider.report.overview;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.cause.Condition;
+import org.bolabaden.outrider.support.cause.RequestPathStep;
+
+/**
+ * The part of a verdict that the running {@link RedeployGraceTimers} explain. While one copy is replaced, it fails its checks, and its labels may differ
+ * from its twin's. Such a fault is listed, but becomes no incident and reaches no webhook during the update. Immutable and pure.
+ *
+ * @param containers the services that come from containers' labels
+ * @param updating the names that are being updated, and are not down
+ * @param causes the keys of the causes that wait
+ */
+public record RedeployAlertSuppression(Set<String> containers, Set<String> updating, Set<String> causes) {
+    public static final RedeployAlertSuppression NONE = new RedeployAlertSuppression(Set.of(), Set.of(), Set.of());
+
+    /** Docker waits ten seconds for a container to stop, and a large application needs a minute or more to start. */
+    public static final Duration LONGEST = Duration.ofMinutes(2);
+
+    /** The reason of the drains that {@code outrider redeploy} makes. */
+    public static final String REDEPLOY = "redeploy";
+
+    /** How the reason of the drains begins that keep a broken release out. The next redeployment takes them over. */
+    public static final String BROKEN_RELEASE = "its release failed in a redeploy";
+
+    private static final Set<CauseKind> OF_ONE_COPY = Set.of(CauseKind.BACKEND, CauseKind.OUTLIER);
+
+    /** Finds what waits in a verdict on those facts. */
+    public static RedeployAlertSuppression of(
+            OverviewInput facts, Overview verdict, Set<String> containers, Set<String> announced) {
+        Set<String> updating = announced.stream()
+                .filter(name -> verdict.services().get(name) != Condition.DOWN)
+                .collect(Collectors.toSet());
+        return new RedeployAlertSuppression(
+                containers,
+                updating,
+                verdict.causes().stream()
+                        .filter(cause -> cause.down().isEmpty() && isOfAnUpdate(cause, facts, updating))
+                        .map(Cause::key)
+                        .collect(Collectors.toSet()));
+    }
+
+    private static boolean isOfAnUpdate(Cause cause, OverviewInput facts, Set<String> updating) {
+        return switch (cause.kind()) {
+            case UPDATING -> true;
+            case DRAIN -> cause.effect().equals(REDEPLOY);
+            case NODE -> hasOnlyLostCopies(cause.subject(), facts, updating);
+            case NAME ->
+                facts.names().stream()
+                        .filter(name ->
+                                RequestPathDiagnostics.subject(name.fault()).equals(cause.subject()))
+                        .allMatch(name -> isOfAContainer(name) && updating.containsAll(name.services()));
+            default ->
+                OF_ONE_COPY.contains(cause.kind())
+                        && cause.about().service().filter(updating::contains).isPresent();
+        };
+    }
+
+    /** A Compose project may have all the containers of its node. */
+    private static boolean hasOnlyLostCopies(String node, OverviewInput facts, Set<String> updating) {
+        return facts.nodes().stream()
+                        .anyMatch(one -> one.name().equals(node)
+                                && one.contact() == OverviewInput.Contact.ANSWERS
+                                && one.deadProxies().isEmpty())
+                && facts.services().stream()
+                        .filter(service -> service.backends().stream()
+                                .anyMatch(backend -> backend.node().equals(node)))
+                        .allMatch(service -> updating.contains(service.name()));
+    }
+
+    private static boolean isOfAContainer(OverviewInput.OfName name) {
+        return name.fault().step().compareTo(RequestPathStep.OWNER_ROUTER) >= 0
+                && !name.services().isEmpty();
+    }
+
+    /** Returns the names that these causes call updating. */
+    static List<String> updating(List<Cause> causes) {
+        return causes.stream()
+                .filter(cause -> cause.kind() == CauseKind.UPDATING)
+                .map(Cause::subject)
+                .toList();
+    }
+
+    public boolean covers(Cause cause) {
+        return causes.contains(cause.key());
+    }
+}

@@ -1,0 +1,89 @@
+package org.bolabaden.outrider.report.overview;
+
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.RegistrySection;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughCopies;
+import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
+import org.bolabaden.outrider.health.probe.FailureReason;
+import org.bolabaden.outrider.health.verdicts.BackendHealth;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
+import org.bolabaden.outrider.plan.BackendsReceivingTraffic;
+import org.bolabaden.outrider.plan.ServerPlan;
+import org.bolabaden.outrider.plan.ServicePlan;
+import org.bolabaden.outrider.support.cause.RequestPathStep;
+
+/**
+ * The service that gets the requests, and the backend that they go to, or would go to if it were healthy.
+ *
+ * @param failure why the checks of that backend fail
+ */
+public record RequestPathDestination(
+        Service service, Optional<Backend> backend, boolean serving, String state, Optional<FailureReason> failure) {
+
+    /** Chooses the backend that serves, or else the first that is known to be down, or else the first. */
+    public static RequestPathDestination of(ServicePlan plan, NodeState node) {
+        BackendsReceivingTraffic.Served served = node.proxies().served(plan);
+        Function<ServerPlan, Optional<BackendVerdict>> verdict = server ->
+                Optional.ofNullable(node.health().get(server.backend().id())).map(BackendHealth::verdict);
+        Predicate<ServerPlan> down = server -> verdict.apply(server)
+                .filter(known -> known.status() == BackendVerdict.Status.DOWN)
+                .isPresent();
+        Optional<ServerPlan> serving = plan.servers().stream()
+                .filter(server -> served.serving(server) && !down.test(server))
+                .findFirst();
+        Optional<ServerPlan> chosen = serving.or(
+                        () -> plan.servers().stream().filter(down).findFirst())
+                .or(() -> plan.servers().stream().findFirst());
+        return new RequestPathDestination(
+                plan.service(),
+                chosen.map(ServerPlan::backend),
+                serving.isPresent(),
+                chosen.map(ServerPlan::reason).orElse("the service has no backend"),
+                chosen.filter(down)
+                        .flatMap(verdict)
+                        .flatMap(known -> known.evidence().lastFailure()));
+    }
+
+    /** Chooses the copy that serves, or else the first. */
+    public static RequestPathDestination of(PassthroughService passed) {
+        Optional<Map.Entry<Backend, PassthroughCopies.Copy>> chosen = passed.byBackend().entrySet().stream()
+                .min(Comparator.comparing(copy -> !copy.getValue().serves()));
+        return new RequestPathDestination(
+                passed.service(),
+                chosen.map(Map.Entry::getKey),
+                chosen.filter(copy -> copy.getValue().serves()).isPresent(),
+                chosen.map(copy -> copy.getValue().why()).orElse("no node has a container for this site"),
+                Optional.empty());
+    }
+
+    boolean isPassed() {
+        return service.section() == RegistrySection.TCP;
+    }
+
+    /** Returns true if the requests go to the Traefik of the backend's node, and not to a port of the application. */
+    boolean isRouted() {
+        return isPassed() || service.route().isPresent();
+    }
+
+    /** Returns the step at which the backend's checks fail. */
+    RequestPathStep failing() {
+        if (failure.flatMap(why -> CheckFailureClassifier.of(why, true))
+                        .filter(NonBackendCheckFailure::isOfCertificate)
+                        .isPresent()
+                && isRouted()) {
+            return RequestPathStep.CERTIFICATE;
+        }
+        boolean remote = isRouted() && backend.filter(one -> !one.local()).isPresent();
+        return remote
+                        && failure.filter(why -> CheckFailureClassifier.NO_CONNECTION.contains(why.kind()))
+                                .isPresent()
+                ? RequestPathStep.HOP
+                : RequestPathStep.CONTAINER;
+    }
+}

@@ -1,0 +1,266 @@
+package org.bolabaden.outrider.report.overview;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.fleet.certificates.CertificateNames;
+import org.bolabaden.outrider.fleet.discovery.hops.HopToPeerEntryPoint;
+import org.bolabaden.outrider.health.probe.FailureReason;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.cause.RequestPathStep;
+
+/**
+ * Follows a visitor who comes to this node, step by step. It reads the state and its verdict, so the two cannot disagree. Pure.
+ */
+public final class RequestPathTracer {
+
+    private static final String NOT_REACHED = "no request gets this far";
+
+    private final NodeState state;
+    private final Optional<PathObservation> way;
+    private final String host;
+    private final Optional<RequestPathDestination> destination;
+    private final List<OverviewInput.OfName> faults;
+    private final Overview verdict;
+
+    /**
+     * Collects what is known of a name.
+     *
+     * @param destination empty if the name has become no service
+     */
+    public RequestPathTracer(
+            NodeState state, Overview verdict, String host, Optional<RequestPathDestination> destination) {
+        this.state = state;
+        this.host = host;
+        this.destination = destination;
+        this.verdict = verdict;
+        this.faults = state.faults().stream().filter(this::concerns).toList();
+        this.way = Optional.ofNullable(new SiteHealthEvaluator(state, new ServiceStateAssembler(state).all())
+                .all()
+                .get(destination.map(to -> to.service().name().value()).orElse(host)));
+    }
+
+    private boolean concerns(OverviewInput.OfName fault) {
+        if (!fault.name().host().equalsIgnoreCase(host)
+                && !isOfItsPattern(fault.name().host())) {
+            return false;
+        }
+        if (destination.isEmpty()) {
+            return true;
+        }
+        RequestPathDestination to = destination.get();
+        boolean ofOwner = fault.fault().step().compareTo(RequestPathStep.HOP) >= 0;
+        // While a backend serves, the faults of its twins and of the host's other routers are not on the visitor's way.
+        return fault.services().contains(to.service().name().value())
+                && (!ofOwner
+                        || !to.serving()
+                        || (fault.name().service().isPresent()
+                                && to.backend()
+                                        .filter(one -> one.node().value().equals(fault.node()))
+                                        .isPresent()));
+    }
+
+    /** Returns true if the name has a service or a fault, so that there are steps to tell. */
+    public boolean isWanted() {
+        return destination.isPresent() || !faults.isEmpty() || failedVisit().isPresent();
+    }
+
+    /** Returns true if DNS could know the name. */
+    public boolean hasFullName() {
+        return CertificateNames.isName(host) && host.contains(".") && !host.startsWith("*");
+    }
+
+    /**
+     * Returns all steps in their order.
+     *
+     * @param addresses what this node's resolver has for the name
+     * @param denied whether the resolver has said that the name has no address
+     */
+    public List<StepResult> all(List<String> addresses, boolean denied) {
+        return Stream.of(RequestPathStep.values())
+                .map(step -> failure(step)
+                        .orElseGet(() -> step == RequestPathStep.DNS ? dns(addresses, denied) : withoutFault(step)))
+                .toList();
+    }
+
+    /** Returns the command that shows the text of the bad answer that this node's own request has got. */
+    public Optional<String> curl() {
+        return way.map(PathObservation::curl).filter(command -> !command.isEmpty());
+    }
+
+    private Optional<PathObservation> failedVisit() {
+        return way.filter(seen -> verdict.causes().stream()
+                .anyMatch(cause -> (cause.kind() == CauseKind.VISIT || cause.kind() == CauseKind.FAILING)
+                        && cause.subject().equals(seen.name())));
+    }
+
+    private Optional<StepResult> unverified(RequestPathStep step) {
+        return way.filter(seen -> seen.step() == step && verdict.unverified().contains(seen.name()))
+                .map(seen -> StepResult.unknown(
+                        step, "not verified: " + seen.account() + (seen.next().isEmpty() ? "" : ". " + seen.next())));
+    }
+
+    private Optional<StepResult> failure(RequestPathStep step) {
+        return faults.stream()
+                .map(OverviewInput.OfName::fault)
+                .filter(fault -> fault.step() == step)
+                .findFirst()
+                .map(fault -> StepResult.failed(step, fault.why(), fault.next()))
+                .or(() -> failedVisit()
+                        .filter(seen -> seen.step() == step)
+                        .map(seen -> StepResult.failed(step, seen.account(), seen.next())))
+                .or(() -> causeOfOutage()
+                        .filter(cause -> cause.kind() != CauseKind.VISIT)
+                        .filter(cause -> stepOf(cause) == step)
+                        .map(cause -> StepResult.failed(
+                                step,
+                                cause.why().isEmpty() ? cause.sentence() : cause.title() + ": " + cause.why(),
+                                cause.next())));
+    }
+
+    /** Returns the verdict's cause for the service being down, unless that is made of one of the faults. */
+    private Optional<Cause> causeOfOutage() {
+        return destination.flatMap(to -> verdict.causes().stream()
+                .filter(cause -> cause.down().contains(to.service().name().value())
+                        || (cause.kind() == CauseKind.UPDATING
+                                && cause.subject().equals(to.service().name().value())))
+                .findFirst()
+                .filter(cause -> faults.stream()
+                        .noneMatch(fault -> cause.next().endsWith(fault.fault().next()))));
+    }
+
+    private RequestPathStep stepOf(Cause cause) {
+        return switch (cause.kind()) {
+            case PROXY -> RequestPathStep.ROUTER;
+            case LINK -> RequestPathStep.HOP;
+            default -> destination.map(RequestPathDestination::failing).orElse(RequestPathStep.CONTAINER);
+        };
+    }
+
+    private StepResult withoutFault(RequestPathStep step) {
+        if (destination.isEmpty() && faults.isEmpty()) {
+            return StepResult.unknown(
+                    step,
+                    "the host name is local only (not shared with other nodes),"
+                            + " so Outrider runs no health checks for it");
+        }
+        if (destination.isEmpty()) {
+            return StepResult.unknown(
+                    step,
+                    step == RequestPathStep.CONTAINER
+                            ? NOT_REACHED
+                            : "the host name has no working router, so no node serves it");
+        }
+        RequestPathDestination to = destination.get();
+        return switch (step) {
+            case CERTIFICATE -> certificate(to);
+            case ROUTER -> unverified(step).orElseGet(() -> router(to));
+            case HOP -> to.backend().map(backend -> hop(to, backend)).orElse(StepResult.unknown(step, NOT_REACHED));
+            case OWNER_ROUTER -> ownerRouter(to);
+            case DNS, CONTAINER -> unverified(step).orElseGet(() -> container(to));
+        };
+    }
+
+    private StepResult dns(List<String> addresses, boolean denied) {
+        if (!hasFullName()) {
+            return StepResult.notNeeded(RequestPathStep.DNS, host + " is not a fully qualified host name");
+        }
+
+        if (!addresses.isEmpty()) {
+            return StepResult.passed(RequestPathStep.DNS, "the name leads to " + String.join(", ", addresses));
+        }
+        return StepResult.unknown(
+                RequestPathStep.DNS,
+                denied ? "this node's resolver has no address for the name" : "this node's resolver does not answer");
+    }
+
+    private StepResult certificate(RequestPathDestination to) {
+        if (to.isPassed()) {
+            return StepResult.notNeeded(
+                    RequestPathStep.CERTIFICATE, "the container's node presents its own certificate");
+        }
+        return Optional.ofNullable(state.edge().certificates().get(host))
+                .map(shown -> StepResult.passed(RequestPathStep.CERTIFICATE, shown))
+                .orElse(StepResult.unknown(
+                        RequestPathStep.CERTIFICATE, "this node has seen no certificate for the name"));
+    }
+
+    private StepResult router(RequestPathDestination to) {
+        String self = state.self().name();
+        if (to.isPassed() || state.edge().routed().contains(to.service().name().value())) {
+            return StepResult.passed(RequestPathStep.ROUTER, "Traefik on " + self + " takes the request");
+        }
+        if (way.filter(seen -> seen.result().passes() || seen.result() == PathObservation.Result.ERRORS)
+                .isPresent()) {
+            return StepResult.passed(RequestPathStep.ROUTER, "the proxy on " + self + " takes the request");
+        }
+        return StepResult.unknown(
+                RequestPathStep.ROUTER,
+                to.serving()
+                        ? "Outrider has not read Traefik's router for the name"
+                        : "not tested, because no backend is serving");
+    }
+
+    private StepResult hop(RequestPathDestination to, Backend backend) {
+        if (backend.local() || !to.isRouted()) {
+            return StepResult.notNeeded(
+                    RequestPathStep.HOP,
+                    to.isRouted() ? "the container is on this node" : "the proxy connects to the backend itself");
+        }
+        if (!to.serving()
+                && to.failure()
+                        .filter(why -> why.kind().equals(FailureReason.Kind.STATUS))
+                        .isEmpty()) {
+            return StepResult.unknown(RequestPathStep.HOP, "no request goes to " + backend.node() + " now");
+        }
+        String how = to.isPassed()
+                ? "passed through"
+                : state.edge().hops().stream()
+                        .filter(hop -> hop.node().equals(backend.node()))
+                        .min(Comparator.comparing(HopToPeerEntryPoint::scheme))
+                        .map(hop -> (hop.kind() == HopToPeerEntryPoint.Kind.PROXY ? "by the PROXY hop" : "by headers")
+                                + hop.detour().map(via -> ", through " + via).orElse(""))
+                        .orElse("by headers");
+        return StepResult.passed(RequestPathStep.HOP, "to " + backend.node() + ", " + how);
+    }
+
+    private StepResult ownerRouter(RequestPathDestination to) {
+        if (!to.isRouted()) {
+            return StepResult.notNeeded(
+                    RequestPathStep.OWNER_ROUTER,
+                    "the backend is reached at its own port, not through its node's Traefik");
+        }
+        if (to.backend().isEmpty() || (!to.serving() && to.failure().isEmpty())) {
+            return StepResult.unknown(RequestPathStep.OWNER_ROUTER, NOT_REACHED);
+        }
+        String router =
+                to.service().route().map(route -> route.router() + " on ").orElse("on ");
+        return to.serving() || to.failing() == RequestPathStep.CONTAINER
+                ? StepResult.passed(
+                        RequestPathStep.OWNER_ROUTER,
+                        router + to.backend().get().node())
+                : StepResult.unknown(RequestPathStep.OWNER_ROUTER, NOT_REACHED);
+    }
+
+    private StepResult container(RequestPathDestination to) {
+        if (to.serving()) {
+            return StepResult.passed(
+                    RequestPathStep.CONTAINER,
+                    to.isPassed()
+                            ? "its node announces the container; TLS passthrough has no health checks"
+                            : "it passes its checks");
+        }
+        return StepResult.unknown(RequestPathStep.CONTAINER, to.failure().isPresent() ? NOT_REACHED : to.state());
+    }
+
+    private boolean isOfItsPattern(String faulty) {
+        return destination
+                .flatMap(to -> to.service().route())
+                .filter(route ->
+                        route.host().text().equals(faulty) || route.askedName().equals(faulty))
+                .isPresent();
+    }
+}

@@ -1,0 +1,214 @@
+package org.bolabaden.outrider.report.overview;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
+import org.bolabaden.outrider.report.overview.OverviewInput.OfBackend;
+import org.bolabaden.outrider.report.overview.OverviewInput.OfService;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.cause.Condition;
+import org.bolabaden.outrider.support.cause.RequestPathStepFault;
+
+/** Works out the condition of each service, and the causes that no failed node explains. */
+final class ServiceFaultDiagnoser {
+    private static final int MAX_NAMED = 3;
+    // HAProxy may switch to a backup by its own health check, which takes up to 6 s with its defaults.
+    private static final Duration FAILOVER = Duration.ofSeconds(7);
+
+    private final OverviewInput facts;
+    private final OverviewPhrases words;
+    private final RequestPathDiagnostics names;
+    private final Map<String, Condition> conditions = new LinkedHashMap<>();
+    /** For each service, the services that depend on it and are down. */
+    private final Map<String, List<String>> dependents = new HashMap<>();
+
+    ServiceFaultDiagnoser(OverviewInput facts, OverviewPhrases words, RequestPathDiagnostics names) {
+        this.names = names;
+        this.facts = facts;
+        this.words = words;
+        facts.services().forEach(service -> conditions.put(service.name(), condition(service)));
+        facts.services().stream()
+                .filter(service -> isDown(service.name()))
+                .forEach(service -> service.dependsOn()
+                        .forEach(needed -> dependents
+                                .computeIfAbsent(needed, any -> new ArrayList<>())
+                                .add(service.name())));
+    }
+
+    Map<String, Condition> conditions() {
+        return conditions;
+    }
+
+    private boolean isDown(String service) {
+        return conditions.get(service) == Condition.DOWN;
+    }
+
+    private Condition condition(OfService service) {
+        if (service.deadProxy().isPresent()) {
+            return facts.self().planned() ? Condition.PLANNED : Condition.DOWN;
+        }
+        List<OfBackend> all = service.backends();
+        List<OfBackend> seen = all.stream()
+                .filter(backend -> !facts.isOutOfSight(backend.node()))
+                .toList();
+        if (seen.stream().anyMatch(backend -> backend.serving() && !backend.isDown()) || isFailingOver(seen)) {
+            return service.panic().isPresent() || seen.stream().anyMatch(OfBackend::isTrouble)
+                    ? Condition.TROUBLE
+                    : Condition.WELL;
+        }
+        if (seen.size() < all.size()
+                || all.stream().anyMatch(backend -> backend.status() == BackendVerdict.Status.UNVERIFIED)) {
+            return Condition.UNKNOWN;
+        }
+        return !all.isEmpty() && all.stream().allMatch(OfBackend::planned) ? Condition.PLANNED : Condition.DOWN;
+    }
+
+    /** Returns true in the moment between a backend's failed health check and the proxy's switch to a healthy backup. */
+    private boolean isFailingOver(List<OfBackend> backends) {
+        return backends.stream()
+                        .anyMatch(backend -> backend.serving()
+                                && Duration.between(backend.since(), facts.now())
+                                                .abs()
+                                                .compareTo(FAILOVER)
+                                        < 0)
+                && backends.stream()
+                        .anyMatch(backend -> backend.status() == BackendVerdict.Status.UP && !backend.planned());
+    }
+
+    /** Returns the causes of the services, except those that follow from the failure of these nodes. */
+    List<Cause> causes(Set<String> failed) {
+        List<Cause> causes = new ArrayList<>();
+        Set<String> stopped = facts.noted().stream()
+                .filter(cause -> cause.kind() == CauseKind.GONE)
+                .map(Cause::subject)
+                .collect(Collectors.toSet());
+        for (OfService service : facts.services()) {
+            List<OfBackend> troubles = service.backends().stream()
+                    .filter(backend ->
+                            backend.isTrouble() && !isExplained(backend, failed) && !facts.isOutOfSight(backend.node()))
+                    .toList();
+            if (!isDown(service.name()) || service.deadProxy().isPresent()) {
+                service.panic().ifPresent(why -> causes.add(panic(service, why)));
+                troubles.forEach(backend -> causes.add(ofBackend(service, backend)));
+            } else if (service.dependsOn().stream().noneMatch(this::isDown)
+                    && !names.replaces(service)
+                    && (!troubles.isEmpty()
+                            || service.backends().stream().noneMatch(backend -> isExplained(backend, failed)))) {
+                if (!stopped.contains(service.name())) {
+                    causes.add(down(service));
+                }
+            }
+        }
+        return causes;
+    }
+
+    private boolean isExplained(OfBackend backend, Set<String> failed) {
+        return failed.contains(backend.node()) || names.leavesCheckFault(backend) || names.replaces(backend);
+    }
+
+    private Cause down(OfService service) {
+        List<OfBackend> all = service.backends();
+        List<String> down = withDependents(Set.of(service.name()));
+        List<String> others = down.stream().skip(1).toList();
+        boolean dead = all.stream().allMatch(OfBackend::isDown);
+        Optional<String> answer = commonAnswer(all);
+        String effect = all.isEmpty()
+                ? "no node runs a container for it"
+                : dead ? answer.orElse("no healthy backend") : "no backend takes new sessions";
+        String look = answer.isPresent() ? "Read the application's log. " : "Look at its backends and their logs. ";
+        return new Cause(
+                CauseKind.SERVICE,
+                service.name(),
+                Condition.DOWN,
+                service.name() + " is down",
+                effect + (others.isEmpty() ? "" : ", which also affects " + words.services(others)),
+                all.stream().limit(MAX_NAMED).map(this::why).collect(Collectors.joining("; ")),
+                all.stream()
+                        .flatMap(backend -> names.ofContainer(backend).stream())
+                        .map(RequestPathStepFault::next)
+                        .findFirst()
+                        .orElse((dead ? look : "") + "'outrider explain " + service.name() + "' says more."),
+                dead ? lastChange(all) : facts.now(),
+                Cause.About.ofService(service.name()),
+                down);
+    }
+
+    private static Optional<String> commonAnswer(List<OfBackend> backends) {
+        List<OptionalInt> answers =
+                backends.stream().map(OfBackend::answer).distinct().toList();
+        return answers.size() == 1 && answers.getFirst().isPresent()
+                ? Optional.of((backends.size() == 1 ? "its backend answers " : "all its backends answer ")
+                        + answers.getFirst().getAsInt())
+                : Optional.empty();
+    }
+
+    private String why(OfBackend backend) {
+        return names.ofContainer(backend).map(RequestPathStepFault::why).orElse(backend.name() + ": " + backend.why());
+    }
+
+    private Instant lastChange(List<OfBackend> backends) {
+        return backends.stream()
+                .map(OfBackend::since)
+                .max(Comparator.naturalOrder())
+                .orElse(facts.now());
+    }
+
+    /** Returns these services, followed by all services that are down and depend on them. */
+    List<String> withDependents(Set<String> services) {
+        Set<String> found = new LinkedHashSet<>();
+        services.forEach(service -> addWithDependents(service, found));
+        return List.copyOf(found);
+    }
+
+    private void addWithDependents(String service, Set<String> found) {
+        if (found.add(service)) {
+            dependents.getOrDefault(service, List.of()).forEach(next -> addWithDependents(next, found));
+        }
+    }
+
+    private Cause panic(OfService service, String why) {
+        return new Cause(
+                CauseKind.PANIC,
+                service.name(),
+                Condition.TROUBLE,
+                service.name() + " is in panic mode",
+                "backends that are down get requests too",
+                why,
+                "Bring its backends back, or correct its health check.",
+                facts.now(),
+                Cause.About.ofService(service.name()),
+                List.of());
+    }
+
+    private Cause ofBackend(OfService service, OfBackend backend) {
+        return new Cause(
+                CauseKind.BACKEND,
+                service.name() + "/" + backend.name(),
+                Condition.TROUBLE,
+                backend.server()
+                                .map(server -> "server " + server)
+                                .orElseGet(() -> "a backend of " + service.name() + " on " + words.node(backend.node()))
+                        + (backend.isDown() ? " is down" : " is flapping"),
+                "",
+                why(backend),
+                names.ofContainer(backend)
+                        .map(RequestPathStepFault::next)
+                        .orElse("Look at that backend and its log. 'outrider probe " + service.name()
+                                + "' checks it again."),
+                backend.since(),
+                new Cause.About(Optional.of(backend.node()), Optional.of(service.name()), Optional.of(backend.name())),
+                List.of());
+    }
+}

@@ -1,0 +1,131 @@
+package org.bolabaden.outrider.report.overview;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.FollowedServer;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.RegistrySection;
+import org.bolabaden.outrider.config.registry.routes.HopHeaders;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.fleet.routing.PlannedRouting;
+import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
+import org.bolabaden.outrider.health.probe.FailureReason;
+import org.bolabaden.outrider.health.verdicts.BackendHealth;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
+import org.bolabaden.outrider.plan.BackendsReceivingTraffic;
+import org.bolabaden.outrider.plan.ServerPlan;
+import org.bolabaden.outrider.plan.ServicePlan;
+
+/** Joins the plan, the checks and what HAProxy has into the facts of each service. Pure. */
+record ServiceStateAssembler(NodeState state) {
+
+    private static final Set<FailureReason.Kind> NO_HOST =
+            Set.of(FailureReason.Kind.CONNECT_TIMEOUT, FailureReason.Kind.UNREACHABLE);
+    private static final Set<Integer> OF_A_PROXY = Set.of(404, 502, 503, 504, HopHeaders.ABSENT);
+
+    List<OverviewInput.OfService> all() {
+        return Stream.concat(
+                        state.plan().services().values().stream()
+                                .map(service -> service(service, state.proxies().served(service))),
+                        PlannedRouting.of(state.plan()).passed().stream().map(this::passed))
+                .toList();
+    }
+
+    /** Returns true if the plan has one server for all clients, and the proxy sends clients to another. */
+    static boolean servesBesidePrimary(ServicePlan service, BackendsReceivingTraffic proxies) {
+        if (!service.exclusive() || service.servers().stream().noneMatch(ServerPlan::serving)) {
+            return false;
+        }
+        BackendsReceivingTraffic.Served served = proxies.served(service);
+        return service.servers().stream().anyMatch(server -> served.serving(server) && !server.serving());
+    }
+
+    private OverviewInput.OfService service(ServicePlan one, BackendsReceivingTraffic.Served served) {
+        Service service = one.service();
+        boolean site = service.section() == RegistrySection.HTTP;
+        Optional<String> deadProxy = state.self().deadProxies().containsKey(OverviewInput.HAPROXY)
+                        && !served.servers().isEmpty()
+                ? Optional.of(OverviewInput.HAPROXY)
+                : Optional.of(OverviewInput.TRAEFIK)
+                        .filter(proxy -> site && state.self().deadProxies().containsKey(proxy));
+        return new OverviewInput.OfService(
+                service.name().value(),
+                site,
+                one.servers().stream()
+                        .filter(server -> isExpected(server.backend())
+                                || (deadProxy.isPresent() ? server.serving() : served.serving(server)))
+                        .map(server -> backend(
+                                server, deadProxy.isPresent() ? BackendsReceivingTraffic.Served.AS_PLANNED : served))
+                        .toList(),
+                service.dependsOn().stream().map(ServiceName::value).toList(),
+                one.panic(),
+                deadProxy);
+    }
+
+    /** An absent container is no backend. A standby is one, and so is a server in maintenance. */
+    private boolean isExpected(Backend backend) {
+        BackendHealth known = state.health().get(backend.id());
+        return known == null
+                || known.verdict().status() != BackendVerdict.Status.ABSENT
+                || known.verdict().standsBy()
+                || backend.isPaused();
+    }
+
+    private OverviewInput.OfService passed(PassthroughService passed) {
+        List<OverviewInput.OfBackend> backends = passed.byBackend().entrySet().stream()
+                .map(one -> new OverviewInput.OfBackend(
+                        one.getKey().id().endpoint().toString(),
+                        one.getKey().node().value(),
+                        one.getValue().status(),
+                        one.getValue().serves(),
+                        false,
+                        one.getValue().drained()
+                                || state.planned().reason(one.getKey().node()).isPresent(),
+                        state.now(),
+                        one.getValue().why()))
+                .toList();
+        Optional<String> deadProxy =
+                Optional.of(OverviewInput.TRAEFIK).filter(state.self().deadProxies()::containsKey);
+        return new OverviewInput.OfService(
+                passed.service().name().value(), false, backends, List.of(), Optional.empty(), deadProxy);
+    }
+
+    private OverviewInput.OfBackend backend(ServerPlan server, BackendsReceivingTraffic.Served served) {
+        Backend backend = server.backend();
+        BackendVerdict verdict = Objects.requireNonNullElseGet(
+                        state.health().get(backend.id()), () -> BackendHealth.unverified(state.now()))
+                .verdict();
+        Optional<BackendsReceivingTraffic.Out> out = verdict.alive() ? served.out(server) : Optional.empty();
+        Optional<FailureReason> failure = out.isEmpty() ? verdict.evidence().lastFailure() : Optional.empty();
+        return new OverviewInput.OfBackend(
+                backend.id().endpoint().toString(),
+                backend.node().value(),
+                status(verdict, served, server),
+                served.serving(server),
+                failure.filter(why -> NO_HOST.contains(why.kind())).isPresent(),
+                state.planned().reason(backend).isPresent() || backend.isPaused(),
+                out.isPresent() ? state.now() : state.downSince().getOrDefault(backend.id(), verdict.since()),
+                out.map(BackendsReceivingTraffic.Out::reason)
+                        .orElse(verdict.up() ? served.reason(server) : verdict.reason()),
+                failure.map(_ -> state.findings().checks().get(backend.id())),
+                backend.followed().map(FollowedServer::fullName),
+                failure.stream()
+                        .filter(why -> why.kind().equals(FailureReason.Kind.STATUS)
+                                && why.detail().matches("[0-9]{3}"))
+                        .mapToInt(why -> Integer.parseInt(why.detail()))
+                        .filter(status -> backend.url().isEmpty() || !OF_A_PROXY.contains(status))
+                        .findFirst());
+    }
+
+    private static BackendVerdict.Status status(
+            BackendVerdict verdict, BackendsReceivingTraffic.Served served, ServerPlan server) {
+        if (verdict.alive() && served.out(server).isPresent()) {
+            return BackendVerdict.Status.DOWN;
+        }
+        return verdict.alive() && served.isAheadOfThePlan(server) ? BackendVerdict.Status.UNVERIFIED : verdict.status();
+    }
+}

@@ -1,0 +1,114 @@
+package org.bolabaden.outrider.report.overview;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.cause.Condition;
+
+/**
+ * The judgement of one name. {@link #of} has all the rules for it. Pure.
+ *
+ * @param cause what has to be said of the name beside the causes that were found for it
+ * @param excused whether its outage is the owner's own doing, so that no cause may call it down
+ * @param lacking the evidence of a name that seems served, and was not seen to be
+ */
+record SiteHealthVerdict(
+        Condition condition, Optional<Cause> cause, boolean excused, Optional<PathObservation> lacking) {
+    // An update explains these. It does not explain a dead proxy or a bad certificate.
+    private static final Set<CauseKind> OF_AN_UPDATE = Set.of(
+            CauseKind.GONE, CauseKind.SERVICE, CauseKind.NODE, CauseKind.NAME, CauseKind.VISIT, CauseKind.FAILING);
+
+    /**
+     * Judges a name.
+     *
+     * @param checked its condition by its checks alone
+     * @param found the faults that concern it, the worst first
+     */
+    static SiteHealthVerdict of(
+            String name, Condition checked, List<Cause> found, SiteHealthEvidence facts, Instant now) {
+        List<Cause> outages =
+                found.stream().filter(cause -> cause.down().contains(name)).toList();
+        boolean seemsServed = outages.isEmpty() && (checked == Condition.WELL || checked == Condition.TROUBLE);
+        Optional<PathObservation> way =
+                Optional.ofNullable(facts.evidence().get(name)).filter(_ -> seemsServed);
+        Optional<Cause> seen = way.flatMap(evidence -> failure(evidence, now));
+        List<Cause> failures = Stream.concat(outages.stream(), seen.stream()).toList();
+        if (facts.drained().contains(name) && (checked == Condition.DOWN || !failures.isEmpty())) {
+            return excused(Optional.empty());
+        }
+        if (facts.updating().contains(name)
+                && !failures.isEmpty()
+                && failures.stream().map(Cause::kind).allMatch(OF_AN_UPDATE::contains)) {
+            return excused(Optional.of(updating(name, failures.getFirst(), now)));
+        }
+        if (!seemsServed || seen.isPresent()) {
+            return new SiteHealthVerdict(
+                    seen.map(Cause::condition).orElse(outages.isEmpty() ? checked : Condition.DOWN),
+                    seen,
+                    false,
+                    Optional.empty());
+        }
+        Optional<PathObservation> lacking =
+                way.filter(evidence -> !evidence.result().passes());
+        boolean trouble = checked == Condition.TROUBLE
+                || !found.isEmpty()
+                || facts.contradicted().contains(name);
+        Condition otherwise = lacking.isPresent() ? Condition.UNKNOWN : Condition.WELL;
+        return new SiteHealthVerdict(trouble ? Condition.TROUBLE : otherwise, Optional.empty(), false, lacking);
+    }
+
+    private static SiteHealthVerdict excused(Optional<Cause> cause) {
+        return new SiteHealthVerdict(Condition.PLANNED, cause, true, Optional.empty());
+    }
+
+    private static Optional<Cause> failure(PathObservation way, Instant now) {
+        String name = way.name();
+        return switch (way.result()) {
+            case FAILED ->
+                Optional.of(Cause.ofOutage(
+                        CauseKind.VISIT,
+                        name,
+                        name + " fails through the proxy",
+                        way.account(),
+                        way.next(),
+                        now,
+                        List.of(name)));
+            case PARTLY_FAILED ->
+                Optional.of(Cause.ofService(
+                        CauseKind.VISIT,
+                        name,
+                        "some routes or new connections to " + name + " fail",
+                        way.account(),
+                        way.next(),
+                        now));
+            case ERRORS ->
+                Optional.of(Cause.ofService(
+                        CauseKind.FAILING,
+                        name,
+                        "some requests for " + name + " fail",
+                        way.account(),
+                        way.next(),
+                        now));
+            case UNVERIFIED, PENDING, SPARED, ANSWERED -> Optional.empty();
+        };
+    }
+
+    /** Keeps the words of the failure, so that the owner who watches a bad update need not wait for them. */
+    private static Cause updating(String name, Cause failure, Instant now) {
+        return new Cause(
+                CauseKind.UPDATING,
+                name,
+                Condition.PLANNED,
+                name + " is updating",
+                "",
+                failure.why(),
+                failure.next(),
+                now,
+                Cause.About.ofService(name),
+                List.of());
+    }
+}

@@ -1,0 +1,49 @@
+package org.bolabaden.outrider.report.overview;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.fleet.docker.ContainerUpdateAnnouncement;
+import org.bolabaden.outrider.fleet.docker.LabelledNames;
+import org.bolabaden.outrider.fleet.gone.GoneReason;
+import org.bolabaden.outrider.fleet.routing.PlannedRouting;
+import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.plan.ServicePlan;
+
+/** Finds the names that the updates in the nodes' reports concern. Pure. */
+public final class SitesBeingRedeployed {
+    private SitesBeingRedeployed() {}
+
+    /** Returns the step of each name. One whose container has crashed is not updating, whatever happens to the rest of its project. */
+    public static Map<String, ContainerUpdateAnnouncement> of(Plan plan, List<Set<String>> reports) {
+        Map<String, ContainerUpdateAnnouncement> steps = new HashMap<>();
+        ContainerUpdateAnnouncement.read(reports.stream().flatMap(Set::stream))
+                .forEach((note, requests) -> names(plan, new LabelledNames(requests))
+                        .forEach(name -> steps.putIfAbsent(name, note)));
+        PlannedRouting.of(plan).gone().all().stream()
+                .filter(gone -> gone.isDown() && gone.missing().absence() == GoneReason.CRASHED)
+                .forEach(gone -> steps.remove(gone.service().value()));
+        return steps;
+    }
+
+    private static Stream<String> names(Plan plan, LabelledNames asked) {
+        Set<String> served = ServiceHostNameIndex.of(plan).keySet();
+        return Stream.of(
+                        plan.services().values().stream()
+                                .map(ServicePlan::service)
+                                .filter(asked::make)
+                                .map(service -> service.name().value()),
+                        PlannedRouting.of(plan).passed().stream()
+                                .filter(one -> asked.name(one.copies().name().host()))
+                                .map(one -> one.service().name().value()),
+                        PlannedRouting.of(plan).gone().all().stream()
+                                .filter(gone -> asked.include(
+                                        gone.name().asker(), gone.name().host()))
+                                .map(gone -> gone.service().value()),
+                        asked.hosts().filter(host -> !served.contains(host)))
+                .flatMap(Function.identity());
+    }
+}

@@ -1,0 +1,45 @@
+package org.bolabaden.outrider.report.overview;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.cause.Condition;
+
+/** Says in the verdict that a container is starting. That is a note while another copy serves, and else a part of the outage. Pure. */
+public final class StartingContainerDiagnostics {
+    private static final Set<CauseKind> OF_THE_CONTAINER = Set.of(CauseKind.SERVICE, CauseKind.GONE);
+
+    private StartingContainerDiagnostics() {}
+
+    public static Cause note(ServiceName service, NodeName node, Instant now) {
+        return new Cause(
+                CauseKind.STARTING,
+                service + "/" + node,
+                Condition.WELL,
+                service + " is starting on " + node,
+                "",
+                "its container has started, and is not ready yet",
+                "",
+                now,
+                Cause.About.ofService(service.value()),
+                List.of());
+    }
+
+    /** Returns the causes, among which the outage of each service with such a note says so. */
+    static List<Cause> named(List<Cause> causes) {
+        Set<String> starting = causes.stream()
+                .filter(cause -> cause.kind() == CauseKind.STARTING)
+                .flatMap(cause -> cause.about().service().stream())
+                .collect(Collectors.toSet());
+        return causes.stream()
+                .map(cause -> OF_THE_CONTAINER.contains(cause.kind()) && starting.contains(cause.subject())
+                        ? cause.worded("its container is starting", cause.why())
+                        : cause)
+                .toList();
+    }
+}

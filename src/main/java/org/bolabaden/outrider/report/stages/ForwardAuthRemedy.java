@@ -1,0 +1,36 @@
+package org.bolabaden.outrider.report.stages;
+
+import java.util.Optional;
+import org.bolabaden.outrider.fleet.routing.RoutingDecisionLoop;
+import org.bolabaden.outrider.report.overview.PathObservation;
+import org.bolabaden.outrider.support.cause.RequestPathStepFault;
+import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
+
+/**
+ * Gives a request that Traefik answers with 500 the remedy for a login server that is named by its container. Without such an answer the
+ * name is no fault, since the host may resolve it.
+ */
+record ForwardAuthRemedy(RoutingDecisionLoop discovery) {
+    private static final String TRAEFIKS_ERROR = "answered with 500";
+
+    PathObservation addedTo(PathObservation way) {
+        return remedy(way.host(), way.seen())
+                .map(next -> way.with(way.result(), way.step(), way.seen(), next))
+                .orElse(way);
+    }
+
+    SiteRequestPathFault addedTo(SiteRequestPathFault name) {
+        RequestPathStepFault fault = name.fault();
+        return remedy(name.host(), fault.why())
+                .map(next -> new RequestPathStepFault(
+                        fault.step(), fault.kind(), fault.title(), fault.why(), next, fault.outage()))
+                .map(better -> new SiteRequestPathFault(name.host(), name.service(), better))
+                .orElse(name);
+    }
+
+    private Optional<String> remedy(String host, String seen) {
+        return seen.contains(TRAEFIKS_ERROR) && NodeStateCollector.usesFinders()
+                ? discovery.routing().discovered().flatMap(details -> details.loginRemedy(host))
+                : Optional.empty();
+    }
+}

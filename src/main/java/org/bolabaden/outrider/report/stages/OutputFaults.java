@@ -1,0 +1,110 @@
+package org.bolabaden.outrider.report.stages;
+
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.bolabaden.outrider.apply.render.OutputStatus;
+import org.bolabaden.outrider.fleet.traefik.ApiHealth;
+import org.bolabaden.outrider.report.overview.NotReadyDiagnostics;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
+
+/**
+ * Says why a rendered file is not in force, or why Traefik's routers are not read, with the step that mends just that.
+ */
+final class OutputFaults {
+    private OutputFaults() {}
+
+    /** Returns the cause of an output, as an outage of the services that no proxy knows without it. */
+    static Optional<Cause> of(OutputStatus output, Stages stages) {
+        return of(output).map(cause -> {
+            List<String> missing = stages.unrendered()
+                    .of(
+                            output,
+                            stages.settings().templates(),
+                            stages.services(),
+                            stages.actual()
+                                    .map(actual -> actual.backendStats().keySet())
+                                    .orElse(Set.of()));
+            return missing.isEmpty()
+                    ? cause
+                    : Cause.ofOutage(
+                            cause.kind(),
+                            cause.subject(),
+                            cause.title(),
+                            cause.why(),
+                            cause.next(),
+                            cause.since(),
+                            missing);
+        });
+    }
+
+    static Optional<Cause> of(OutputStatus output) {
+        return switch (output.state()) {
+            case LIVE -> Optional.empty();
+            case CHECKING -> Optional.of(beingChecked(output));
+            case PENDING ->
+                cause(
+                        output,
+                        "differs from the configuration that its proxy has loaded",
+                        "Reload the proxy to apply the file.");
+            case HELD ->
+                cause(
+                        output,
+                        "has content that Outrider did not write",
+                        "'outrider render --diff' shows what would be lost if Outrider overwrote the file.");
+            case REJECTED ->
+                cause(
+                        output,
+                        "is not up to date",
+                        "Correct the template or services.yaml: 'outrider lint' shows the error.");
+            case FAILED ->
+                output.isUnwritable()
+                        ? cause(
+                                output,
+                                "cannot be written",
+                                writable(String.valueOf(
+                                        output.template().output().getParent())))
+                        : cause(output, "was not loaded by its proxy", "Look at the proxy's log.");
+        };
+    }
+
+    private static Cause beingChecked(OutputStatus output) {
+        Path file = output.template().output();
+        return NotReadyDiagnostics.waiting(
+                file.toString(),
+                file.getFileName() + " is being checked",
+                output.reason().orElse(""),
+                output.since());
+    }
+
+    private static Optional<Cause> cause(OutputStatus output, String title, String next) {
+        Path file = output.template().output();
+        String reason = output.reason().orElse("");
+        return Optional.of(Cause.ofConfiguration(
+                CauseKind.OUTPUT,
+                file.toString(),
+                file.getFileName() + " " + title,
+                reason.startsWith(file.toString()) ? reason : file + ": " + reason,
+                next,
+                output.since()));
+    }
+
+    /** Returns the status entry, with its remedy, that says why discovery cannot read Traefik's API. */
+    static Cause ofDiscovery(String fault, Instant now) {
+        String next = "Set discovery.traefik in watcher.yaml to an address at which Traefik's API answers.";
+        if (fault.contains(ApiHealth.ROUTER_NOT_WRITTEN)) {
+            next = writable("Traefik's dynamic directory");
+        } else if (fault.contains(ApiHealth.API_OFF)) {
+            next = "Switch Traefik's API on, or correct discovery.traefik in watcher.yaml.";
+        }
+        return Cause.ofConfiguration(CauseKind.DISCOVERY, "", "new containers are not found", fault, next, now);
+    }
+
+    private static String writable(String directory) {
+        return "See that " + directory
+                + " exists, is mounted where Outrider runs, has free space, and is writable by Outrider's user.";
+    }
+}

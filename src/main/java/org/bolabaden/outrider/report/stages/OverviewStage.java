@@ -1,0 +1,150 @@
+package org.bolabaden.outrider.report.stages;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.report.overview.ContainerLogsRemedy;
+import org.bolabaden.outrider.report.overview.CrashLoops;
+import org.bolabaden.outrider.report.overview.DryRunWording;
+import org.bolabaden.outrider.report.overview.LatestOverview;
+import org.bolabaden.outrider.report.overview.NodeState;
+import org.bolabaden.outrider.report.overview.RedeployGraceTimers;
+import org.bolabaden.outrider.report.overview.SitesBeingRedeployed;
+import org.bolabaden.outrider.report.overview.Overview;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventLog;
+import org.bolabaden.outrider.support.observe.PeriodicWorker;
+import org.bolabaden.outrider.support.time.Deadline;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Judges the node and publishes the verdict. It does so after each event, and for each reader, who thus sees the effect of the command that
+ * he has just given. The history is such a reader every few seconds, so this stage's thread sleeps while nothing happens.
+ */
+public final class OverviewStage implements Stage {
+
+    // The plan and the proxies follow an event first.
+    private static final Duration SETTLING = Duration.ofMillis(250);
+    // The thread judges by the clock only if no reader has come for this long, as when the history's disk hangs.
+    private static final Duration OLDEST = Duration.ofSeconds(30);
+    // A stream of events among thousands of backends costs at most this fraction of a core.
+    private static final int SHARE = 50;
+    private static final Duration LONGEST_REST = Duration.ofSeconds(5);
+
+    private final Supplier<Stages> stages;
+    private final LatestOverview published;
+    private final PeriodicWorker worker;
+    private final AtomicBoolean news = new AtomicBoolean();
+    private final AtomicLong begun = new AtomicLong();
+    // These four are guarded by this object's lock.
+    private @Nullable NodeStateWithOverview last;
+    private long lastNumber;
+    private CrashLoops loops = CrashLoops.NONE;
+    private RedeployGraceTimers updates = RedeployGraceTimers.NONE;
+    private volatile Deadline stale = Deadline.after(OLDEST);
+
+    /** Creates the stage, which asks for the other stages only once it has started. */
+    public OverviewStage(Supplier<Stages> stages, LatestOverview published, EventLog events) {
+        this.stages = stages;
+        this.published = published;
+        this.worker = new PeriodicWorker(
+                "verdict",
+                Duration.ofMinutes(5),
+                OLDEST,
+                Duration.ZERO,
+                this::turn,
+                bug -> events.emit(Event.warn("internal_fault").reason("verdict: " + bug)));
+        events.witness(_ -> judgeSoon());
+    }
+
+    // The worker has no heartbeat, since a verdict that hangs is no reason to restart the process that steers.
+    @Override
+    public void start() {
+        worker.start();
+    }
+
+    /** Returns the verdict that was published last, or empty before the first. Never blocks. */
+    public Optional<Overview> latest() {
+        return published.get();
+    }
+
+    /** Has the node judged in a moment. Never blocks. */
+    public void judgeSoon() {
+        if (!news.getAndSet(true)) {
+            worker.wake();
+        }
+    }
+
+    private Duration turn() throws InterruptedException {
+        if (news.get() || stale.hasPassed()) {
+            Thread.sleep(SETTLING);
+            news.set(false);
+            long began = System.nanoTime();
+            judge();
+            TimeUnit.NANOSECONDS.sleep(Math.min(SHARE * (System.nanoTime() - began), LONGEST_REST.toNanos()));
+        }
+        return stale.remaining();
+    }
+
+    /** Returns the published verdict on a state that was read after this call began. Callers who wait together share one. */
+    public NodeStateWithOverview judge() {
+        long before = begun.get();
+        synchronized (this) {
+            if (last == null || lastNumber <= before) {
+                long number = begun.incrementAndGet();
+                last = judgeNow();
+                lastNumber = number;
+            }
+            return last;
+        }
+    }
+
+    private NodeStateWithOverview judgeNow() {
+        stale = Deadline.after(OLDEST);
+        Stages all = stages.get();
+        NodeState state = new NodeStateCollector(all).read();
+        List<Set<String>> reports =
+                new ArrayList<>(all.peers().fleet().healthyRoutes().values());
+        reports.add(all.discovery().healthyRoutes().routes());
+        updates = updates.hearing(SitesBeingRedeployed.of(state.plan(), reports), state.now());
+        Overview present = Overview.of(state, updates.excused(state.now()));
+        updates = updates.after(present, state.now());
+        loops = loops.after(present, state.now());
+        Overview advised = DryRunWording.inHeadline(loops.addedTo(present)).with(advice(all)::addedTo);
+        return new NodeStateWithOverview(state, published.publish(all.history().dated(advised)));
+    }
+
+    private static ContainerLogsRemedy advice(Stages all) {
+        Map<NodeName, ContainerLogsRemedy.OfNode> nodes = new HashMap<>();
+        Map<NodeName, Set<String>> reports = all.peers().fleet().healthyRoutes();
+        all.peers()
+                .fleet()
+                .members()
+                .forEach(peer -> peer.view()
+                        .ifPresent(view -> nodes.put(
+                                peer.node(),
+                                new ContainerLogsRemedy.OfNode(
+                                        view.runs(), reports.getOrDefault(peer.node(), Set.of())))));
+        nodes.put(
+                all.services().nameOf(all.settings().node()),
+                new ContainerLogsRemedy.OfNode(
+                        all.discovery().view().serviceContainers(),
+                        all.discovery().healthyRoutes().routes()));
+        return new ContainerLogsRemedy(nodes);
+    }
+
+    @Override
+    public void close() {
+        worker.close();
+    }
+}

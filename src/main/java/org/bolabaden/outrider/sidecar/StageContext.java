@@ -1,0 +1,22 @@
+package org.bolabaden.outrider.sidecar;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import io.vertx.core.Vertx;
+import java.nio.file.Path;
+import java.time.Clock;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.support.observe.EventLog;
+
+/**
+ * What most stages are made with.
+ *
+ * @param settings watcher.yaml as it was at the start
+ * @param vertx the event loop of the stages that decide
+ * @param readers Quarkus' event loop, which answers clients
+ */
+record StageContext(
+        NodeSettings settings, Clock clock, EventLog events, MeterRegistry meters, Vertx vertx, Vertx readers) {
+    Path stateDirectory() {
+        return settings.stateDir();
+    }
+}

@@ -1,0 +1,46 @@
+package org.bolabaden.outrider.fleet.discovery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.discovery.routes.Offers;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What services.yaml and labels say of one host name. */
+class RegistryLabelDriftTest {
+    @TempDir
+    Path directory;
+
+    @Test
+    void aServiceOfTheFileHasTheNodesWhoseLabelsHaveOneOfItsNames() throws Exception {
+        Files.writeString(directory.resolve("services.yaml"), """
+                version: 1
+                http: {shop.example.org: {aliases: [www.example.org], backends: ["node1:80", "node2:80"]}}
+                tcp: {redis: {port: 6379, backends: ["node1:16379"]}}
+                """);
+        ConfigurationDirectory files = new ConfigurationDirectory(directory, Map.of());
+
+        assertThat(RegistryLabelDrift.of(
+                        files.registry(files.settings()),
+                        Map.of(
+                                new NodeName("node2"),
+                                Offers.at("10.8.0.2", Offers.route("www.example.org")),
+                                new NodeName("node3"),
+                                Offers.at("10.8.0.3", Offers.route("other.example.org")),
+                                new NodeName("node4"),
+                                Offers.at(
+                                        "10.8.0.4",
+                                        Offers.route("shop.example.org").gone(Offers.NOW)))))
+                .containsExactly(new RegistryLabelDrift(
+                        "shop.example.org",
+                        new TreeSet<>(List.of(new NodeName("node1"), new NodeName("node2"))),
+                        new TreeSet<>(List.of(new NodeName("node2")))));
+    }
+}

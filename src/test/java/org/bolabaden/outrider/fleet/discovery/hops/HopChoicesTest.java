@@ -1,0 +1,258 @@
+package org.bolabaden.outrider.fleet.discovery.hops;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.at;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.entryPoint;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.route;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.telling;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
+import org.bolabaden.outrider.config.registry.routes.HopRouterSettings;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
+import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
+import org.bolabaden.outrider.fleet.discovery.routes.Offers;
+import org.bolabaden.outrider.fleet.discovery.routes.HeaderHopRequirements;
+import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeResult;
+import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
+import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
+import org.bolabaden.outrider.fleet.discovery.services.DiscoveredServicesMergeResult;
+import org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture;
+import org.bolabaden.outrider.fleet.ownership.AbsentNodes;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** By which hop node1 passes routes on to their owners, and which it refuses. */
+class HopChoicesTest {
+    private static final String SHOP = "shop.example.org";
+    private static final String NODES = "10.8.0.0/24";
+    private static final HeaderHopRequirements PLUGIN =
+            HeaderHopRequirements.of(HeaderHopRequirements.Level.ADDRESS, "bans@file is a plugin", false);
+
+    @TempDir
+    Path directory;
+
+    private final Map<NodeName, NodeRoutes> offers =
+            new TreeMap<>(Map.of(Offers.HERE, telling(at("10.8.0.1"), true, entryPoint())));
+    private final Map<NodeEntryPoint, HopProbeResult> proofs = new HashMap<>();
+    private final Set<NodeEntryPoint> through = new HashSet<>();
+
+    private static NodeEntryPoint https(int node) {
+        return new NodeEntryPoint(new NodeName("node" + node), EntryPointScheme.HTTPS);
+    }
+
+    private void has(int node, NodeRoute... routes) {
+        offers.put(https(node).node(), telling(at("10.8.0." + node, routes), true, entryPoint(NODES)));
+    }
+
+    private void proven(int node, boolean entryPoint, boolean asNode, boolean carries) {
+        proofs.put(https(node), new HopProbeResult(new Endpoint("10.8.0." + node, 443), entryPoint, asNode, carries));
+        if (carries) {
+            through.add(https(node));
+        }
+    }
+
+    private DiscoveredServicesMergeResult shared() throws Exception {
+        Files.writeString(directory.resolve("watcher.yaml"), "node: node1\ndiscovery: {}\n");
+        Files.writeString(
+                directory.resolve("services.yaml"),
+                "version: 1\nnodes: {node1: {address: 10.8.0.1}, node2: {address: 10.8.0.2}, node3: {address: 10.8.0.3}}\n");
+        ConfigurationDirectory files = new ConfigurationDirectory(directory, Map.of());
+        HopProbeSnapshot known = new HopProbeSnapshot("k", Map.of(), proofs, "", through, Map.of());
+        return SharedServicesFixture.shared(
+                files.settings(),
+                files.registry(files.settings()),
+                new DiscoveredServicesMergeResult.Input(offers, Map.of(), known, "", AbsentNodes.ALL_ALIVE),
+                Offers.NOW);
+    }
+
+    private HopRouterSettings variant() throws Exception {
+        return shared().registry()
+                .service(new ServiceName(SHOP))
+                .flatMap(Service::route)
+                .orElseThrow()
+                .variants()
+                .getFirst();
+    }
+
+    private void isRefused(String... reason) throws Exception {
+        assertThat(shared().registry().services()).isEmpty();
+        assertThat(shared().registry().forwarding().closed())
+                .extracting(one -> one.host().text())
+                .containsExactly(SHOP);
+        assertThat(shared().unserved())
+                .singleElement()
+                .satisfies(one -> assertThat(one.reason()).contains(reason));
+    }
+
+    @Test
+    void aRouteThatNeedsTheAddressIsRefusedUntilTheHopIsProvenToItsEnd() throws Exception {
+        has(2, Offers.needing(route(SHOP), PLUGIN));
+        proven(2, true, true, false);
+        isRefused(
+                "bans@file",
+                "--entryPoints.websecure.proxyProtocol.trustedIPs=10.8.0.1,10.8.0.2,10.8.0.3",
+                "discovery.harmless");
+
+        proven(2, true, true, true);
+        through.clear();
+        isRefused("not passed a probe yet");
+        assertThat(shared().registry().forwarding().listener()).isPresent();
+
+        through.add(https(2));
+        assertThat(variant().hopKind()).isEqualTo(HopRouterSettings.HopKind.PROXY);
+    }
+
+    @Test
+    void aProofHoldsNeitherForAnotherAddressNorAfterTheOwnerHasDroppedItsLine() throws Exception {
+        has(2, route(SHOP));
+        proven(2, true, true, true);
+        proofs.put(https(2), new HopProbeResult(new Endpoint("10.8.0.9", 443), true, true, true));
+        assertThat(variant().hopKind()).isEqualTo(HopRouterSettings.HopKind.HEADERS);
+
+        proven(2, true, true, true);
+        offers.put(Offers.OTHER, telling(at("10.8.0.2", route(SHOP)), true, entryPoint()));
+        assertThat(variant().hopKind()).isEqualTo(HopRouterSettings.HopKind.HEADERS);
+        assertThat(shared().registry().forwarding().listener()).isEmpty();
+    }
+
+    @Test
+    void twinsAreAPoolAndStayOneWhileOneOfThemRestarts() throws Exception {
+        has(2, route(SHOP));
+        has(3, route(SHOP));
+        proven(2, true, true, true);
+        proven(3, true, true, true);
+        assertThat(variant().hopKind()).isEqualTo(HopRouterSettings.HopKind.PROXY_POOL);
+
+        has(2, route(SHOP).gone(Offers.NOW));
+        assertThat(variant().hopKind()).isEqualTo(HopRouterSettings.HopKind.PROXY_POOL);
+        assertThat(variant().edges()).containsOnlyKeys(https(3).node());
+    }
+
+    @Test
+    void twinsOfWhichOneTakesNoProxyGoByHeadersIfTheyMayAndElseToTheOtherAlone() throws Exception {
+        has(2, route(SHOP));
+        has(3, route(SHOP));
+        proven(2, true, true, true);
+        assertThat(variant().hopKind()).isEqualTo(HopRouterSettings.HopKind.HEADERS);
+        assertThat(variant().edges()).hasSize(2);
+
+        has(2, Offers.needing(route(SHOP), PLUGIN));
+        has(3, Offers.needing(route(SHOP), PLUGIN));
+        assertThat(variant().hopKind()).isEqualTo(HopRouterSettings.HopKind.PROXY_POOL);
+        assertThat(variant().edges()).containsOnlyKeys(Offers.OTHER);
+    }
+
+    @Test
+    void aLoginThatReadsTheHeaderIsNotServedThroughAMasqueradeNorByANodeThatBelievesMoreProxies() throws Exception {
+        has(
+                2,
+                Offers.needing(
+                        route(SHOP),
+                        HeaderHopRequirements.of(
+                                HeaderHopRequirements.Level.FORWARDED, "sso@file reads the header", false)));
+        proven(2, true, false, false);
+        isRefused("masquerades", "never trust the gateway");
+
+        proven(2, true, true, false);
+        assertThat(variant().hopKind()).isEqualTo(HopRouterSettings.HopKind.HEADERS);
+
+        offers.put(
+                Offers.HERE,
+                telling(
+                        at("10.8.0.1"),
+                        true,
+                        new TraefikCapabilities.OfEntryPoint(
+                                List.of("0.0.0.0/0"), List.of(), List.of(), List.of(), "")));
+        isRefused("trusts X-Forwarded-For from 0.0.0.0/0");
+    }
+
+    @Test
+    void aGuardOfTheOwnersEntryPointHasToStandAtThisNodeToo() throws Exception {
+        has(2, Offers.needing(route(SHOP), HeaderHopRequirements.repeating("ab12", "bans@file is a plugin")));
+        isRefused("does not have the same");
+
+        offers.put(
+                Offers.HERE,
+                telling(
+                        at("10.8.0.1"),
+                        true,
+                        new TraefikCapabilities.OfEntryPoint(
+                                List.of(), List.of(), List.of("ab12"), List.of(), "")));
+        assertThat(variant().hopKind()).isEqualTo(HopRouterSettings.HopKind.HEADERS);
+    }
+
+    @Test
+    void aHostThatDiffersAtAnInternalEntryPointIsNotSentThere() throws Exception {
+        has(2, Offers.needing(route(SHOP), HeaderHopRequirements.NONE.withExactEntryPoint(true)));
+        proven(2, false, false, false);
+        isRefused("does not lead to the entry point websecure");
+
+        proven(2, true, true, false);
+        assertThat(variant().hopKind()).isEqualTo(HopRouterSettings.HopKind.HEADERS);
+    }
+
+    @Test
+    void requestsForARouterThatStaysAtHomeDoNotFallToAnotherNodesContainer() throws Exception {
+        String api = "Host(`" + SHOP + "`) && PathPrefix(`/api`)";
+        offers.put(Offers.OTHER, Offers.keeping(at("10.8.0.2", route(SHOP)), SHOP, api, api.length()));
+        assertThat(shared().registry().forwarding().closed())
+                .as("the owner gets all of the host")
+                .isEmpty();
+
+        offers.put(Offers.OTHER, Offers.keeping(at("10.8.0.2"), SHOP, api, api.length()));
+        has(3, route(SHOP));
+        assertThat(shared().registry().forwarding().closed()).singleElement().satisfies(closed -> {
+            assertThat(closed.rule()).isEqualTo(api);
+            assertThat(closed.priority()).isGreaterThan(Offers.priority(route(SHOP)));
+        });
+    }
+
+    @Test
+    void anotherApplicationWithTheSameRuleAndAHigherPriorityGetsTheRequestsAsOnOneHost() throws Exception {
+        String rule = "Host(`" + SHOP + "`)";
+        offers.put(Offers.HERE, telling(at("10.8.0.1", Offers.ranking(route(SHOP), 100)), true, entryPoint()));
+        has(2, route(SHOP, rule, "guarded", 80, Offers.NOW, 101));
+
+        assertThat(shared().registry().services().values())
+                .filteredOn(service -> !service.hasLocal())
+                .singleElement()
+                .satisfies(service -> assertThat(service.route()
+                                .orElseThrow()
+                                .variants()
+                                .getFirst()
+                                .priority())
+                        .isEqualTo(101));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"127.0.0.1", "localhost", "[::1]", "10.8.0.1", "10.8.0.3", "192.168.1.1", "0.0.0.0"})
+    void aPeerThatNamesAnEdgeWhichIsNotItsOwnGetsNoVisitors(String edge) throws Exception {
+        offers.put(Offers.OTHER, at(edge, route(SHOP)));
+
+        assertThat(shared().registry().services()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"10.8.0.2", "node2", "NODE2"})
+    void aPeerIsReachedAtItsAddressOrByItsName(String edge) throws Exception {
+        offers.put(Offers.OTHER, at(edge, route(SHOP)));
+
+        assertThat(variant().edges()).containsOnlyKeys(Offers.OTHER);
+    }
+}

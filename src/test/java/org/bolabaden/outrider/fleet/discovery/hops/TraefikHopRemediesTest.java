@@ -1,0 +1,115 @@
+package org.bolabaden.outrider.fleet.discovery.hops;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.assertj.core.api.InstanceOfAssertFactories;
+import org.bolabaden.outrider.config.registry.DiscoveryRules;
+import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
+import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
+import org.bolabaden.outrider.fleet.discovery.routes.Offers;
+import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
+import org.bolabaden.outrider.fleet.discovery.localroutes.HopSensitiveSettings;
+import org.bolabaden.outrider.fleet.discovery.localroutes.TraefikCapabilitiesReader;
+import org.bolabaden.outrider.fleet.traefik.TraefikApi;
+import org.bolabaden.outrider.fleet.traefik.TraefikApiListReader;
+import org.bolabaden.outrider.fleet.traefik.TraefikProcess;
+import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.support.process.FreePorts;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What is said of the settings of a real Traefik. */
+@Tag("slow")
+class TraefikHopRemediesTest {
+    @TempDir
+    Path directory;
+
+    private List<String> advice(String entryPoint, String challenges, String limit, boolean hasResolver)
+            throws IOException {
+        try (TraefikProcess traefik = TraefikProcess.traefik()
+                .options("web", entryPoint)
+                .settings(
+                        "certificatesResolvers: {le: {acme: {storage: %s/acme.json, caServer: 'https://127.0.0.1:%d/', %s}}}"
+                                .formatted(directory, FreePorts.next(), challenges))
+                .file("labels.yaml", """
+                        http:
+                          routers: {shop: {rule: "Host(`shop.example.org`)", service: noop@internal, middlewares: [slow], tls: {certResolver: le}}}
+                          middlewares: {slow: {rateLimit: {%s}}}
+                        """.formatted(limit))
+                .start()) {
+            traefik.awaitRouter("shop");
+            TraefikApi api = TraefikApi.at(URI.create(traefik.apiUrl()));
+            TraefikConfig config = new TraefikApiListReader().read(api, api.overview(), List.of());
+            EntryPoint web = config.entryPoints().get("web");
+            TraefikCapabilities.OfEntryPoint facts = new TraefikCapabilities.OfEntryPoint(
+                    TraefikCapabilitiesReader.ranges(web.forwardedHeaders()),
+                    TraefikCapabilitiesReader.ranges(web.proxyProtocol()),
+                    List.of(),
+                    List.of(),
+                    "");
+            HopSensitiveSettings settings = HopSensitiveSettings.read(
+                    config, new TraefikEntryPointNames(Optional.empty(), Optional.of("web"), false, false));
+            return new TraefikHopRemedies(settings, api.usesTlsChallenge(), hasResolver)
+                    .lines(
+                            Offers.choices(
+                                    Offers.telling(Offers.at("10.8.0.1"), true, facts),
+                                    Offers.telling(
+                                            Offers.at("10.8.0.2", Offers.route("cloud.example.org")),
+                                            true,
+                                            Offers.entryPoint()),
+                                    HopProbeSnapshot.NOTHING),
+                            DiscoveryRules.ALL);
+        }
+    }
+
+    @Test
+    void whatWorksOnOneHostAloneIsNamedWithWhatToWrite() throws IOException {
+        assertThat(String.join(
+                        "\n",
+                        advice(
+                                "asDefault: true",
+                                "httpChallenge: {entryPoint: web}, tlsChallenge: {}",
+                                "average: 5",
+                                false)))
+                .hasLineCount(8)
+                .contains(
+                        "allowACMEByPass: true on Traefik's entry point web",
+                        "TLS-ALPN-01",
+                        "cert_resolver in watcher.yaml, to match your labels: le",
+                        "--entryPoints.websecure.proxyProtocol.trustedIPs=10.8.0.1,10.8.0.2",
+                        "--entryPoints.websecure.forwardedHeaders.trustedIPs=10.8.0.1,10.8.0.2",
+                        "trusted proxies",
+                        "rate limit slow@file",
+                        "on node2 time out on this node after 60 s");
+    }
+
+    @Test
+    void aNodeWithTheProxyHopAloneIsToldWhatADeadHaproxyWouldCost() throws IOException {
+        assertThat(advice(
+                        "allowACMEByPass: true, proxyProtocol: {trustedIPs: [10.8.0.0/24]}, transport: {respondingTimeouts: {readTimeout: 0s}}",
+                        "httpChallenge: {entryPoint: web}",
+                        "average: 5",
+                        true))
+                .singleElement(InstanceOfAssertFactories.STRING)
+                .startsWith("while another node's HAProxy is down")
+                .endsWith("--entryPoints.websecure.forwardedHeaders.trustedIPs=10.8.0.1,10.8.0.2");
+    }
+
+    @Test
+    void whoHasFollowedItHearsNoMore() throws IOException {
+        assertThat(advice(
+                        "allowACMEByPass: true, proxyProtocol: {trustedIPs: [10.8.0.0/24]}, forwardedHeaders: {trustedIPs: [10.8.0.0/24]},"
+                                + " transport: {respondingTimeouts: {readTimeout: 0s}}",
+                        "httpChallenge: {entryPoint: web}",
+                        "average: 5",
+                        true))
+                .isEmpty();
+    }
+}

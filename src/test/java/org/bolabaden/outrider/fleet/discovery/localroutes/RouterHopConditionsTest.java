@@ -1,0 +1,100 @@
+package org.bolabaden.outrider.fleet.discovery.localroutes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+import static org.bolabaden.outrider.fleet.discovery.localroutes.JudgedTraefik.HOST;
+
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
+import org.bolabaden.outrider.fleet.discovery.routes.OwnerRouter;
+import org.bolabaden.outrider.fleet.discovery.routes.WildcardRouter;
+import org.bolabaden.outrider.fleet.discovery.routes.HeaderHopRequirements;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Which other routers and entry points of the owner may get a route's requests, and so add to its needs. */
+class RouterHopConditionsTest {
+    private static final String ADMIN = HOST + " && PathPrefix(`/admin`)";
+    private static final String BANNING = "service: app, middlewares: [bans], ";
+
+    private final JudgedTraefik traefik = JudgedTraefik.usual();
+
+    private OwnerRouter variant() {
+        return traefik.app().variant(EntryPointScheme.HTTPS).orElseThrow();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {ADMIN, "PathPrefix(`/admin`)"})
+    void aGuardedRouterOfEqualPriorityCountsSinceTraefikChoosesByChance(String rule) {
+        traefik.secure("app", HOST, "service: app, priority: 50").secure("admin", rule, BANNING + "priority: 50");
+
+        assertThat(variant().needs().ownerOnly()).isTrue();
+    }
+
+    @Test
+    void anUnsharedGuardedRouterAboveTheRouteCountsThoughAnotherRouterRanksAboveBoth() {
+        traefik.secure("app", ADMIN, "service: app, priority: 50")
+                .secure("guard", "PathPrefix(`/admin`)", BANNING + "priority: 70")
+                .secure("maintenance", HOST, "service: app, priority: 90");
+
+        assertThat(variant().needs().ownerOnly()).isTrue();
+    }
+
+    @Test
+    void aGuardedPatternForOtherHostsDoesNotCount() {
+        traefik.secure("app", HOST, "service: app").secure("other", "Host(`*.example.net`)", BANNING + "priority: 99");
+
+        assertThat(variant().needs()).isEqualTo(HeaderHopRequirements.NONE);
+    }
+
+    @Test
+    void aGuardedRouterThatTraefikDoesNotServeDoesNotCount() {
+        traefik.secure("app", HOST, "service: app").secure("admin", ADMIN, BANNING + "status: disabled");
+
+        assertThat(variant().needs()).isEqualTo(HeaderHopRequirements.NONE);
+    }
+
+    @Test
+    void theHighestPriorityOfAVariantIsThatOfTheGuardedRouterAndNotOfAnOpenOne() {
+        traefik.secure("app", HOST, "service: app, priority: 50")
+                .secure("admin", ADMIN, BANNING + "priority: 70")
+                .secure("open", HOST + " && Path(`/open`)", "service: app, priority: 90");
+
+        assertThat(variant().priority()).isEqualTo(50);
+        assertThat(variant().highest()).isEqualTo(70);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10.8.0.1:443, true", ":443/udp, false", ":8443, false"})
+    void anEntryPointWithoutRoutersAsksForAProofOnlyAtTheSameTcpPort(String address, boolean proof) {
+        traefik.entryPoint("other", "address: '" + address + "'").secure("app", HOST, "service: app");
+
+        assertThat(variant().needs().exactEntryPoint()).isEqualTo(proof);
+    }
+
+    @Test
+    void anEntryPointAtAnotherPortAsksForAProofOnceItHasARouterThatVisitorsMustNotReach() {
+        traefik.entryPoint("other", "address: ':8443', http: {middlewares: [zip@docker]}")
+                .router("app", HOST, "service: app, tls: {}, entryPoints: [websecure, other]");
+        assertThat(variant().needs().exactEntryPoint()).isFalse();
+
+        traefik.router("admin", ADMIN, "service: app, tls: {}, entryPoints: [other]");
+        assertThat(variant().needs().exactEntryPoint()).isTrue();
+    }
+
+    @Test
+    void catchAllsAreReportedWithTheirSchemeOnlyAtEntryPointsForVisitors() {
+        traefik.entryPoint("other", "address: ':8443'")
+                .secure("app", HOST, "service: app")
+                .secure("rest", "HostRegexp(`.+`)", "service: app, priority: 1")
+                .router("plain", "PathPrefix(`/`)", "service: app, priority: 2, entryPoints: [web]")
+                .router("inside", "PathPrefix(`/`)", "service: app, tls: {}, entryPoints: [other]");
+
+        assertThat(traefik.judged().wide())
+                .extracting(WildcardRouter::router, WildcardRouter::priority, WildcardRouter::scheme)
+                .containsExactly(
+                        tuple("rest@docker", 1, EntryPointScheme.HTTPS),
+                        tuple("plain@docker", 2, EntryPointScheme.HTTP));
+    }
+}

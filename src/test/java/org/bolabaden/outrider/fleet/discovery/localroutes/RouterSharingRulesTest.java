@@ -1,0 +1,276 @@
+package org.bolabaden.outrider.fleet.discovery.localroutes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.NOW;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.net.URI;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import org.bolabaden.outrider.config.registry.DiscoveryRules;
+import org.bolabaden.outrider.config.registry.routes.AuthMiddlewarePresence;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
+import org.bolabaden.outrider.fleet.discovery.routes.LocalOnlyRouter;
+import org.bolabaden.outrider.fleet.discovery.routes.Offers;
+import org.bolabaden.outrider.fleet.discovery.routes.RouteJson;
+import org.bolabaden.outrider.fleet.discovery.localroutes.RouterSharingRules.Judged;
+import org.bolabaden.outrider.fleet.traefik.model.Configs;
+import org.bolabaden.outrider.fleet.traefik.model.Rule;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Which routers of a node all nodes serve, and why the others stay at home. */
+class RouterSharingRulesTest {
+    private static final String ENTRY_POINTS = """
+            - {name: web, address: ":80"}
+            - {name: websecure, address: ":443", http: {tls: {}}}
+            - {name: intern, address: ":8443", http: {tls: {}}}
+            """;
+    private static final String SERVICES = "[{name: app@docker, loadBalancer: {servers: [{url: 'http://app:8080'}]}}]";
+    private static final String MIDDLEWARES = """
+            - {name: login@docker, basicAuth: {}}
+            - {name: bouncer@docker, plugin: {crowdsec: {}}}
+            - {name: squeeze@docker, compress: {}}
+            - {name: nodes@docker, ipAllowList: {sourceRange: [10.8.0.0/24]}}
+            """;
+    private static final RouterSharingRules RULES = new RouterSharingRules(
+            new NodeName("node1"),
+            new DiscoveryRules(List.of("!own.example.org"), DiscoveryRules.ALL.schedule()),
+            Offers.NODES);
+
+    /** The keys of a router as the API lists it, without its name. */
+    private static String router(String rule, String entryPoint, String... middlewares) {
+        return "rule: '%s', entryPoints: [%s], service: app, middlewares: %s%s"
+                .formatted(rule, entryPoint, List.of(middlewares), entryPoint.equals("web") ? "" : ", tls: {}");
+    }
+
+    private static Judged judge(String... routers) {
+        String listed = IntStream.range(0, routers.length)
+                .mapToObj(index ->
+                        "- {name: app%s@docker, %s}%n".formatted(index == 0 ? "" : "x" + index, routers[index]))
+                .collect(Collectors.joining());
+        TraefikConfig traefik = Configs.api(ENTRY_POINTS, listed, SERVICES, MIDDLEWARES);
+        return RULES.judge(
+                traefik,
+                NodePublicEntryPoints.find(
+                        URI.create("https://10.8.0.1"), NodeSettings.Traefik.DEFAULT, traefik.entryPoints()),
+                NOW);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3.7.20, only from 3.8 on", "3.8.0, only if services.yaml names it"})
+    void aDoubleWildcardIsAPatternFromTraefik38OnAndItsStarsAddNoPriority(String version, String why) {
+        TraefikConfig traefik = Configs.api(
+                ENTRY_POINTS,
+                "[{name: app@docker, %s}]".formatted(router("Host(`**.example.org`)", "websecure")),
+                SERVICES,
+                MIDDLEWARES);
+        NodePublicEntryPoints edge = NodePublicEntryPoints.find(
+                URI.create("https://10.8.0.1"), NodeSettings.Traefik.DEFAULT, traefik.entryPoints());
+
+        Judged judged = RULES.judge(traefik, TraefikVersion.parse(version), edge, NOW);
+
+        assertThat(judged.home()).singleElement().asString().contains(why, "*.example.org");
+        assertThat(traefik.http().routers().get("app@docker").priority()).isLessThan("Host(`*.example.org`)".length());
+    }
+
+    @Test
+    void aRouterForAHostIsOfferedWithWhatTheOthersNeedToKnow() {
+        NodeRoute route = judge(
+                        router("Host(`shop.example.org`) && PathPrefix(`/api`)", "websecure", "login@docker"))
+                .offered()
+                .getFirst();
+
+        assertThat(route.host().text()).isEqualTo("shop.example.org");
+        assertThat(route.path()).hasValue("/api");
+        assertThat(route.port()).isEqualTo(8080);
+        assertThat(route.variants()).containsOnlyKeys(EntryPointScheme.HTTPS);
+        assertThat(route.login()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "login@docker, LOGIN",
+        "bouncer@docker, OTHER",
+        "bouncer@docker login@docker, LOGIN",
+        "squeeze@docker, NONE"
+    })
+    void onlyALoginIsCalledOneAndPeersHearWhichItIs(String middlewares, AuthMiddlewarePresence guard) {
+        NodeRoute route = judge(router("Host(`shop.example.org`)", "websecure", middlewares.split(" ")))
+                .offered()
+                .getFirst();
+        ObjectNode told = JsonNodeFactory.instance.objectNode();
+
+        RouteJson.write(route, told);
+
+        assertThat(RouteJson.read(told).map(NodeRoute::guard)).contains(guard);
+        assertThat(told.path("login").asBoolean())
+                .as("for earlier releases")
+                .isEqualTo(guard != AuthMiddlewarePresence.NONE);
+    }
+
+    @Test
+    void oneForHttpsAndOneForHttpAreOneRoute() {
+        String rule = "Host(`shop.example.org`)";
+
+        assertThat(judge(router(rule, "web"), router(rule, "websecure")).offered())
+                .singleElement()
+                .matches(route -> route.variants().size() == 2);
+    }
+
+    @Test
+    void ofSeveralHostsEachIsARouteOfItsOwn() {
+        assertThat(judge(router("Host(`a.example.org`) || Host(`b.example.org`)", "websecure"))
+                        .offered())
+                .extracting(one -> one.host().text())
+                .containsExactly("a.example.org", "b.example.org");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "PathPrefix(`/`)                            | websecure |               | is not limited to a host name",
+                "Host(`shop`)                               | websecure |               | not a fully qualified host name",
+                "Host(`dozzle.node1.example.org`)           | websecure |               | this node's name",
+                "Host(`own.example.org`)                    | websecure |               | discovery.names",
+                "Host(`a.example.org`)                      | intern    |               | other nodes do not forward requests",
+                "Host(`a.example.org`                       | websecure |               | cannot be read"
+            })
+    void whatOthersCannotServeStaysAtHomeWithTheReason(String rule, String entryPoint, String passes, String reason) {
+        Judged judged = judge(passes == null ? router(rule, entryPoint) : router(rule, entryPoint, passes));
+
+        assertThat(judged.offered()).isEmpty();
+        assertThat(judged.home())
+                .singleElement()
+                .satisfies(home -> assertThat(home.reason()).contains(reason));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = ';',
+            value = {
+                "Host(`a.example.org`) || HostRegexp(`^.+[.]b[.]org$`)              ; Host(`a.example.org`)",
+                "Host(`a.example.org`) && PathPrefix(`/`)                           ; Host(`a.example.org`)",
+                "(PathPrefix(`/x`) || Host(`b`)) && Host(`a.example.org`)           ; Host(`a.example.org`) && PathPrefix(`/x`)",
+                "Host(`a.example.org`) && PathRegexp(`^/(x|y)`)                     ; Host(`a.example.org`) && PathRegexp(`^/(x|y)`)",
+                "Host(`a.example.org`) && !(Host(`b`) || Path(`/x`))                ; Host(`a.example.org`) && !Path(`/x`)"
+            })
+    void aRuleIsOfferedForItsHostAloneHoweverItIsWritten(String written, String offered) {
+        assertThat(judge(router(written, "websecure")).offered())
+                .extracting(NodeRoute::rule)
+                .containsExactly(offered);
+    }
+
+    @Test
+    void aListOfAddressesThatHasTheNodesGoesWithTheRoute() {
+        assertThat(judge(router("Host(`a.example.org`)", "websecure", "nodes@docker"))
+                        .offered())
+                .singleElement()
+                .satisfies(route -> assertThat(route.allowed()).containsExactly("10.8.0.0/24"));
+    }
+
+    @Test
+    void aRouterThatStaysKeepsItsPlaceAmongThoseOfItsHost() {
+        Judged judged =
+                judge(router("Host(`own.example.org`)", "websecure"), router("Host(`b.example.org`)", "intern"));
+
+        assertThat(judged.kept()).containsExactlyInAnyOrder("own.example.org app@docker", "b.example.org appx1@docker");
+        assertThat(judged.home())
+                .flatExtracting(LocalOnlyRouter::forPeers)
+                .extracting(one -> one.host().text())
+                .containsExactly("own.example.org");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = ' ',
+            value = {
+                "^/(a|b) /a",
+                "^/v[0-9]+/.*$ /v0/",
+                "^/(?i:api|x)/\\d{2} /api/00",
+                "[.]php$ /.php",
+                "^/[^/]+/x /a/x"
+            })
+    void aPatternOfPathsIsAskedAtAPathThatItTakes(String pattern, String path) {
+        assertThat(judge(router("Host(`a.example.org`) && PathRegexp(`" + pattern + "`)", "websecure"))
+                        .offered())
+                .extracting(NodeRoute::path)
+                .containsExactly(Optional.of(path));
+    }
+
+    @Test
+    void aListOfOneOfTwoEntryPointsTellsTheRouteFromOneWithout() {
+        String rule = "Host(`a.example.org`)";
+
+        assertThat(judge(router(rule, "web", "nodes@docker"), router(rule, "websecure"))
+                        .offered())
+                .singleElement()
+                .satisfies(route -> assertThat(route.allowed()).containsExactly("10.8.0.0/24"));
+    }
+
+    @Test
+    void aHostWithTlsOptionsThatNoFileShowsIsClosedForAllItsRouters() {
+        String strict = router("Host(`a.example.org`) && Path(`/x`)", "websecure")
+                .replace("tls: {}", "tls: {options: mtls@file}");
+
+        Judged judged = judge(strict, router("Host(`a.example.org`)", "websecure"));
+
+        assertThat(judged.offered()).isEmpty();
+        assertThat(judged.closed()).containsExactly("a.example.org");
+    }
+
+    /** Some rule of hosts, paths and other conditions. */
+    private static String rule(Random random, int depth) {
+        int kind = random.nextInt(depth > 3 ? 4 : 7);
+        return switch (kind) {
+            case 0, 1 -> "Host(`" + (char) ('a' + random.nextInt(3)) + ".example.org`)";
+            case 2 -> "PathPrefix(`/" + random.nextInt(2) + "`)";
+            case 3 -> "Method(`GET`)";
+            case 4 -> "!" + "(" + rule(random, depth + 1) + ")";
+            default ->
+                IntStream.rangeClosed(0, random.nextInt(3))
+                        .mapToObj(part -> "(" + rule(random, depth + 1) + ")")
+                        .collect(Collectors.joining(kind == 5 ? " && " : " || "));
+        };
+    }
+
+    @Property(tries = 2_000)
+    void whatIsOfferedIsForItsHostAloneAndNothingIsLostUnsaid(@ForAll long seed) {
+        Judged judged = judge(router(rule(new Random(seed), 0), "websecure"));
+
+        assertThat(judged.offered().size() + judged.home().size()).isPositive();
+        judged.offered().forEach(route -> {
+            Rule reach = Rule.asWritten(route.rule());
+            assertThat(reach.hosts()).isEqualTo(Set.of(route.host().text()));
+            assertThat(reach.takesUnnamedHosts()).isFalse();
+            route.path()
+                    .ifPresent(path ->
+                            assertThat(reach.answer(route.host().text(), path)).isNotEqualTo(Rule.Answer.NO));
+        });
+    }
+
+    @Test
+    void ofARuleWithThisNodesOwnNameTheOtherNamesAreShared() {
+        Judged judged = judge(
+                router("Host(`shop.example.org`) || Host(`shop.node1.example.org`) || Host(`shop`)", "websecure"));
+
+        assertThat(judged.offered()).extracting(NodeRoute::rule).containsExactly("Host(`shop.example.org`)");
+        assertThat(judged.home())
+                .flatExtracting(LocalOnlyRouter::hosts)
+                .containsExactlyInAnyOrder("shop.node1.example.org", "shop");
+    }
+}

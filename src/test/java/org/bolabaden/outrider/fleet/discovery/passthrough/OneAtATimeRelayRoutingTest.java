@@ -1,0 +1,126 @@
+package org.bolabaden.outrider.fleet.discovery.passthrough;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.bolabaden.outrider.fleet.discovery.passthrough.NodeTraefik.HOST;
+import static org.bolabaden.outrider.fleet.discovery.passthrough.NodeTraefik.STORE;
+import static org.bolabaden.outrider.fleet.discovery.passthrough.NodeTraefik.traefik;
+import static org.bolabaden.outrider.fleet.discovery.passthrough.VisitedNode.FIRST;
+import static org.bolabaden.outrider.fleet.discovery.passthrough.VisitedNode.SELF;
+import static org.bolabaden.outrider.fleet.discovery.passthrough.VisitedNode.edgeOf;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.ServiceTurn;
+import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.holders.HolderOutcome;
+import org.bolabaden.outrider.fleet.ownership.ClaimedPlace;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class OneAtATimeRelayRoutingTest {
+    private static final PassthroughRoute TWIN = new PassthroughRoute(
+            STORE,
+            PassthroughRoute.Kind.TCP,
+            PassthroughRoute.Standing.SERVING,
+            "store@docker",
+            "",
+            10,
+            "https",
+            false,
+            Instant.EPOCH,
+            List.of(),
+            CopyPolicy.ONE_AT_A_TIME);
+    private static final OneAtATimeRelays RELAYS = relays(turnAt(FIRST), true);
+
+    private static HolderOutcome held(ClaimedPlace place, CopyPolicy copies, NodeName inTurn) {
+        return new HolderOutcome(Map.of(
+                place,
+                new HolderOutcome.Holding(
+                        copies, "", Map.of(), Optional.of(ServiceTurn.of(inTurn)), List.of(FIRST, SELF))));
+    }
+
+    private static HolderOutcome turnAt(NodeName node) {
+        return held(ClaimedPlace.passed(HOST, STORE.port()), CopyPolicy.ONE_AT_A_TIME, node);
+    }
+
+    private static OneAtATimeRelays relays(HolderOutcome holdings, boolean reached) {
+        Map<NodeName, PassthroughPeers.Peer> nodes = Stream.of(SELF, FIRST)
+                .collect(Collectors.toMap(
+                        node -> node,
+                        node -> new PassthroughPeers.Peer(
+                                Optional.of(edgeOf(node)), PassthroughReport.NONE, Set.of(), "", true)));
+        return OneAtATimeRelays.of(holdings, SELF, nodes, 9181, reached);
+    }
+
+    private static VisitedNode node(NodeTraefik traefik, NodeName inTurn) {
+        return new VisitedNode(traefik).hears(FIRST, TWIN).has(turnAt(inTurn), RELAYS, RELAYS.binds());
+    }
+
+    @Test
+    void aNameGoesThroughItsRelayOnlyWhileHaproxyListensAndTraefikReachesIt() {
+        VisitedNode node = node(traefik(), FIRST);
+        assertThat(node.router().owner()).get().isIn(RELAYS.binds());
+        assertThat(node.outcome().lasting()).isEmpty();
+
+        assertThat(node.has(turnAt(FIRST), RELAYS, Set.of()).router().owner()).contains(edgeOf(FIRST));
+        assertThat(node.has(turnAt(FIRST), relays(turnAt(FIRST), false), RELAYS.binds())
+                        .router()
+                        .owner())
+                .contains(edgeOf(FIRST));
+        assertThat(node.outcome().lasting().get(STORE)).contains("do not go through this node's HAProxy");
+    }
+
+    @Test
+    void theOwnCopyIsRelayedOnlyIfTraefikBelievesTheNewAddress() {
+        VisitedNode node = node(traefik().tcp("store", "priority: 10"), SELF);
+        assertThat(node.outcome().routers().tcp())
+                .filteredOn(router -> router.priority() > 10)
+                .singleElement()
+                .satisfies(router ->
+                        assertThat(router.rule()).endsWith("!ClientIP(`" + OneAtATimeRelay.RETURNED + "`)"));
+
+        assertThat(node.lacksProofOf(SELF).router().owner()).isEmpty();
+        assertThat(node.outcome().lasting().get(STORE)).contains("proxyProtocol.trustedIPs");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "middlewares: [lan]",
+                "service: told",
+                "rule: 'HostSNI(`store.example.org`) && !ClientIP(`203.0.113.9`)'",
+                "rule: 'HostSNIRegexp(`.+`) && ClientIP(`10.0.0.0/8`)'"
+            })
+    void aRouterThatUsesTheClientsAddressKeepsIt(String keys) {
+        VisitedNode node = node(traefik().tcp("store", "priority: 10").tcp("picky", "priority: 20, " + keys), SELF);
+
+        assertThat(node.router().owner()).isEmpty();
+        assertThat(node.outcome().lasting().get(STORE)).contains("picky@docker may need the client's address");
+    }
+
+    @Test
+    void noSessionsEndForATurnThatThisNodeDoesNotFollow() {
+        assertThat(node(traefik(), FIRST).plan().turn(STORE)).contains(ServiceTurn.of(FIRST));
+        assertThat(node(traefik(), VisitedNode.SECOND).plan().turn(STORE)).isEmpty();
+    }
+
+    @Test
+    void poolsSingleCopiesAndMalformedPlacesGetNoRelay() {
+        assertThat(List.of(
+                        held(ClaimedPlace.passed(HOST, 443), CopyPolicy.POOL, FIRST),
+                        held(ClaimedPlace.passed(HOST, 443), CopyPolicy.SINGLE, FIRST),
+                        held(ClaimedPlace.passed(HOST, 70_000), CopyPolicy.ONE_AT_A_TIME, FIRST),
+                        held(
+                                ClaimedPlace.passed("two words.example.org", 443),
+                                CopyPolicy.ONE_AT_A_TIME,
+                                FIRST)))
+                .allSatisfy(holdings -> assertThat(relays(holdings, true).all()).isEmpty());
+    }
+}

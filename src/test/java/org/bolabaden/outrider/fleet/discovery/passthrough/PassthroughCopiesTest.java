@@ -1,0 +1,213 @@
+package org.bolabaden.outrider.fleet.discovery.passthrough;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.bolabaden.outrider.config.registry.routes.CopyPolicy.ONE_AT_A_TIME;
+import static org.bolabaden.outrider.config.registry.routes.CopyPolicy.SINGLE;
+import static org.bolabaden.outrider.config.registry.routes.CopyPolicy.UNSAID;
+import static org.bolabaden.outrider.fleet.discovery.passthrough.NodeTraefik.CERTIFICATE;
+import static org.bolabaden.outrider.fleet.discovery.passthrough.NodeTraefik.HOST;
+import static org.bolabaden.outrider.fleet.discovery.passthrough.NodeTraefik.STORE;
+import static org.bolabaden.outrider.fleet.discovery.passthrough.NodeTraefik.traefik;
+import static org.bolabaden.outrider.fleet.discovery.passthrough.VisitedNode.FIRST;
+import static org.bolabaden.outrider.fleet.discovery.passthrough.VisitedNode.SECOND;
+import static org.bolabaden.outrider.fleet.discovery.passthrough.VisitedNode.SELF;
+import static org.bolabaden.outrider.fleet.discovery.passthrough.VisitedNode.certificateClaim;
+import static org.bolabaden.outrider.fleet.discovery.passthrough.VisitedNode.edgeOf;
+import static org.bolabaden.outrider.fleet.discovery.passthrough.VisitedNode.tcpClaim;
+import static org.bolabaden.outrider.health.verdicts.BackendVerdict.Status.DOWN;
+import static org.bolabaden.outrider.health.verdicts.BackendVerdict.Status.UNVERIFIED;
+import static org.bolabaden.outrider.health.verdicts.BackendVerdict.Status.UP;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.bolabaden.outrider.config.registry.ServiceTurn;
+import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRoute.Kind;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRoute.Standing;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughCopies.Copy;
+import org.bolabaden.outrider.fleet.holders.HolderOutcome;
+import org.bolabaden.outrider.fleet.ownership.ClaimedPlace;
+import org.junit.jupiter.api.Test;
+
+/** Which copy of a passed name gets the connections, and what the status and a drain learn of each. */
+class PassthroughCopiesTest {
+    private static final String REFUSING = "its container does not accept connections";
+
+    private static VisitedNode withoutACopy() {
+        return new VisitedNode(traefik());
+    }
+
+    private static VisitedNode withACopy() {
+        return new VisitedNode(traefik().tcp("store", "priority: 10"));
+    }
+
+    private static PassthroughRoute claim(Kind kind, String router, int priority, CopyPolicy copies) {
+        return new PassthroughRoute(
+                STORE, kind, Standing.SERVING, router, "", priority, "https", false, Instant.EPOCH, List.of(), copies);
+    }
+
+    private static PassthroughRoute twin(CopyPolicy copies) {
+        return claim(Kind.TCP, "store@docker", 10, copies);
+    }
+
+    private static VisitedNode electing(VisitedNode node, CopyPolicy copies, ServiceTurn active) {
+        HolderOutcome.Holding holding =
+                new HolderOutcome.Holding(copies, "", Map.of(), Optional.of(active), List.of(FIRST, SECOND, SELF));
+        return node.has(
+                new HolderOutcome(Map.of(ClaimedPlace.passed(HOST, STORE.port()), holding)),
+                OneAtATimeRelays.NONE,
+                Set.of());
+    }
+
+    private static PassthroughCopies replicas(VisitedNode node) {
+        List<PassthroughCopies> all = node.outcome().copies();
+        assertThat(all).hasSize(1);
+        return all.getFirst();
+    }
+
+    @Test
+    void onlyTheCopyThatGetsTheConnectionsIsInUse() {
+        VisitedNode node = withoutACopy().hears(FIRST, twin(UNSAID)).hears(SECOND, twin(UNSAID));
+
+        assertThat(replicas(node).all())
+                .containsExactly(
+                        new Copy(FIRST, UP, false, true, true, "node1 reports its router store@docker"),
+                        new Copy(SECOND, UP, false, false, false, "node2 reports its router store@docker"));
+    }
+
+    @Test
+    void aCopyIsDownIfItsContainerOrItsTraefikIs() {
+        VisitedNode node = withACopy()
+                .hears(FIRST, tcpClaim(Standing.DOWN))
+                .hears(SECOND, twin(UNSAID))
+                .getsNoAnswerFrom(SECOND);
+
+        assertThat(replicas(node).all())
+                .containsExactly(
+                        new Copy(SELF, UP, false, true, true, "Traefik has loaded its router store@docker"),
+                        new Copy(FIRST, DOWN, false, false, false, REFUSING),
+                        new Copy(SECOND, DOWN, false, false, false, "the Traefik of node2 does not answer"));
+    }
+
+    @Test
+    void aTwinServesForTheStoppedLocalCopy() {
+        VisitedNode node = new VisitedNode(traefik().tcp("store", "service: stopped")).hears(FIRST, twin(UNSAID));
+
+        assertThat(replicas(node).all().getFirst()).isEqualTo(new Copy(SELF, DOWN, false, false, false, REFUSING));
+        assertThat(replicas(node).all())
+                .filteredOn(Copy::serves)
+                .map(Copy::node)
+                .containsExactly(FIRST);
+    }
+
+    @Test
+    void aDrainedCopyLosesTheConnectionsAndIsNotDown() {
+        VisitedNode node = withoutACopy()
+                .hears(FIRST, twin(UNSAID))
+                .hears(SECOND, twin(UNSAID))
+                .drains(FIRST);
+
+        assertThat(node.router().owner()).contains(edgeOf(SECOND));
+        assertThat(replicas(node).all().getFirst())
+                .isEqualTo(new Copy(FIRST, UP, true, false, false, "node1 reports its router store@docker"));
+    }
+
+    @Test
+    void aCopyWhoseNodeHasNotAgreedIsUnverified() {
+        VisitedNode node = withoutACopy().hears(FIRST, twin(UNSAID)).lacksLeaseOf(FIRST);
+
+        assertThat(replicas(node).all()).singleElement().satisfies(copy -> {
+            assertThat(copy.status()).isEqualTo(UNVERIFIED);
+            assertThat(copy.why()).contains("has not agreed");
+        });
+    }
+
+    @Test
+    void aCopyThatStaysAtHomeIsNotListed() {
+        VisitedNode atHome = new VisitedNode(traefik().tcp("store", "onlyFrom: office")).hears(FIRST, twin(UNSAID));
+
+        assertThat(atHome.outcome().copies()).isEmpty();
+        assertThat(replicas(withACopy().hears(FIRST, tcpClaim(Standing.KEPT))).all())
+                .map(Copy::node)
+                .containsExactly(SELF);
+    }
+
+    @Test
+    void theElectedCopyGetsTheConnectionsAlthoughAnotherComesFirst() {
+        VisitedNode node = withACopy().hears(FIRST, twin(ONE_AT_A_TIME)).hears(SECOND, twin(ONE_AT_A_TIME));
+
+        electing(node, ONE_AT_A_TIME, ServiceTurn.of(SECOND));
+        assertThat(node.router().owner()).contains(edgeOf(SECOND));
+
+        electing(node, ONE_AT_A_TIME, ServiceTurn.of(SELF));
+        assertThat(node.shown().servedBy()).contains(SELF);
+    }
+
+    @Test
+    void theLocalStandbyStaysClosedWhileTheElectedCopyIsOutOfReach() {
+        VisitedNode node = withACopy().hears(FIRST, twin(ONE_AT_A_TIME)).lacksLeaseOf(FIRST);
+
+        electing(node, ONE_AT_A_TIME, ServiceTurn.of(FIRST));
+
+        assertThat(node.router().owner()).isEmpty();
+        assertThat(node.router().priority()).isGreaterThan(10);
+        assertThat(node.shown().reason()).contains("has not agreed");
+        assertThat(replicas(node).all()).noneMatch(Copy::chosen);
+        assertThat(replicas(node).outOfTurn()).isEmpty();
+    }
+
+    @Test
+    void noCopyStandsInForASingleOneThatHasNoRouter() {
+        VisitedNode node = electing(withACopy().hears(FIRST, twin(SINGLE)), SINGLE, ServiceTurn.of(SECOND));
+
+        assertThat(node.shown().servedBy()).isEmpty();
+        assertThat(node.shown().reason()).isEqualTo("the active copy on node2 is not serving this host name now");
+    }
+
+    @Test
+    void withoutAnElectedCopyTheNameIsClosedWithTheElectionsReason() {
+        VisitedNode node = withACopy().hears(FIRST, twin(ONE_AT_A_TIME));
+
+        electing(node, ONE_AT_A_TIME, ServiceTurn.none("no quorum"));
+
+        assertThat(node.shown().servedBy()).isEmpty();
+        assertThat(node.shown().reason()).isEqualTo("no quorum");
+    }
+
+    @Test
+    void beforeAnElectionTheLocalCopyYieldsToAnEarlierOneThatItCanReach() {
+        VisitedNode node = withACopy().hears(FIRST, claim(Kind.TCP, "store@docker", 20, ONE_AT_A_TIME));
+        assertThat(node.shown().servedBy()).contains(FIRST);
+
+        node.lacksLeaseOf(FIRST);
+        assertThat(node.shown().servedBy()).contains(SELF);
+        assertThat(replicas(node).outOfTurn()).get().asString().contains("has not agreed");
+
+        assertThat(replicas(node.getsNoAnswerFrom(FIRST)).outOfTurn()).isEmpty();
+    }
+
+    @Test
+    void aLocalCopyWithClientCertificatesServesOutOfTurnAndSaysSo() {
+        VisitedNode node = new VisitedNode(traefik().https("store", CERTIFICATE + ", priority: 10"))
+                .hears(FIRST, claim(Kind.CLIENT_CERTIFICATE, "store@docker", 20, ONE_AT_A_TIME));
+
+        assertThat(node.shown().servedBy()).contains(SELF);
+        assertThat(replicas(node).outOfTurn()).get().asString().contains("mTLS host", "the copy on node1");
+    }
+
+    @Test
+    void nodesWithDifferentPathsOfAHostWithClientCertificatesAreNamed() {
+        VisitedNode node = withoutACopy().hears(FIRST, certificateClaim(Standing.SERVING));
+        assertThat(replicas(node.hears(SECOND, certificateClaim(Standing.SERVING)))
+                        .split())
+                .isEmpty();
+
+        node.hears(SECOND, claim(Kind.CLIENT_CERTIFICATE, "api@docker", 40, UNSAID));
+
+        assertThat(replicas(node).split())
+                .contains("node1 has the router store@docker, and node2 has the router api@docker");
+    }
+}

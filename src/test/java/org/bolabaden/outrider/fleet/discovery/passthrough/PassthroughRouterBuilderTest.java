@@ -1,0 +1,265 @@
+package org.bolabaden.outrider.fleet.discovery.passthrough;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.bolabaden.outrider.fleet.discovery.passthrough.NodeTraefik.HOST;
+import static org.bolabaden.outrider.fleet.discovery.passthrough.NodeTraefik.STORE;
+import static org.bolabaden.outrider.fleet.discovery.passthrough.NodeTraefik.traefik;
+import static org.bolabaden.outrider.fleet.discovery.passthrough.VisitedNode.FIRST;
+import static org.bolabaden.outrider.fleet.discovery.passthrough.VisitedNode.SELF;
+import static org.bolabaden.outrider.fleet.discovery.passthrough.VisitedNode.THIRD;
+import static org.bolabaden.outrider.fleet.discovery.passthrough.VisitedNode.certificateClaim;
+import static org.bolabaden.outrider.fleet.discovery.passthrough.VisitedNode.tcpClaim;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRoute.Kind;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRoute.Standing;
+import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** The routers that a node writes for a name, and the remedy that it shows while it closes the connections. */
+class PassthroughRouterBuilderTest {
+    private static final String CATCH_ALL = "rule: 'HostSNI(`*`)', priority: 50";
+    private static final String WILDCARD = "rule: 'Host(`*.example.org`)', priority: 50";
+
+    private static VisitedNode hearing(NodeTraefik local, PassthroughRoute claim) {
+        return new VisitedNode(local).hears(FIRST, claim);
+    }
+
+    private static VisitedNode besideAnOwner() {
+        return hearing(traefik(), tcpClaim(Standing.SERVING));
+    }
+
+    private static List<PassthroughRouters.Misdirected> misdirected(NodeTraefik local, PassthroughRoute claim) {
+        return hearing(local, claim).outcome().routers().misdirected();
+    }
+
+    private static void assertClosed(VisitedNode node, String... reason) {
+        assertThat(node.router().owner()).isEmpty();
+        assertThat(node.shown().servedBy()).isEmpty();
+        assertThat(node.shown().reason()).contains(reason);
+    }
+
+    @Test
+    void connectionsAreClosedUntilTheOwnerIsProvenToBelieveTheVisitorsAddress() {
+        assertClosed(
+                besideAnOwner().lacksProofOf(FIRST),
+                "no probe has confirmed that node1",
+                "at 10.8.0.1:8443",
+                "--entryPoints.https.proxyProtocol.trustedIPs=10.8.0.1,10.8.0.9");
+    }
+
+    @Test
+    void connectionsAreClosedWithoutADirectLinkToTheOwner() {
+        assertClosed(
+                besideAnOwner().lacksProofOf(FIRST).getsNoAnswerFrom(FIRST),
+                "node1 does not answer at 10.8.0.1:8443",
+                "direct link");
+    }
+
+    @Test
+    void connectionsAreClosedUntilTheOwnerHasAgreed() {
+        assertClosed(besideAnOwner().lacksLeaseOf(FIRST), "the Outrider of node1 has not agreed");
+    }
+
+    @Test
+    void connectionsAreClosedIfTheyCouldPassAFourthNode() {
+        assertClosed(besideAnOwner().hasGranted(THIRD, 1), "node3 may still pass", "at most three nodes");
+    }
+
+    @Test
+    void aPassedRouterRanksAgainstALocalCatchAllAsOnOneHost() {
+        NodeTraefik local = traefik().tcp("rest", CATCH_ALL);
+
+        assertThat(hearing(local, tcpClaim(STORE, Standing.SERVING, 10))
+                        .router()
+                        .priority())
+                .isLessThan(50);
+        assertThat(hearing(local, tcpClaim(STORE, Standing.SERVING, 90))
+                        .router()
+                        .priority())
+                .isGreaterThan(50);
+    }
+
+    @Test
+    void aHostWithAClientCertificateOutranksEveryTcpRouter() {
+        VisitedNode node = hearing(traefik().tcp("rest", CATCH_ALL), certificateClaim(Standing.SERVING));
+
+        assertThat(node.router().priority()).isGreaterThan(50);
+    }
+
+    @Test
+    void aTwinOutranksTheLocalRouterThatYieldsToIt() {
+        VisitedNode node =
+                hearing(traefik().tcp("store", "service: stopped, priority: 500"), tcpClaim(Standing.SERVING));
+
+        assertThat(node.router().priority()).isGreaterThan(500);
+    }
+
+    @Test
+    void aLocalContainerThatSeemsDownKeepsTheNameUntilATwinCanTakeIt() {
+        VisitedNode node = hearing(
+                        traefik().tcp("store", "service: stopped, priority: 500"), tcpClaim(Standing.SERVING))
+                .lacksLeaseOf(FIRST);
+
+        assertThat(node.router().priority()).isLessThan(500);
+        assertThat(node.shown().servedBy()).hasValue(SELF);
+    }
+
+    @Test
+    void aRequestForAPassedHostOverAReusedConnectionGets421() {
+        PassthroughRouters.Misdirected router =
+                new PassthroughRouters.Misdirected("store.example.org:443", HOST, "", 2, "websecure");
+
+        assertThat(misdirected(traefik(), tcpClaim(Standing.SERVING))).containsExactly(router);
+        assertThat(misdirected(traefik(), certificateClaim(Standing.SERVING))).containsExactly(router);
+    }
+
+    /** Returns the claim of a router with client certificates and the priority 40, as a peer reads it. */
+    private static PassthroughRoute reported(String release, String condition) {
+        String keys = "%s, priority: 40, rule: 'Host(`%s`) && %s'".formatted(NodeTraefik.CERTIFICATE, HOST, condition);
+        PassthroughRouteClassifier names =
+                traefik().release(release).https("store", keys).names();
+        ObjectNode report = JsonNodeFactory.instance.objectNode();
+        PassthroughReportJson.write(
+                PassthroughReport.NONE.with(List.copyOf(names.claims()), List.of()), report);
+        return PassthroughReportJson.read(report).claims().getFirst();
+    }
+
+    private static NodeTraefik withCatchAlls() {
+        return traefik()
+                .https("rest", "rule: 'PathPrefix(`/`)', priority: 5")
+                .https("known", "rule: 'PathPrefix(`/.well-known`)', priority: 900");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            3.7.13 | Path(`/api`)     | Path(`/api`) | 6
+            3.6.21 | Path(`/api`)     | Path(`/api`) | 6
+            3.7.1  | Path(`/api`)     | ''           | 901
+            3.6.12 | Path(`/api`)     | ''           | 901
+            dev    | Path(`/api`)     | ''           | 901
+            3.7.13 | Method(`POST`)   | ''           | 901
+            3.7.13 | Path(`/{{api}}`) | ''           | 901
+            """)
+    void aCatchAllKeepsOnlyTheRequestsThatTheOwnersTraefikCertainlyLeavesIt(
+            String release, String rule, String condition, int priority) {
+        assertThat(misdirected(withCatchAlls(), reported(release, rule)))
+                .containsExactly(
+                        new PassthroughRouters.Misdirected(STORE.toString(), HOST, condition, priority, "websecure"));
+    }
+
+    @Test
+    void aNodeThatEndsTheHostsOwnConnectionsRefusesAllItsRequests() {
+        NodeTraefik withQuic = withCatchAlls().entryPoints("{name: websecure, address: ':443', http3: {}}");
+
+        assertThat(List.of(withQuic, withCatchAlls().https("sites", WILDCARD)))
+                .allSatisfy(local -> assertThat(misdirected(local, reported("3.7.13", "Path(`/api`)")))
+                        .containsExactly(
+                                new PassthroughRouters.Misdirected(STORE.toString(), HOST, "", 901, "websecure")));
+    }
+
+    @Test
+    void theOwnerOfATcpRouterAnswers421Too() {
+        assertThat(new VisitedNode(traefik().tcp("store", ""))
+                        .outcome()
+                        .routers()
+                        .misdirected())
+                .singleElement()
+                .matches(router -> router.host().equals(HOST));
+    }
+
+    @Test
+    void aSilentOwnerWithClientCertificatesIsNotReplacedByATcpRouter() {
+        VisitedNode node = hearing(traefik(), certificateClaim(Standing.SERVING))
+                .hears(VisitedNode.SECOND, tcpClaim(Standing.SERVING))
+                .getsNoAnswerFrom(FIRST);
+
+        assertThat(node.shown().servedBy()).hasValue(FIRST);
+    }
+
+    @Test
+    void aNameThatIsPassedOnlyForSomeConnectionsGetsNo421() {
+        PassthroughRoute claim = new PassthroughRoute(
+                STORE,
+                Kind.TCP,
+                Standing.SERVING,
+                "store@docker",
+                "ALPN(`imap`)",
+                10,
+                "https",
+                false,
+                Instant.EPOCH,
+                List.of(),
+                CopyPolicy.UNSAID);
+
+        assertThat(hearing(traefik(), claim).router().rule())
+                .isEqualTo("HostSNI(`store.example.org`) && (ALPN(`imap`))");
+        assertThat(misdirected(traefik(), claim)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"SERVING", "DOWN", "KEPT"})
+    void aWildcardRouterDoesNotServeAHostThatAsksForAClientCertificate(Standing standing) {
+        assertThat(misdirected(traefik().https("sites", WILDCARD), certificateClaim(standing)))
+                .singleElement()
+                .matches(router -> router.host().equals(HOST) && router.priority() > 50);
+    }
+
+    @Test
+    void aWildcardRouterServesTheNameOfAnotherNodesTcpRouter() {
+        assertThat(misdirected(traefik().https("sites", WILDCARD), tcpClaim(Standing.SERVING)))
+                .isEmpty();
+    }
+
+    @Test
+    void aLocalRouterThatNamesTheHostGetsNo421() {
+        assertThat(misdirected(traefik().https("store", ""), certificateClaim(Standing.SERVING)))
+                .isEmpty();
+    }
+
+    @Test
+    void anEntryPointWhoseServerSpeaksFirstGetsNo421Router() {
+        assertThat(misdirected(traefik().tcp("ssh", CATCH_ALL + ", tls: null"), certificateClaim(Standing.SERVING)))
+                .isEmpty();
+    }
+
+    @Test
+    void aRemovedNodeCannotPassConnectionsToAGuardedName() {
+        VisitedNode guarded = new VisitedNode(
+                traefik().tcp("store", "priority: 10, rule: 'HostSNI(`" + HOST + "`) && ClientIP(`10.0.0.0/8`)'"));
+        VisitedNode open = new VisitedNode(traefik().tcp("store", "priority: 10"));
+
+        assertThat(guarded.hasRemoved("10.8.0.7").outcome().routers().tcp())
+                .filteredOn(router -> router.priority() > 10)
+                .singleElement()
+                .satisfies(router -> {
+                    assertThat(router.rule()).isEqualTo("HostSNI(`store.example.org`) && (ClientIP(`10.8.0.7`))");
+                    assertThat(router.owner()).isEmpty();
+                });
+        assertThat(open.hasRemoved("10.8.0.7").router().priority()).isLessThan(10);
+    }
+
+    @Test
+    void anOwnerShowsTheNameThatItShares() {
+        assertThat(new VisitedNode(traefik().tcp("store", "")).shown())
+                .isEqualTo(new PassthroughStatus(
+                        STORE, Kind.TCP, "HostSNI(`store.example.org`)", List.of(SELF), Optional.of(SELF), ""));
+    }
+
+    @Test
+    void aNameThatStaysAtHomeIsShownOnlyIfAnotherNodeHasItToo() {
+        NodeTraefik local = traefik().tcp("store", "onlyFrom: office");
+
+        assertThat(new VisitedNode(local).outcome().names()).isEmpty();
+        assertThat(hearing(local, tcpClaim(Standing.SERVING)).shown().servedBy())
+                .hasValue(SELF);
+    }
+}

@@ -1,0 +1,95 @@
+package org.bolabaden.outrider.fleet.discovery.routes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.NOW;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.route;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import org.bolabaden.outrider.fleet.ownership.StoppedContainerClaimRetention;
+import org.junit.jupiter.api.Test;
+
+/** What one look after the other at Traefik makes of a node's routes. */
+class MissingRouteGracePeriodTest {
+    private static final NodeRoute SHOP = route("shop.example.org");
+    private static final NodeRoute WIKI = route("wiki.example.org");
+    private static final Set<String> DOCKER = Set.of("docker");
+
+    private MissingRouteGracePeriod.Read last =
+            new MissingRouteGracePeriod.Read(List.of(SHOP, WIKI), MissingRouteGracePeriod.NONE);
+
+    private void look(long second, Set<String> providers, NodeRoute... found) {
+        last = last.missed()
+                .after(
+                        last.routes(),
+                        List.of(found),
+                        providers,
+                        new StoppedContainerClaimRetention(Set.of(), at(second)));
+    }
+
+    private static Instant at(long second) {
+        return NOW.plusSeconds(second);
+    }
+
+    private List<String> served() {
+        return last.routes().stream()
+                .filter(route -> route.gone().isEmpty())
+                .map(one -> one.host().text())
+                .toList();
+    }
+
+    @Test
+    void aRouteThatAnEarlierReleaseCalledByItsEntryPointKeepsItsExcuse() {
+        String rule = "Host(`a.org`)";
+        NodeRoute released = Offers.needing(
+                Offers.route("a.org", rule, "websecure-app", 80, at(0)),
+                HeaderHopRequirements.unjudged(List.of()));
+        NodeRoute judged = Offers.needing(
+                Offers.route("a.org", rule, "app", 80, at(1)),
+                HeaderHopRequirements.of(HeaderHopRequirements.Level.ADDRESS, "a plugin", false));
+
+        assertThat(MissingRouteGracePeriod.NONE
+                        .after(
+                                List.of(released),
+                                List.of(judged),
+                                DOCKER,
+                                new StoppedContainerClaimRetention(Set.of(), at(1)))
+                        .routes())
+                .singleElement()
+                .matches(route -> route.router().equals("app@docker")
+                        && Offers.needs(route).excused());
+    }
+
+    @Test
+    void aRouteIsGoneWhenTwoLooksInARowLackIt() {
+        look(1, DOCKER, WIKI);
+        assertThat(served()).containsExactly(SHOP.host().text(), WIKI.host().text());
+
+        look(2, DOCKER, WIKI);
+        assertThat(served()).containsExactly(WIKI.host().text());
+        assertThat(last.routes()).hasSize(2);
+
+        look(602, DOCKER, WIKI);
+        assertThat(last.routes()).hasSize(1);
+    }
+
+    @Test
+    void aTraefikThatHasSuddenlyNothingOfDockerTakesNothingBackForTenMinutes() {
+        for (int second = 1; second < 600; second++) {
+            look(second, Set.of("file"));
+        }
+        assertThat(served()).containsExactly(SHOP.host().text(), WIKI.host().text());
+
+        look(601, Set.of("file"));
+        assertThat(served()).isEmpty();
+    }
+
+    @Test
+    void whatComesBackIsTheSameAsBefore() {
+        look(1, Set.of());
+        look(2, DOCKER, Offers.since(SHOP, at(2)), Offers.since(WIKI, at(2)));
+
+        assertThat(last.routes()).containsExactly(SHOP, WIKI);
+    }
+}

@@ -1,0 +1,68 @@
+package org.bolabaden.outrider.fleet.discovery.routes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.ADMIN;
+import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.WHOLE;
+import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.kept;
+import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.label;
+
+import java.util.Set;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes.HomeRouter;
+import org.bolabaden.outrider.support.names.ClaimedHost;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Which offers of another node may go into this node's proxy files. */
+class NodeRouteValidatorTest {
+    private static final NodeRoute PAGES = label("pages", WHOLE, 10);
+
+    @Test
+    void anAddressListMustHoldAddressesAlone() {
+        assertThat(NodeRouteValidator.canBe(Offers.allowing(PAGES, "10.8.0.0/24", "2001:db8::/32")))
+                .isTrue();
+        assertThat(NodeRouteValidator.canBe(Offers.allowing(PAGES, "10.8.0.0/24", "office")))
+                .isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"two\nlines", "a\ttab", "caf\u00e9"})
+    void theNamesOfARouterAndOfItsTlsOptionsMustBePrintableAscii(String name) {
+        assertThat(NodeRouteValidator.canBe(label(name, WHOLE, 10))).isFalse();
+        assertThat(NodeRouteValidator.canBe(PAGES.with(
+                        EntryPointScheme.HTTPS, new OwnerRouter(10, 10, name, HeaderHopRequirements.NONE))))
+                .isFalse();
+    }
+
+    @Test
+    void everyPriorityThatANodeReportsIsAcceptedAndNoneThatCouldOverflow() {
+        assertThat(NodeRouteValidator.canBe(Offers.ranking(PAGES, Integer.MIN_VALUE / 2)))
+                .isTrue();
+        assertThat(NodeRouteValidator.canBe(Offers.ranking(PAGES, Integer.MAX_VALUE / 2)))
+                .isTrue();
+        assertThat(NodeRouteValidator.canBe(Offers.ranking(PAGES, Integer.MIN_VALUE)))
+                .isFalse();
+        assertThat(NodeRouteValidator.canBe(Offers.ranking(PAGES, Integer.MAX_VALUE)))
+                .isFalse();
+    }
+
+    @Test
+    void aRouterAtHomeHasNoRuleOrOneForItsHostAlone() {
+        assertThat(NodeRouteValidator.canBe(kept("", 10))).isTrue();
+        assertThat(NodeRouteValidator.canBe(kept(ADMIN, 10))).isTrue();
+        assertThat(NodeRouteValidator.canBe(kept("Host(`blog.example.org`)", 10)))
+                .isFalse();
+        assertThat(NodeRouteValidator.canBe(kept(WHOLE + " || PathPrefix(`/`)", 10)))
+                .isFalse();
+    }
+
+    @Test
+    void aRouterAtHomeNeedsAValidHostAndPriority() {
+        assertThat(NodeRouteValidator.canBe(
+                        new HomeRouter(new ClaimedHost("no host"), 10, "", Set.of(EntryPointScheme.HTTPS))))
+                .isFalse();
+        assertThat(NodeRouteValidator.canBe(kept(ADMIN, Integer.MAX_VALUE)))
+                .isFalse();
+    }
+}

@@ -1,0 +1,189 @@
+package org.bolabaden.outrider.fleet.discovery.routes;
+
+import java.net.InetAddress;
+import java.net.URI;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.routes.AuthMiddlewarePresence;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
+import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
+import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
+import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
+import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
+import org.bolabaden.outrider.fleet.discovery.services.FleetWideRoute;
+import org.bolabaden.outrider.fleet.discovery.services.FleetWideRoutes;
+import org.bolabaden.outrider.fleet.docker.PublishedPortService;
+import org.bolabaden.outrider.fleet.holders.HolderOutcome;
+import org.bolabaden.outrider.fleet.gone.GoneNotes;
+import org.bolabaden.outrider.fleet.ownership.AbsentNodes;
+import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
+import org.bolabaden.outrider.fleet.routing.services.HostNameOwners;
+import org.bolabaden.outrider.support.names.ClaimedHost;
+
+/** Routes as nodes offer them, with good defaults. The fleet has node1 at 10.8.0.1 and node2 at 10.8.0.2. */
+public final class Offers {
+    public static final Instant NOW = Instant.parse("2026-01-01T12:00:00Z");
+    public static final NodeName HERE = new NodeName("node1");
+    public static final NodeName OTHER = new NodeName("node2");
+    public static final NodeAddresses NODES = new NodeAddresses(
+            Map.of(OTHER, List.of(InetAddress.ofLiteral("10.8.0.2"))), List.of(InetAddress.ofLiteral("10.8.0.1")));
+
+    private Offers() {}
+
+    /** Returns a route for the whole host that has existed for an hour. */
+    public static NodeRoute route(String host) {
+        return route(host, "Host(`" + host + "`)", "app", 8080, NOW.minusSeconds(3600));
+    }
+
+    public static NodeRoute route(String host, String rule, String router, int port, Instant since) {
+        return route(host, rule, router, port, since, rule.length());
+    }
+
+    public static NodeRoute route(
+            String host, String rule, String router, int port, Instant since, int priority) {
+        return new NodeRoute(
+                router + "@docker",
+                router,
+                port,
+                rule,
+                new ClaimedHost(host),
+                !rule.contains("Path"),
+                Optional.of("/"),
+                AuthMiddlewarePresence.NONE,
+                false,
+                false,
+                Map.of(
+                        EntryPointScheme.HTTPS,
+                        new OwnerRouter(priority, priority, "", HeaderHopRequirements.NONE)),
+                since,
+                Optional.empty());
+    }
+
+    public static NodeRoute since(NodeRoute route, Instant first) {
+        return route(route.host().text(), route.rule(), route.service(), route.port(), first, priority(route));
+    }
+
+    /** Returns the route as one whose copies serve one at a time. */
+    public static NodeRoute inTurn(NodeRoute route, Instant since) {
+        return route.with(CopyPolicy.ONE_AT_A_TIME).since(since);
+    }
+
+    public static int priority(NodeRoute route) {
+        return route.variant(route.mainScheme()).orElseThrow().priority();
+    }
+
+    public static HeaderHopRequirements needs(NodeRoute route) {
+        return route.variant(route.mainScheme()).orElseThrow().needs();
+    }
+
+    /** Returns the route with an allow list of these addresses. */
+    public static NodeRoute allowing(NodeRoute route, String... addresses) {
+        return needing(route, HeaderHopRequirements.NONE.allowing(List.of(addresses)));
+    }
+
+    public static NodeRoute needing(NodeRoute route, HeaderHopRequirements needs) {
+        return route.with(EntryPointScheme.HTTPS, new OwnerRouter(priority(route), priority(route), "", needs));
+    }
+
+    /** Returns the route with another priority. */
+    public static NodeRoute ranking(NodeRoute route, int priority) {
+        return route.with(EntryPointScheme.HTTPS, new OwnerRouter(priority, priority, "", needs(route)));
+    }
+
+    /** Returns the offers with a router that the node does not share. */
+    public static NodeRoutes keeping(NodeRoutes said, String host, String rule, int priority) {
+        return with(
+                said,
+                List.of(new NodeRoutes.HomeRouter(
+                        new ClaimedHost(host), priority, rule, Set.of(EntryPointScheme.HTTPS))),
+                said.facts());
+    }
+
+    /**
+     * Returns the offers with the settings of the node's HTTPS entry point, and whether it has a HAProxy for the hop.
+     */
+    public static NodeRoutes telling(
+            NodeRoutes said, boolean carries, TraefikCapabilities.OfEntryPoint entryPoint) {
+        return with(
+                said,
+                said.home(),
+                Optional.of(new TraefikCapabilities(
+                        true,
+                        true,
+                        carries,
+                        List.of(),
+                        List.of(),
+                        Map.of(EntryPointScheme.HTTPS, entryPoint),
+                        NodeLinkReport.WHOLE)));
+    }
+
+    /** An entry point that takes the PROXY protocol from these ranges. */
+    public static TraefikCapabilities.OfEntryPoint entryPoint(String... proxyTrusted) {
+        return new TraefikCapabilities.OfEntryPoint(
+                List.of(), List.of(proxyTrusted), List.of(), List.of(), "");
+    }
+
+    private static NodeRoutes with(
+            NodeRoutes said,
+            List<NodeRoutes.HomeRouter> home,
+            Optional<TraefikCapabilities> facts) {
+        return new NodeRoutes(
+                said.edge(),
+                said.plainEdge(),
+                said.entryPoints(),
+                said.routes(),
+                said.closed(),
+                home,
+                said.readTimeout(),
+                facts);
+    }
+
+    /** The offers of a node whose Traefik is at that address. */
+    public static NodeRoutes at(String address, NodeRoute... routes) {
+        return new NodeRoutes(
+                URI.create("https://" + address + ":443"),
+                Optional.of(URI.create("http://" + address)),
+                new TraefikEntryPointNames(Optional.of("websecure"), Optional.of("web"), true, false),
+                List.of(routes),
+                List.of(),
+                List.of(),
+                Optional.empty(),
+                Optional.empty());
+    }
+
+    /** Returns the shared routes when all nodes are alive and services.yaml is empty. */
+    public static List<FleetWideRoute> shared(Map<NodeName, NodeRoutes> words, Instant now) {
+        return shared(words, AbsentNodes.ALL_ALIVE, now);
+    }
+
+    public static List<FleetWideRoute> shared(
+            Map<NodeName, NodeRoutes> words, AbsentNodes nodes, Instant now) {
+        HostNameOwners owners = owners(Registry.EMPTY, words, Map.of(), nodes, now);
+        return FleetWideRoutes.of(owners.routes(), owners.ownership(), Registry.EMPTY)
+                .routes();
+    }
+
+    /** Lets the offers compete in a fleet without holders and gone names. */
+    public static HostNameOwners owners(
+            Registry files,
+            Map<NodeName, NodeRoutes> offers,
+            Map<NodeName, List<PublishedPortService>> containers,
+            AbsentNodes nodes,
+            Instant now) {
+        FleetRouteClaims claims = FleetRouteClaims.of(offers, containers);
+        return HostNameOwners.of(
+                files, offers, claims, nodes, GoneNotes.EMPTY, HolderOutcome.NONE, now);
+    }
+
+    /** Returns the hop choices as node1 sees them. */
+    public static HopChoices choices(
+            NodeRoutes own, NodeRoutes other, HopProbeSnapshot known) {
+        return new HopChoices(HERE, Map.of(HERE, own, OTHER, other), NODES, known);
+    }
+}

@@ -1,0 +1,96 @@
+package org.bolabaden.outrider.report.frontdoor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.certificates.CertificateNames;
+import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
+import org.bolabaden.outrider.fleet.certificates.CertificateOrigin;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class CertificateComparisonTest {
+    private static final Instant NOW = Instant.parse("2027-03-01T00:00:00Z");
+    private static final String SHOP = "shop.example.org";
+    private static final String WILD = "*.example.org";
+    private static final List<CertificateMetadata> OF_SHOP = List.of(new CertificateMetadata(
+            CertificateNames.of(SHOP),
+            day(-1),
+            day(44),
+            "a".repeat(64),
+            CertificateOrigin.orderedBy(new NodeName("birch"))));
+
+    private static Instant day(int number) {
+        return NOW.plus(Duration.ofDays(number));
+    }
+
+    private static TlsHandshakeResult shows(int from, int to) {
+        return new TlsHandshakeResult.Shows(new PresentedCertificate(CertificateNames.of(WILD), day(from), day(to)));
+    }
+
+    private static CertificateComparison alone(Map<String, TlsHandshakeResult> answers) {
+        return new CertificateComparison(answers, List.of(), List.of(), NOW);
+    }
+
+    private static Optional<String> against(CertificateComparison view, String record) {
+        return view.against(record, view.missing());
+    }
+
+    @Test
+    void anExpiredCertificateCostsOnlyTheRecordsThatLeadToItsNames() {
+        CertificateComparison view = alone(Map.of(SHOP, shows(-91, -1), "example.org", shows(-1, 89)));
+
+        assertThat(against(view, WILD)).contains("this node shows an expired certificate for " + SHOP);
+        assertThat(against(view, SHOP)).isPresent();
+        assertThat(against(view, "example.org")).isEmpty();
+    }
+
+    @Test
+    void oneForgottenNameAmongManyCostsNoWildcardRecord() {
+        CertificateComparison view =
+                alone(Map.of(SHOP, shows(-91, -1), "a.example.org", shows(-1, 89), "b.example.org", shows(-1, 89)));
+
+        assertThat(against(view, WILD)).isEmpty();
+    }
+
+    @Test
+    void aNameWithoutACertificateCostsTheRecordOnlyIfTheFleetHasOne() {
+        Map<String, TlsHandshakeResult> answers = Map.of(SHOP, new TlsHandshakeResult.HasNone());
+
+        assertThat(against(alone(answers), WILD)).isEmpty();
+        assertThat(against(new CertificateComparison(answers, List.of(), OF_SHOP, NOW), WILD))
+                .isPresent();
+        assertThat(against(new CertificateComparison(answers, OF_SHOP, OF_SHOP, NOW), WILD))
+                .isPresent();
+    }
+
+    @Test
+    void aNewNodeLacksWhatItsPeersHoldBeforeItKnowsItsNames() {
+        assertThat(against(new CertificateComparison(Map.of(), List.of(), OF_SHOP, NOW), WILD))
+                .isPresent();
+        assertThat(against(new CertificateComparison(Map.of(), OF_SHOP, OF_SHOP, NOW), WILD))
+                .isEmpty();
+    }
+
+    @Test
+    void aValidCertificateOfTheNodesOwnWillDo() {
+        assertThat(against(
+                        new CertificateComparison(Map.of(SHOP, shows(-1, 89)), List.of(), OF_SHOP, NOW),
+                        WILD))
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"-75, 15, false", "-77, 13, true", "-36, 9, false", "-38, 7, true", "-4, 2, false", "-6, 1, true"})
+    void theWarningComesWithASixthOfTheLifeLeftAndAtMostTwoWeeksBefore(int from, int to, boolean warned) {
+        assertThat(ProxyCertificateFaults.of(alone(Map.of(SHOP, shows(from, to))), Set.of()))
+                .hasSize(warned ? 1 : 0);
+    }
+}

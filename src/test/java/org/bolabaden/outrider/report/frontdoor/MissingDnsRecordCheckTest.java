@@ -1,0 +1,166 @@
+package org.bolabaden.outrider.report.frontdoor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
+import org.bolabaden.outrider.support.names.HostName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The resolver's messages are those of glibc, as the JDK passes them on. */
+@Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
+class MissingDnsRecordCheckTest {
+
+    private static final String NODE = "198.51.100.1";
+
+    private final Set<String> zone = ConcurrentHashMap.newKeySet();
+    private final List<String> asked = new CopyOnWriteArrayList<>();
+    private MissingDnsRecordCheck lookups = new MissingDnsRecordCheck(this::resolve, Runnable::run);
+
+    private List<InetAddress> resolve(String host) throws UnknownHostException {
+        asked.add(host);
+        if (host.startsWith("moved")) {
+            return List.of(InetAddress.ofLiteral("198.51.100.1"), InetAddress.ofLiteral("203.0.113.9"));
+        }
+        if (zone.contains(host)) {
+            return List.of(InetAddress.ofLiteral("198.51.100.1"));
+        }
+        throw new UnknownHostException(host
+                + (host.startsWith("silent")
+                        ? ": Temporary failure in name resolution"
+                        : ": Name or service not known"));
+    }
+
+    private void awaitMissing(Set<String> served, String... missing) {
+        await().atMost(Duration.ofMinutes(1)).pollInSameThread().untilAsserted(() -> {
+            lookups.follow(served);
+            assertThat(lookups.faults(NODE::equals))
+                    .extracting(SiteRequestPathFault::host)
+                    .containsExactly(missing);
+        });
+    }
+
+    @Test
+    void onlyANameThatIsMissingBesideKnownOnesIsAFaultAndIsAskedAgain() {
+        Set<String> served = Set.of("wiki.example.org", "shop.example.org", "silent.example.org", "nas.home.arpa");
+        zone.add("wiki.example.org");
+
+        awaitMissing(served, "shop.example.org");
+        zone.add("shop.example.org");
+        awaitMissing(served);
+
+        assertThat(asked).containsOnlyOnce("wiki.example.org", "silent.example.org", "nas.home.arpa");
+    }
+
+    @Test
+    void anAddressIsStrayOnlyBesideOtherNamesOfItsDomain() throws InterruptedException {
+        zone.add("wiki.example.org");
+        lookups.ask("moved.example.org", Duration.ofSeconds(1));
+        assertThat(lookups.strayAddresses("moved.example.org")).isEmpty();
+
+        lookups.ask("wiki.example.org", Duration.ofSeconds(1));
+        assertThat(lookups.strayAddresses("moved.example.org")).containsExactly("203.0.113.9");
+        assertThat(lookups.strayAddresses("wiki.example.org")).isEmpty();
+    }
+
+    @Test
+    void anOperatorsQuestionsShareOneLookupAndMakeNoFault() throws InterruptedException {
+        zone.add("wiki.example.org");
+
+        assertThat(lookups.ask("wiki.example.org", Duration.ofSeconds(1)).addresses())
+                .containsExactly("198.51.100.1");
+        assertThat(lookups.ask("typo.example.org", Duration.ofSeconds(1)).denied())
+                .isTrue();
+        assertThat(lookups.ask("typo.example.org", Duration.ofSeconds(1)).denied())
+                .isTrue();
+
+        assertThat(asked).containsExactly("wiki.example.org", "typo.example.org");
+        assertThat(lookups.faults(NODE::equals)).isEmpty();
+    }
+
+    private final Map<String, String> records =
+            new ConcurrentHashMap<>(Map.of("shop.example.org", NODE, "wiki.example.net", NODE));
+    private final Set<String> both = Set.copyOf(records.keySet());
+
+    /** Follows both names, whose records are addresses or the resolver's errors, until each has been looked up again. */
+    private void followRecords() {
+        lookups = new MissingDnsRecordCheck(
+                host -> {
+                    asked.add(host);
+                    String record = records.getOrDefault(host, "Name or service not known");
+                    return List.of(HostName.literal(record).orElseThrow(() -> new UnknownHostException(record)));
+                },
+                Runnable::run,
+                Duration.ofMillis(200));
+        awaitLookups(4);
+    }
+
+    private void awaitLookups(int count) {
+        asked.clear();
+        await().atMost(Duration.ofMinutes(1)).pollInSameThread().until(() -> {
+            lookups.follow(both);
+            return asked.size() >= count;
+        });
+    }
+
+    @Test
+    void aLostRecordIsAnOutageThatASilentResolverDoesNotEnd() {
+        followRecords();
+
+        records.remove("shop.example.org");
+        awaitMissing(both, "shop.example.org");
+        records.replaceAll((_, _) -> "Temporary failure in name resolution");
+        records.put("shop.example.org", "Temporary failure in name resolution");
+        await().atMost(Duration.ofMinutes(1)).pollInSameThread().until(() -> {
+            awaitLookups(1);
+            return asked.contains("shop.example.org");
+        });
+
+        assertThat(lookups.faults(NODE::equals))
+                .singleElement()
+                .matches(fault -> fault.fault().outage());
+        records.put("shop.example.org", NODE);
+        awaitMissing(both);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Temporary failure in name resolution", "Name or service not known"})
+    void aResolverThatFailsForAllNamesIsNoFaultAtFirst(String error) {
+        followRecords();
+
+        records.replaceAll((_, _) -> error);
+        awaitLookups(4);
+
+        assertThat(lookups.faults(NODE::equals)).isEmpty();
+    }
+
+    @Test
+    void aRecordThatLeavesTheFleetIsAWarningAndOneThatWasNeverANodesIsNot() {
+        records.put("wiki.example.net", "203.0.113.1");
+        followRecords();
+
+        records.replaceAll((_, _) -> "203.0.113.2");
+        awaitLookups(4);
+
+        assertThat(lookups.faults(NODE::equals))
+                .singleElement()
+                .matches(fault -> fault.host().equals("shop.example.org")
+                        && !fault.fault().outage());
+        records.put("shop.example.org", NODE);
+        awaitMissing(both);
+    }
+}

@@ -1,0 +1,125 @@
+package org.bolabaden.outrider.report.frontdoor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.apply.haproxy.HaproxyFrontends;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.RegistrySection;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.fleet.routing.PlannedRouting;
+import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.plan.PlanToApply;
+import org.bolabaden.outrider.plan.ServicePlan;
+import org.bolabaden.outrider.report.overview.PathObservation;
+import org.bolabaden.outrider.support.observe.KeyedMemoizer;
+
+/** Gathers the evidence of a simulated node by the product's rules. It stands in for {@link RequestPathMonitor}'s clock, queue and sockets. */
+public final class SimulatedWays {
+    private static final int SECONDS_TO_NOTICE = 15;
+
+    private final Map<String, PathProbeHistory> records = new LinkedHashMap<>();
+    private final Map<String, ClientRequestCounts> counts = new HashMap<>();
+    private final TraefikRouterMatcher.Kept matched = new TraefikRouterMatcher.Kept();
+    private final KeyedMemoizer<ServiceName, List<RequestPath>> byService = new KeyedMemoizer<>();
+    private Instant now = Instant.EPOCH;
+
+    /**
+     * Returns the evidence after fifteen seconds with visitors, in which nothing changes.
+     *
+     * @param labels Traefik's configuration apart from Outrider's
+     * @param loaded all that Traefik routes by
+     * @param answers true if the proxy serves that host and path, which are both empty for a port
+     */
+    public List<PathObservation> watch(
+            PlanToApply update, TraefikConfig labels, TraefikConfig loaded, BiPredicate<String, String> answers) {
+        List<RequestPath> ways = RequestPathFinder.of(
+                update, Optional.of(traefik(update, labels, loaded, matched)), haproxy(update), byService);
+        assertThat(ways)
+                .as("the routes that were kept, against those found from nothing")
+                .isEqualTo(RequestPathFinder.of(
+                        update,
+                        Optional.of(traefik(update, labels, loaded, new TraefikRouterMatcher.Kept())),
+                        haproxy(update),
+                        new KeyedMemoizer<>()));
+        records.keySet().retainAll(ways.stream().map(RequestPath::key).toList());
+        ways.forEach(way -> records.computeIfAbsent(way.key(), _ -> new PathProbeHistory(way, now))
+                .follow(way, now));
+        List<PathObservation> evidence =
+                records.values().stream().map(record -> watch(record, answers)).toList();
+        now = now.plusSeconds(SECONDS_TO_NOTICE);
+        return evidence;
+    }
+
+    private PathObservation watch(PathProbeHistory record, BiPredicate<String, String> answers) {
+        RequestPath way = record.way();
+        boolean served = way.is(RequestPath.Trait.DIRECT)
+                || way.visit()
+                        .or(way::atContainer)
+                        .filter(visit -> answers.test(visit.host(), visit.path()))
+                        .isPresent();
+        for (int second = 0; second < SECONDS_TO_NOTICE; second++) {
+            Instant then = now.plusSeconds(second);
+            if (!way.counters().isEmpty()) {
+                record.count(oneMoreVisitor(way, served), then);
+            }
+            record.next(then).ifPresent(visit -> record.take(answer(visit, served || visit.isDirect()), then));
+            record.evidence(then);
+        }
+        return record.evidence(now.plusSeconds(SECONDS_TO_NOTICE));
+    }
+
+    private ClientRequestCounts oneMoreVisitor(RequestPath way, boolean served) {
+        return counts.merge(
+                way.key(),
+                served ? new ClientRequestCounts(1, 0) : new ClientRequestCounts(0, 1),
+                (sum, one) -> new ClientRequestCounts(sum.served() + one.served(), sum.failed() + one.failed()));
+    }
+
+    private static FrontDoorResult answer(FrontDoorProbe visit, boolean served) {
+        return visit.scheme() == FrontDoorProbe.Scheme.TCP
+                ? FrontDoorResult.without(served ? FrontDoorResult.Kind.ANSWERED : FrontDoorResult.Kind.SILENT, "")
+                : FrontDoorResult.of(visit, served ? 200 : 503, _ -> Optional.empty(), "");
+    }
+
+    private static TraefikPathFinder traefik(
+            PlanToApply update, TraefikConfig labels, TraefikConfig loaded, TraefikRouterMatcher.Kept kept) {
+        TraefikRouterMatcher table =
+                new TraefikRouterMatcher(loaded.http().routers().values(), labels, kept);
+        Map<ServedHostName, TraefikRouterMatcher.Fate> fates = new HashMap<>();
+        ServedHostName.of(update.plan(), update.running().settings().traefik())
+                .forEach(name -> fates.put(name, table.fate(name)));
+        Set<String> passingOn =
+                PassthroughRouters.passingOn(loaded.tcp().routers().values());
+        return new TraefikPathFinder(
+                update.running(),
+                labels,
+                fates,
+                PlannedRouting.of(update.plan()).passed().stream()
+                        .map(passed -> passed.copies().name().toString())
+                        .collect(Collectors.toMap(name -> name, passingOn::contains)),
+                List.of());
+    }
+
+    private static Optional<HaproxyFrontends.Reading> haproxy(PlanToApply update) {
+        Map<ServiceName, String> backends = update.plan().services().values().stream()
+                .map(ServicePlan::service)
+                .filter(service -> service.section() == RegistrySection.TCP)
+                .collect(Collectors.toMap(
+                        Service::name, service -> service.name().value()));
+        return update.running()
+                .settings()
+                .haproxy()
+                .socket()
+                .map(_ -> new HaproxyFrontends.Reading(1, backends, Map.of()));
+    }
+}
