@@ -33,8 +33,8 @@ import org.bolabaden.outrider.plan.PlanInput;
 import org.bolabaden.outrider.plan.Planner;
 import org.bolabaden.outrider.plan.ServerStateRule;
 import org.bolabaden.outrider.report.overview.NodeState;
-import org.bolabaden.outrider.report.overview.RequestPathTracer;
 import org.bolabaden.outrider.report.overview.Overview;
+import org.bolabaden.outrider.report.overview.RequestPathTracer;
 import org.bolabaden.outrider.support.cause.DiagnosticsProvider;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Nested;
@@ -50,8 +50,8 @@ class ArchitectureTest {
             .importPackages("org.bolabaden.outrider");
 
     /**
-     * The groups of the picture, each of which imports only those before it. So the health checks do not know the plan, the
-     * plan does not know the fleet, and no applier knows {@code report}.
+     * The groups of the picture, each of which imports only those before it. So the health checks do not know the plan,
+     * the plan does not know the fleet, and no applier knows {@code report}.
      */
     private static final List<String> GROUPS =
             List.of("support", "config", "health", "plan", "fleet", "apply", "report", "sidecar", "cli");
@@ -153,8 +153,9 @@ class ArchitectureTest {
     }
 
     /**
-     * A path is known only at run time, so the rule covers all writing by the fleet, the plan, the appliers and their wiring. They
-     * save their state through {@code StateFile}, but for the three classes named here, whose files in the state directory are no JSON.
+     * A path is known only at run time, so the rule covers all writing by the fleet, the plan, the appliers and their
+     * wiring. They save their state through {@code StateFile}, but for the three classes named here, whose files in the
+     * state directory are no JSON.
      */
     @Test
     void onlyRenderAndProxyFilesWriteIntoTheProxiesDirectories() {

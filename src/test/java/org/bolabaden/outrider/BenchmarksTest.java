@@ -16,7 +16,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The benchmarks in bench/java call the program's classes, and no build but {@code bench/run} would notice a change of those. */
+/**
+ * The benchmarks in bench/java call the program's classes, and no build but {@code bench/run} would notice a change of
+ * those.
+ */
 @Tag("slow")
 class BenchmarksTest {
     private static final Pattern CLASS_NAME = Pattern.compile("org\\.bolabaden\\.outrider[\\w.]+");

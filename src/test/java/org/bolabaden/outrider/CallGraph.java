@@ -18,7 +18,8 @@ import java.util.stream.Stream;
 
 /**
  * Follows the calls that a method may make through the program's own code: into lambdas, method references, and every
- * implementation of the program's interfaces. It does not see static initialisers, nor a function that the caller passes in.
+ * implementation of the program's interfaces. It does not see static initialisers, nor a function that the caller
+ * passes in.
  */
 final class CallGraph {
     // The JDK calls these methods of an object that it is given.

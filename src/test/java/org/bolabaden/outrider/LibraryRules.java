@@ -22,7 +22,9 @@ import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eclipse.microprofile.reactive.messaging.Outgoing;
 import org.junit.jupiter.api.Test;
 
-/** Each library under "Libraries" in docs/development/architecture.md does its work. Runs as a part of ArchitectureTest. */
+/**
+ * Each library under "Libraries" in docs/development/architecture.md does its work. Runs as a part of ArchitectureTest.
+ */
 abstract class LibraryRules {
     private static final String ROOT = "org.bolabaden.outrider.";
 
@@ -39,7 +41,9 @@ abstract class LibraryRules {
         assertThat(usersOf("io.quarkus.runtime.ShutdownEvent")).contains("sidecar.Sidecar");
     }
 
-    /** An extension's package {@code runtime} is internal, but for the event by which an application adds its filters. */
+    /**
+     * An extension's package {@code runtime} is internal, but for the event by which an application adds its filters.
+     */
     @Test
     void onlyOnePackageUsesTheInternalsOfVertxAndQuarkus() {
         ArchRuleDefinition.noClasses()

@@ -11,7 +11,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The tests' PATH has only the programs of {@code .ci/programs}. A test must not get round that by a program's whole path. */
+/**
+ * The tests' PATH has only the programs of {@code .ci/programs}. A test must not get round that by a program's whole
+ * path.
+ */
 class ListedProgramsTest {
     private static final Pattern WHOLE_PATH = Pattern.compile("\"/usr/s?bin/([\\w.-]+)");
 

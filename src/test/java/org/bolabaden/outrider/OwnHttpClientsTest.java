@@ -12,7 +12,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The OpenAPI document is true of every answer that the tests get, so no test asks the API past the check of that. */
+/**
+ * The OpenAPI document is true of every response that the tests get, so no test asks the API past the check of that.
+ */
 class OwnHttpClientsTest {
     private static final Pattern NAMES_THE_API =
             Pattern.compile("[sS]idecar(\\(\\w*\\))?\\.port\\(\\)|url\\(sidecar\\)|:9180/api");

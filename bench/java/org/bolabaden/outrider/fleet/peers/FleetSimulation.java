@@ -31,9 +31,10 @@ import org.bolabaden.outrider.health.verdicts.NobodyElsewhere;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
- * A fleet of any size on a clock of its own: how many checks a backend gets, what the nodes tell each other, and how soon
- * each of them has taken a backend out that dies. Judgement, pace and duties are the program's own classes; the network, the
- * store and time are simulated. Prints one line of tab-separated figures for each size and way of exchange.
+ * A fleet of any size on a clock of its own: how many checks a backend gets, what the nodes tell each other, and how
+ * soon each of them has taken a backend out that dies. Judgement, pace and duties are the program's own classes; the
+ * network, the store and time are simulated. Prints one line of tab-separated figures for each size and way of
+ * exchange.
  */
 public final class FleetSimulation {
     private static final Instant EPOCH = Instant.parse("2026-01-01T00:00:00Z");
@@ -42,7 +43,7 @@ public final class FleetSimulation {
     private static final long SETTLING = Duration.ofMinutes(20).toNanos();
     private static final long ANSWER = Duration.ofMillis(1).toNanos();
     private static final long TIMEOUT = Duration.ofMillis(500).toNanos();
-    // The sidecar waits 50 ms for more news; store, message and question are some round trips.
+    // The sidecar waits 50 ms for more news; store, message and request are some round trips.
     private static final long TOLD = Duration.ofMillis(55).toNanos();
     private static final long APART = Duration.ofMillis(2).toNanos();
 
@@ -218,7 +219,10 @@ public final class FleetSimulation {
         now = end;
     }
 
-    /** Steady state, then the fault: checks a second in between, and each node's time to take the backend out, in seconds. */
+    /**
+     * Steady state, then the fault: checks a second in between, and each node's time to take the backend out, in
+     * seconds.
+     */
     private Outcome run() {
         for (Node node : nodes) {
             node.regular((long) (INTERVAL.toNanos() * random.nextDouble()));
@@ -291,11 +295,11 @@ public final class FleetSimulation {
     // What one node sends and is sent in a second while nothing happens, above TCP.
 
     private static double httpBytes(int size) {
-        String question = "GET /api/v1/local HTTP/1.1\r\nUser-Agent: outrider\r\nAuthorization: Bearer "
+        String request = "GET /api/v1/local HTTP/1.1\r\nUser-Agent: outrider\r\nAuthorization: Bearer "
                 + "x".repeat(43) + "\r\nIf-None-Match: \"" + "x".repeat(36) + "\"\r\nhost: 10.8.0.100:9180\r\n\r\n";
-        String answer = "HTTP/1.1 304 Not Modified\r\nETag: \"" + "x".repeat(36) + "\"\r\ncontent-length: 0\r\n\r\n";
+        String response = "HTTP/1.1 304 Not Modified\r\nETag: \"" + "x".repeat(36) + "\"\r\ncontent-length: 0\r\n\r\n";
         // It asks all others, and is asked by them.
-        return 2 * (size - 1) * (question.length() + answer.length()) / (INTERVAL.toNanos() / 1e9);
+        return 2 * (size - 1) * (request.length() + response.length()) / (INTERVAL.toNanos() / 1e9);
     }
 
     private static double redisBytes(int size) {
@@ -321,11 +325,11 @@ public final class FleetSimulation {
     }
 
     private static double etcdBytes() {
-        String question =
+        String request =
                 "POST /v3/lease/keepalive HTTP/1.1\r\nUser-Agent: outrider\r\nContent-Type: application/json\r\n"
                         + "content-length: 28\r\nhost: 10.8.0.100:2379\r\n\r\n{\"ID\":\"7587870000000000000\"}";
-        String answer = "HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nDate: Sun, 29 Nov 2026 06:00:00 GMT\r\n"
+        String response = "HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nDate: Sun, 29 Nov 2026 06:00:00 GMT\r\n"
                 + "Transfer-Encoding: chunked\r\n\r\nb0\r\n" + "x".repeat(176) + "\r\n0\r\n\r\n";
-        return (question.length() + answer.length()) / (INTERVAL.toNanos() / 1e9);
+        return (request.length() + response.length()) / (INTERVAL.toNanos() / 1e9);
     }
 }

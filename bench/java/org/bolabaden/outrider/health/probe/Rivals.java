@@ -93,9 +93,9 @@ public final class Rivals {
                     + "\r\nUser-Agent: outrider/bench\r\nAccept: */*\r\nConnection: close\r\n\r\n";
             socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
             InputStream in = socket.getInputStream();
-            byte[] answer = new byte[4096];
-            int read = in.read(answer);
-            String head = new String(answer, 0, Math.max(read, 0), StandardCharsets.ISO_8859_1);
+            byte[] response = new byte[4096];
+            int read = in.read(response);
+            String head = new String(response, 0, Math.max(read, 0), StandardCharsets.ISO_8859_1);
             if (!head.startsWith("HTTP/1.1 200") || !head.contains("\r\n\r\n")) {
                 throw new IOException("no complete answer");
             }

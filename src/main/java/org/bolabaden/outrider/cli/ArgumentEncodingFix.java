@@ -7,7 +7,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Mends the command line where the locale is C, as in containers and cron jobs. Java then loses each character beyond ASCII. */
+/**
+ * Mends the command line where the locale is C, as in containers and cron jobs. Java then loses each character beyond
+ * ASCII.
+ */
 public final class ArgumentEncodingFix {
     private static final String LOST = "\uFFFD";
 

@@ -74,11 +74,7 @@ record CommandGroup(String heading, List<Class<?>> commands) {
                     RedeployCommand.class,
                     ForgetServiceCommand.class,
                     ClearSavedRedisPrimaryCommand.class),
-            of(
-                    "Certificates, DNS and notifications",
-                    CertificatesCommand.class,
-                    DnsCommand.class,
-                    NotifyCommand.class),
+            of("Certificates, DNS and notifications", CertificatesCommand.class, DnsCommand.class, NotifyCommand.class),
             of(
                     "Installed nodes",
                     NodeCommand.class,

@@ -24,10 +24,10 @@ public final class CommandLineInterface {
         LibraryLogEventBridge.silence();
         OutriderCommand root = new OutriderCommand();
         CommandLine line = root.line(args);
-        AnsiInjectionGuard codes = AnsiInjectionGuard.secret();
-        line.setOut(new SanitizedCommandOutput(System.out, codes));
-        line.setErr(new SanitizedCommandOutput(System.err, codes));
-        Help.colour(line, codes);
+        AnsiInjectionGuard ansi = AnsiInjectionGuard.secret();
+        line.setOut(new SanitizedCommandOutput(System.out, ansi));
+        line.setErr(new SanitizedCommandOutput(System.err, ansi));
+        Help.colour(line, ansi);
         line.setExecutionExceptionHandler((failure, command, parsed) -> {
             String message = lacksConfiguration(failure, root)
                     ? "outrider: " + GettingStartedHint.text(root.config())
@@ -44,8 +44,8 @@ public final class CommandLineInterface {
     private static boolean lacksConfiguration(Exception failure, OutriderCommand root) {
         Path registry = root.config().resolve("services.yaml");
         boolean mayBeTheCause = failure instanceof SidecarClient.NotRunningException
-                || (failure instanceof ConfigurationException mistakes
-                        && mistakes.errors().stream()
+                || (failure instanceof ConfigurationException errors
+                        && errors.errors().stream()
                                 .allMatch(error -> error.file()
                                         .toAbsolutePath()
                                         .normalize()
@@ -75,8 +75,8 @@ public final class CommandLineInterface {
     }
 
     private static String message(Exception failure) {
-        if (failure instanceof ConfigurationException mistakes) {
-            return String.valueOf(mistakes.getMessage());
+        if (failure instanceof ConfigurationException errors) {
+            return String.valueOf(errors.getMessage());
         }
         String text = failure.getMessage();
         return "outrider: " + (text == null ? failure.getClass().getSimpleName() : text);

@@ -51,19 +51,18 @@ final class Help {
     }
 
     /** Marks picocli's colours as Outrider's own, so that they are not escaped. */
-    static void colour(CommandLine line, AnsiInjectionGuard codes) {
+    static void colour(CommandLine line, AnsiInjectionGuard ansi) {
         Map<String, IHelpSectionRenderer> sections = new LinkedHashMap<>();
-        line.getHelpSectionMap()
-                .forEach((name, section) -> sections.put(name, help -> codes.own(section.render(help))));
+        line.getHelpSectionMap().forEach((name, section) -> sections.put(name, help -> ansi.own(section.render(help))));
         line.setHelpSectionMap(sections);
-        line.setParameterExceptionHandler((wrong, arguments) -> explain(wrong, codes));
+        line.setParameterExceptionHandler((wrong, arguments) -> explain(wrong, ansi));
     }
 
-    private static int explain(ParameterException wrong, AnsiInjectionGuard codes) {
+    private static int explain(ParameterException wrong, AnsiInjectionGuard ansi) {
         CommandLine command = wrong.getCommandLine();
         PrintWriter err = command.getErr();
         boolean coloured = CommandLine.Help.Ansi.AUTO.enabled();
-        err.println(coloured ? codes.of("31;1m") + wrong.getMessage() + codes.of("0m") : wrong.getMessage());
+        err.println(coloured ? ansi.of("31;1m") + wrong.getMessage() + ansi.of("0m") : wrong.getMessage());
         if (!UnmatchedArgumentException.printSuggestions(wrong, err)) {
             command.usage(err);
         }

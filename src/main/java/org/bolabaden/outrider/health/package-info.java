@@ -1,5 +1,5 @@
 /**
- * What is up: probes, the verdicts that follow from them, visitors' results, Sentinel's primaries, and drains. In comes
+ * What is up: probes, the verdicts that follow from them, clients' results, Sentinel's primaries, and drains. In comes
  * the registry; out go immutable facts for the plan. Nothing here changes a proxy.
  */
 @NullMarked

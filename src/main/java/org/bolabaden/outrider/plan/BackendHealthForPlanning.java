@@ -10,9 +10,9 @@ import org.bolabaden.outrider.health.verdicts.BackendVerdict;
  *
  * @param verdict whether it may serve
  * @param recovered when it came back after being down; empty if it did not
- * @param answer the HTTP status of its last check; 0 if there was none
+ * @param response the HTTP status of its last check; 0 if there was none
  */
-public record BackendHealthForPlanning(BackendVerdict verdict, Optional<Instant> recovered, int answer) {
+public record BackendHealthForPlanning(BackendVerdict verdict, Optional<Instant> recovered, int response) {
     public static BackendHealthForPlanning of(BackendHealth health) {
         return new BackendHealthForPlanning(health.verdict(), health.recovered(), health.answer());
     }

@@ -97,7 +97,7 @@ public record BackendStateMetrics(
         out.gauge(
                 "outrider_backend_up",
                 "1 while the backend is considered healthy, and its proxy has not taken it out.");
-        // An absent backend gets no series, because it is no fault and a 0 would raise an alarm.
+        // An absent backend gets no series, because it is no fault and a 0 would raise an alert.
         backends.stream()
                 .filter(one -> one.up() || !one.is(BackendVerdict.Status.ABSENT))
                 .forEach(one -> one.in(out).is(one.up() ? 1 : 0));
@@ -146,7 +146,7 @@ public record BackendStateMetrics(
                 "outrider_backend_flap_penalty",
                 "The backend's current flap penalty; each change of its health adds 1000.");
         backends.forEach(one -> one.known()
-                .map(known -> known.flap().penalty(now))
+                .map(health -> health.flap().penalty(now))
                 .filter(left -> left > 0)
                 .ifPresent(left -> one.in(out).is(left)));
         out.gauge(

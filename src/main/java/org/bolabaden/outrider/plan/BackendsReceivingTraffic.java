@@ -36,7 +36,9 @@ public interface BackendsReceivingTraffic {
             this(servers, Map.of());
         }
 
-        /** Returns the server's administrative state: the plan's, or the proxy's if Outrider leaves the server to it. */
+        /**
+         * Returns the server's administrative state: the plan's, or the proxy's if Outrider leaves the server to it.
+         */
         public ServerPlan.Admin state(ServerPlan server) {
             return inDryRun(server)
                     .map(DryRunServer::state)
@@ -45,7 +47,7 @@ public interface BackendsReceivingTraffic {
 
         private boolean isLeftIn(ServerPlan server) {
             return server.admin() == ServerPlan.Admin.MAINT
-                    && (server.handling().leftToHaproxy()
+                    && (server.options().leftToHaproxy()
                             || server.backend().followed().isPresent())
                     && serving(server);
         }
@@ -73,7 +75,10 @@ public interface BackendsReceivingTraffic {
             return seen == null ? server.serving() : seen.serving();
         }
 
-        /** Returns the weights of a ready server in the proxy; else, or if no proxy tells, those of the plan and the registry. */
+        /**
+         * Returns the weights of a ready server in the proxy; else, or if no proxy tells, those of the plan and the
+         * registry.
+         */
         public Weights weights(ServerPlan server) {
             return Optional.ofNullable(servers.get(server.backend().id()))
                     .filter(_ -> server.admin() == ServerPlan.Admin.READY || isLeftIn(server))
@@ -84,8 +89,8 @@ public interface BackendsReceivingTraffic {
         }
 
         /**
-         * Returns true if a followed HAProxy has servers that the plan does not know yet. It then lacks this one, or sends the clients
-         * past it although no other server of the plan takes them.
+         * Returns true if a followed HAProxy has servers that the plan does not know yet. It then lacks this one, or
+         * sends the clients past it although no other server of the plan takes them.
          */
         public boolean isAheadOfThePlan(ServerPlan server) {
             Server seen = servers.get(server.backend().id());

@@ -143,7 +143,7 @@ public final class HealthEventReporter implements Stage {
 
     private boolean is(BackendId backend, BackendVerdict.Status status) {
         return health.of(backend)
-                .filter(known -> known.verdict().status() == status)
+                .filter(health -> health.verdict().status() == status)
                 .isPresent();
     }
 }

@@ -14,16 +14,14 @@ import org.bolabaden.outrider.config.registry.values.Weight;
  * of a node that has gone silent.
  *
  * @param weight its share; zero: it is drained
- * @param handling that of the owner's plan; plain for a node that is no owner
+ * @param options that of the owner's plan; plain for a node that is no owner
  */
-public record HopWeight(Weight weight, ServerStateChangeOptions handling) {
-    private static final HopWeight NO_OWNER =
-            new HopWeight(Weight.ZERO, ServerStateChangeOptions.PLAIN);
+public record HopWeight(Weight weight, ServerStateChangeOptions options) {
+    private static final HopWeight NO_OWNER = new HopWeight(Weight.ZERO, ServerStateChangeOptions.PLAIN);
 
     /** Returns a node's weight in the HAProxy pool that forwards a route's HTTP or HTTPS requests to its owners. */
-    public static HopWeight of(NodeName node, ServicePlan plan, HopRouterSettings variant) {
-        return of(
-                plan, backend -> backend.node().equals(node) && variant.edges().containsKey(node));
+    public static HopWeight of(NodeName node, ServicePlan plan, HopRouterSettings router) {
+        return of(plan, backend -> backend.node().equals(node) && router.edges().containsKey(node));
     }
 
     /** Returns this node's weight in a {@link SpilloverPool}. */
@@ -36,7 +34,7 @@ public record HopWeight(Weight weight, ServerStateChangeOptions handling) {
                 .filter(server -> owner.test(server.backend()))
                 .findFirst()
                 .map(server -> new HopWeight(
-                        server.admin() == ServerPlan.Admin.READY ? server.weight() : Weight.ZERO, server.handling()))
+                        server.admin() == ServerPlan.Admin.READY ? server.weight() : Weight.ZERO, server.options()))
                 .orElse(NO_OWNER);
     }
 }

@@ -45,12 +45,12 @@ public final class LatestPlan {
      * @return true if it did within the given time
      */
     public synchronized boolean await(Predicate<PlanToApply> fits, Duration within) throws InterruptedException {
-        Deadline end = Deadline.after(within);
+        Deadline deadline = Deadline.after(within);
         while (get().filter(fits).isEmpty()) {
-            if (end.hasPassed()) {
+            if (deadline.hasPassed()) {
                 return false;
             }
-            TimeUnit.NANOSECONDS.timedWait(this, end.remaining().toNanos());
+            TimeUnit.NANOSECONDS.timedWait(this, deadline.remaining().toNanos());
         }
         return true;
     }

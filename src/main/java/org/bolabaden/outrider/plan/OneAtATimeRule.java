@@ -11,11 +11,12 @@ import org.bolabaden.outrider.plan.ServerPlan.Role;
 import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
 
 /**
- * Gives all clients of a {@code one-at-a-time} or {@code single} service to the copy that has the fleet's turn. If this node's checks find
- * that copy down, no other gets them. Pure.
+ * Gives all clients of a {@code one-at-a-time} or {@code single} service to the copy that has the fleet's turn. If this
+ * node's checks find that copy down, no other gets them. Pure.
  *
- * <p>Without such a turn, as beside a node of an earlier release, the first backend that can serve gets them. One that is not checked
- * yet, or is held for flapping, can: these states differ from node to node, and would send visitors to two copies.
+ * <p>Without such a turn, as beside a node of an earlier release, the first backend that can serve gets them. One that
+ * is not checked yet, or is held for flapping, can: these states differ from node to node, and would send clients to
+ * two copies.
  */
 final class OneAtATimeRule {
     private OneAtATimeRule() {}
@@ -23,7 +24,7 @@ final class OneAtATimeRule {
     /** Changes the servers' plans so that at most one gets clients, if the service's labels say so. */
     static List<ServerPlan> of(PoolAvailability pool, List<ServerPlan> servers) {
         Service service = pool.service();
-        if (!service.copies().takesTurns()) {
+        if (!service.copyPolicy().takesTurns()) {
             return servers;
         }
         Predicate<ServerPlan> able =
@@ -78,7 +79,7 @@ final class OneAtATimeRule {
                 ServerStateRule.TURN,
                 Admin.READY,
                 "serves all clients: only one copy may be active, and this is the first available",
-                server.admin() == Admin.READY ? server.handling() : ServerStateChangeOptions.PLAIN);
+                server.admin() == Admin.READY ? server.options() : ServerStateChangeOptions.PLAIN);
     }
 
     /** Only maintenance ends a server's sessions. Requests by HTTP end by themselves. */
@@ -94,10 +95,7 @@ final class OneAtATimeRule {
                 ready ? ServerStateRule.TURN : server.rule(),
                 ready && canServe(server) ? "healthy, " + why : server.reason(),
                 new ServerStateChangeOptions(
-                        server.handling().order(),
-                        false,
-                        true,
-                        server.handling().leftToHaproxy()),
+                        server.options().order(), false, true, server.options().leftToHaproxy()),
                 Optional.empty());
     }
 }

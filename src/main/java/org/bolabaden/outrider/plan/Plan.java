@@ -19,15 +19,15 @@ import org.bolabaden.outrider.plan.ServerPlan.Admin;
  *
  * @param sequence counts up with each plan of this process; it is drawn before the plan's inputs are read
  * @param services the services by name, in the registry's order
- * @param forwarding what the proxies need for discovered routes, as the registry has it
- * @param fleet the passed names, and the files beside the rendered ones
- * @param closed the services whose visitors get the maintenance page, also those that have no container now
+ * @param hopConfig what the proxies need for discovered routes, as the registry has it
+ * @param fleet the passthrough names, and the files beside the rendered ones
+ * @param closed the services whose clients get the maintenance page, also those that have no container now
  * @param holds the holds of all nodes' running redeploys
  */
 public record Plan(
         long sequence,
         Map<ServiceName, ServicePlan> services,
-        HopConfig forwarding,
+        HopConfig hopConfig,
         FleetRoutingPlan fleet,
         Map<ServiceName, MaintenancePageSettings> closed,
         List<SiteHold> holds)
@@ -43,19 +43,15 @@ public record Plan(
     public Plan(
             long sequence,
             Map<ServiceName, ServicePlan> services,
-            HopConfig forwarding,
+            HopConfig hopConfig,
             FleetRoutingPlan fleet,
             Map<ServiceName, MaintenancePageSettings> closed) {
-        this(sequence, services, forwarding, fleet, closed, List.of());
+        this(sequence, services, hopConfig, fleet, closed, List.of());
     }
 
     /** Creates a plan in which no site is closed. */
-    public Plan(
-            long sequence,
-            Map<ServiceName, ServicePlan> services,
-            HopConfig forwarding,
-            FleetRoutingPlan fleet) {
-        this(sequence, services, forwarding, fleet, Map.of());
+    public Plan(long sequence, Map<ServiceName, ServicePlan> services, HopConfig hopConfig, FleetRoutingPlan fleet) {
+        this(sequence, services, hopConfig, fleet, Map.of());
     }
 
     /** Creates the plan of a node without discovery. */
@@ -65,23 +61,23 @@ public record Plan(
 
     @Override
     public boolean canShare(ServiceName service) {
-        return forwarding.waysBack().containsKey(service);
+        return hopConfig.waysBack().containsKey(service);
     }
 
     /** Returns this plan with other plans for its services. */
     public Plan with(Map<ServiceName, ServicePlan> others) {
-        return new Plan(sequence, others, forwarding, fleet, closed, holds);
+        return new Plan(sequence, others, hopConfig, fleet, closed, holds);
     }
 
     /** Returns this plan under another number, and without any lowered weight. */
     public Plan atFullWeights(long next) {
         Map<ServiceName, ServicePlan> full = new LinkedHashMap<>(services);
         full.replaceAll((_, service) -> service.atFullWeights());
-        return new Plan(next, full, forwarding, fleet, closed, holds);
+        return new Plan(next, full, hopConfig, fleet, closed, holds);
     }
 
     public Plan with(FleetRoutingPlan other) {
-        return new Plan(sequence, services, forwarding, other, closed, holds);
+        return new Plan(sequence, services, hopConfig, other, closed, holds);
     }
 
     /** Returns the backends that take sessions in the services that have a single primary. */

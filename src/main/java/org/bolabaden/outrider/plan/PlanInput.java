@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.RegistrySection;
+import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.settings.LoadBalancingSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
@@ -97,7 +97,7 @@ public record PlanInput(
 
     /** Returns the HTTP status of the backend's last health check; 0 if there was none. */
     int answer(Backend backend) {
-        return held(backend).map(BackendHealthForPlanning::answer).orElse(0);
+        return held(backend).map(BackendHealthForPlanning::response).orElse(0);
     }
 
     /** Returns why a backend that is up was ejected; empty if it was not. */
@@ -117,8 +117,7 @@ public record PlanInput(
 
     /** Returns true if the backend's address is HAProxy's own bind, so that its checks have only reached HAProxy. */
     static boolean isProxyItself(Service service, Backend backend) {
-        return service.section() == RegistrySection.HTTP
-                && service.ownBinds().contains(backend.id());
+        return service.section() == RegistrySection.HTTP && service.ownBinds().contains(backend.id());
     }
 
     /** Returns the backend's address, as far as its checks know it. */

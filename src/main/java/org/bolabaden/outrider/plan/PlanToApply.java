@@ -15,8 +15,8 @@ import org.bolabaden.outrider.config.registry.Configuration;
 public record PlanToApply(
         Plan plan, Configuration running, boolean undecided, boolean byTime, Instant lookedAt, long causedAt) {
     /**
-     * Returns true if both updates have the same service plans, routing and configuration, and agree on whether a first check is
-     * pending.
+     * Returns true if both updates have the same service plans, routing and configuration, and agree on whether a first
+     * check is pending.
      */
     public boolean sameAs(PlanToApply other) {
         return plan.services().equals(other.plan.services())

@@ -172,7 +172,7 @@ public final class Planner {
                 new Plan(
                         sequence,
                         services,
-                        input.registry().forwarding(),
+                        input.registry().hopConfig(),
                         FleetRoutingPlan.NONE,
                         input.drains().at(input.now()).closures(),
                         input.drains().holds()),

@@ -27,10 +27,10 @@ public final class PlannerThread implements AutoCloseable {
     // each of 2,000 first verdicts a second, they kept a core and the collector busy, and checks were late.
     private static final long COSTLY_NANOS = 700_000;
     private static final int REST = 4;
-    private static final long LONGEST_REST_NANOS = 500_000_000;
+    private static final long MAX_REST_NANOS = 500_000_000;
     // After this long, the planner counts as stuck. A plan takes at most a tenth of a second unless the machine is
     // overloaded.
-    private static final Duration LONGEST_TURN = Duration.ofSeconds(30);
+    private static final Duration MAX_TURN = Duration.ofSeconds(30);
     private static final Duration LAST_PLAN = Duration.ofSeconds(1);
 
     // The shortest time between two plans that only the passing of time calls for.
@@ -67,7 +67,7 @@ public final class PlannerThread implements AutoCloseable {
         this.make = make;
         worker = new PeriodicWorker(
                 "planner",
-                LONGEST_TURN,
+                MAX_TURN,
                 Duration.ZERO,
                 LAST_PLAN,
                 this::turn,
@@ -122,7 +122,7 @@ public final class PlannerThread implements AutoCloseable {
         boolean inBurst = !burstEnd.hasPassed();
         burstEnd = Deadline.after(PACE);
         if (took >= COSTLY_NANOS && inBurst) {
-            Thread.sleep(Duration.ofNanos(Math.min(REST * took, LONGEST_REST_NANOS)));
+            Thread.sleep(Duration.ofNanos(Math.min(REST * took, MAX_REST_NANOS)));
         }
         return Duration.ZERO;
     }
@@ -132,9 +132,9 @@ public final class PlannerThread implements AutoCloseable {
      * delay if the clock is set forward or the machine is suspended.
      */
     private Duration untilDue() {
-        Duration left = due.map(Due::left).orElse(LONGEST_TURN);
+        Duration left = due.map(Due::left).orElse(MAX_TURN);
         Duration rest = nextByTime.remaining();
-        return Collections.min(List.of(LONGEST_TURN, Collections.max(List.of(left, rest))));
+        return Collections.min(List.of(MAX_TURN, Collections.max(List.of(left, rest))));
     }
 
     /** Waits for the present plan to finish, and makes no more. */

@@ -12,7 +12,8 @@ import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
  * What the {@link ServerStateRule}s must know of a whole pool. Pure.
  *
  * @param heldServe whether flapping and ejected backends serve, because no backend is up
- * @param localServes whether a local backend serves alone. One whose health check has not passed yet takes no other backend's share
+ * @param localServes whether a local backend serves alone. One whose health check has not passed yet takes no other
+ *     backend's share
  * @param peerServes whether a backend on another node can serve
  * @param activeServes whether a backend can serve that is no {@code backup} in haproxy.cfg
  * @param shared why no local backend is preferred; empty if one would be
@@ -61,7 +62,7 @@ record PoolAvailability(
 
     private static Optional<String> shared(Service service, PlanInput input) {
         if (!service.hasLocal()
-                || service.copies().takesTurns()
+                || service.copyPolicy().takesTurns()
                 || service.primary().isPresent()) {
             return Optional.empty();
         }

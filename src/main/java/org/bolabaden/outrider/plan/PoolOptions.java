@@ -24,8 +24,7 @@ public record PoolOptions(
         boolean connectOnly,
         boolean patient,
         boolean unusualAnswer) {
-    public static final PoolOptions NONE =
-            new PoolOptions(false, false, false, false, false, false, false);
+    public static final PoolOptions NONE = new PoolOptions(false, false, false, false, false, false, false);
 
     static PoolOptions of(PoolAvailability pool) {
         if (pool.service().primary().isPresent()) {

@@ -18,7 +18,7 @@ import org.bolabaden.outrider.support.observe.PrometheusLabelSet;
  * @param address where it is reached now; empty if not known yet
  * @param rule the last rule that acted on it
  * @param reason why it has this state, in one line for operators
- * @param handling how the proxies carry the state out
+ * @param options how the proxies carry the state out
  * @param share the part of its full weight that {@code weight} is; empty if it is all of it
  */
 public record ServerPlan(
@@ -29,7 +29,7 @@ public record ServerPlan(
         Optional<InetAddress> address,
         ServerStateRule rule,
         String reason,
-        ServerStateChangeOptions handling,
+        ServerStateChangeOptions options,
         Optional<ReducedWeight> share) {
 
     /** Returns the plan of a server that has its full weight if it is ready, and else none. */
@@ -40,13 +40,13 @@ public record ServerPlan(
             Optional<InetAddress> address,
             ServerStateRule rule,
             String reason,
-            ServerStateChangeOptions handling) {
+            ServerStateChangeOptions options) {
         Weight weight = admin == Admin.READY ? backend.weight() : Weight.ZERO;
-        return new ServerPlan(backend, admin, weight, role, address, rule, reason, handling, Optional.empty());
+        return new ServerPlan(backend, admin, weight, role, address, rule, reason, options, Optional.empty());
     }
 
     public boolean is(Order order) {
-        return handling.order() == order;
+        return options.order() == order;
     }
 
     /** HAProxy's administrative states. */
@@ -69,18 +69,18 @@ public record ServerPlan(
 
     /** Returns a copy with the given address. */
     public ServerPlan at(Optional<InetAddress> known) {
-        return new ServerPlan(backend, admin, weight, role, known, rule, reason, handling, share);
+        return new ServerPlan(backend, admin, weight, role, known, rule, reason, options, share);
     }
 
     /** Returns a copy with this share of the weight, unless it has a smaller one. */
     ServerPlan limited(ServerStateRule by, ReducedWeight part) {
         return share.filter(own -> own.percent().compareTo(part.percent()) <= 0).isPresent()
                 ? this
-                : new ServerPlan(backend, admin, weight, role, address, by, reason, handling, Optional.of(part));
+                : new ServerPlan(backend, admin, weight, role, address, by, reason, options, Optional.of(part));
     }
 
     ServerPlan weighing(Weight other, Optional<ReducedWeight> part) {
-        return new ServerPlan(backend, admin, other, role, address, rule, reason, handling, part);
+        return new ServerPlan(backend, admin, other, role, address, rule, reason, options, part);
     }
 
     /** Returns the plan that a later rule puts in the place of this one. */
@@ -90,7 +90,7 @@ public record ServerPlan(
 
     /** Returns a copy with the text appended to its reason. */
     ServerPlan because(String why) {
-        return new ServerPlan(backend, admin, weight, role, address, rule, reason + "; " + why, handling, share);
+        return new ServerPlan(backend, admin, weight, role, address, rule, reason + "; " + why, options, share);
     }
 
     /** Returns true if the server is out for its clients' errors, and not for its health check. */

@@ -5,7 +5,10 @@ import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.plan.ServerPlan.Role;
 import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
 
-/** The outcomes of the {@link ServerStateRule}s: each makes a server's plan, at its full weight and with its reason. Pure. */
+/**
+ * The outcomes of the {@link ServerStateRule}s: each makes a server's plan, at its full weight and with its reason.
+ * Pure.
+ */
 record ServerPlanFactory(ServerStateRuleInput server, ServerStateRule rule) {
 
     ServerPlan block() {
@@ -48,7 +51,10 @@ record ServerPlanFactory(ServerStateRuleInput server, ServerStateRule rule) {
         return ready("serves as if it were up, since " + server.pool().panic().orElse("") + "; " + finding());
     }
 
-    /** Maintenance, unlike weight 0, shuts the sessions that hang on a dead server ({@code on-marked-down shutdown-sessions}). */
+    /**
+     * Maintenance, unlike weight 0, shuts the sessions that hang on a dead server ({@code on-marked-down
+     * shutdown-sessions}).
+     */
     ServerPlan takeOut() {
         PoolAvailability pool = server.pool();
         ServerPlan out = plan(Admin.MAINT, ServerStateChangeOptions.out(server), finding());
@@ -86,9 +92,9 @@ record ServerPlanFactory(ServerStateRuleInput server, ServerStateRule rule) {
                 : "healthy, serves because no local backend does";
     }
 
-    private ServerPlan plan(Admin admin, ServerStateChangeOptions handling, String reason) {
+    private ServerPlan plan(Admin admin, ServerStateChangeOptions options, String reason) {
         Role role = admin == Admin.READY ? server.role() : Role.ACTIVE;
         Backend backend = server.backend();
-        return ServerPlan.of(backend, admin, role, server.pool().input().address(backend), rule, reason, handling);
+        return ServerPlan.of(backend, admin, role, server.pool().input().address(backend), rule, reason, options);
     }
 }

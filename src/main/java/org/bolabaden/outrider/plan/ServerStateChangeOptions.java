@@ -7,7 +7,8 @@ import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
 import org.bolabaden.outrider.health.verdicts.HealthVerdictReason;
 
 /**
- * How the proxies shall carry out a server's state. The planner decides this, so that no applier judges a server's health.
+ * How the proxies shall carry out a server's state. The planner decides this, so that no applier judges a server's
+ * health.
  *
  * @param keptIfLast the server is neither proven dead nor forced out, so it stays if the proxy has no other
  * @param passedOver even the server's own node shall send clients elsewhere
@@ -90,7 +91,7 @@ public record ServerStateChangeOptions(Order order, boolean keptIfLast, boolean 
                 || server.is(verdict -> verdict.rule() == HealthVerdictReason.FALL
                         || verdict.evidence()
                                 .lastFailure()
-                                .filter(why -> why.kind().equals(FailureReason.Kind.RESPONSE_TIMEOUT))
+                                .filter(reason -> reason.kind().equals(FailureReason.Kind.RESPONSE_TIMEOUT))
                                 .isPresent());
     }
 

@@ -10,7 +10,8 @@ import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 /**
  * The rules that decide a server's state, weight and reason, in their order. Pure.
  *
- * <p>Their names are public: {@code explain} and the API show the last one that acted. architecture.md has them as a table.
+ * <p>Their names are public: {@code explain} and the API show the last one that acted. architecture.md has them as a
+ * table.
  */
 @SuppressWarnings("ImmutableEnumChecker") // The functions have no state.
 public enum ServerStateRule implements LowerCaseEnum {

@@ -37,8 +37,8 @@ record ServerStateRuleInput(PoolAvailability pool, Backend backend, Status statu
     }
 
     /**
-     * A flapping or ejected backend is better than none, also as the only fallback of a local backend. So is a backend that is down by a
-     * health check that has never passed.
+     * A flapping or ejected backend is better than none, also as the only fallback of a local backend. So is a backend
+     * that is down by a health check that has never passed.
      */
     boolean isLastResort() {
         return isHeld()
@@ -49,7 +49,10 @@ record ServerStateRuleInput(PoolAvailability pool, Backend backend, Status statu
                         && !pool.anyIsAble();
     }
 
-    /** A dead local backend stays out while a peer is up: the peers are HAProxy's {@code backup} servers, so it would get everything. */
+    /**
+     * A dead local backend stays out while a peer is up: the peers are HAProxy's {@code backup} servers, so it would
+     * get everything.
+     */
     boolean servesInPanic() {
         return pool.panic().isPresent()
                 && !isUnchecked()

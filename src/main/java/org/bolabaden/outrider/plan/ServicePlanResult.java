@@ -37,21 +37,15 @@ record ServicePlanResult(
             WeightReductionRules.undrained(pool, backend.id()).ifPresent(since -> back.put(backend.id(), since));
         }
         return new ServicePlanResult(
-                new ServicePlan(
-                        service,
-                        servers,
-                        pool.panic(),
-                        muted,
-                        service.isExclusive(),
-                        PoolOptions.of(pool)),
+                new ServicePlan(service, servers, pool.panic(), muted, service.isExclusive(), PoolOptions.of(pool)),
                 WeightReductionRules.nextStep(pool, servers),
                 pool.drains().drained(),
                 back);
     }
 
     /**
-     * Returns all that the service's plan rests on besides the rules, so that the plan is made again only if that has changed. Empty
-     * if it also rests on the time, a primary or another service.
+     * Returns all that the service's plan rests on besides the rules, so that the plan is made again only if that has
+     * changed. Empty if it also rests on the time, a primary or another service.
      */
     static Optional<List<Object>> inputs(Service service, PlanInput input) {
         if (service.primary().isPresent()
@@ -74,7 +68,7 @@ record ServicePlanResult(
                 return Optional.empty();
             }
             inputs.add(held.get().verdict());
-            inputs.add(held.get().answer());
+            inputs.add(held.get().response());
             inputs.add(input.ejection(backend));
             inputs.add(input.drain(service, backend));
         }

@@ -15,7 +15,10 @@ import org.bolabaden.outrider.health.verdicts.HealthVerdictReason;
 import org.bolabaden.outrider.health.weights.PoolWeightAdjustments;
 import org.bolabaden.outrider.health.weights.ReducedWeight;
 
-/** The rules that lower a weight. A server has one share: the controller's, or that of its slow start if that is smaller. Pure. */
+/**
+ * The rules that lower a weight. A server has one share: the controller's, or that of its slow start if that is
+ * smaller. Pure.
+ */
 final class WeightReductionRules {
     private WeightReductionRules() {}
 
@@ -59,7 +62,10 @@ final class WeightReductionRules {
                         .min(Comparator.naturalOrder()));
     }
 
-    /** Returns when the server came back after being down or drained. Empty if it serves alone, or its pool needs every server. */
+    /**
+     * Returns when the server came back after being down or drained. Empty if it serves alone, or its pool needs every
+     * server.
+     */
     private static Optional<Instant> rampStart(PoolAvailability pool, ServerPlan server, List<ServerPlan> servers) {
         PlanInput input = pool.input();
         Backend backend = server.backend();

@@ -22,7 +22,7 @@ class BackgroundVertxProducer {
     /** The name of the event loop's thread. */
     static final String EVENT_LOOP = "stages-eventloop";
 
-    // The workers parse peers' answers and write state files: a few at once, each for milliseconds.
+    // The workers parse peers' responses and write state files: a few at once, each for milliseconds.
     private static final int WORKERS = 4;
     private static final int INTERNAL = 2;
 

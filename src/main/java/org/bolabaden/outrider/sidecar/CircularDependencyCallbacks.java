@@ -15,16 +15,15 @@ import org.bolabaden.outrider.health.verdicts.ReducedCheckFrequencyPolicy;
 import org.bolabaden.outrider.report.stages.Stages;
 
 /**
- * The calls from a stage to stages that are made after it. A stage gets them in its constructor, and must not make them before all
- * stages exist.
+ * The calls from a stage to stages that are made after it. A stage gets them in its constructor, and must not make them
+ * before all stages exist.
  */
 final class CircularDependencyCallbacks {
     private final Supplier<Stages> stages;
     private final Supplier<HealthCheckStages> checks;
     private final StageLifecycle running;
 
-    CircularDependencyCallbacks(
-            Supplier<Stages> stages, Supplier<HealthCheckStages> checks, StageLifecycle running) {
+    CircularDependencyCallbacks(Supplier<Stages> stages, Supplier<HealthCheckStages> checks, StageLifecycle running) {
         this.stages = stages;
         this.checks = checks;
         this.running = running;
@@ -69,7 +68,7 @@ final class CircularDependencyCallbacks {
     }
 
     void onTraefik(TraefikSnapshot snapshot, boolean pending) {
-        stages().traefik().take(snapshot, pending);
+        stages().routerPlanner().take(snapshot, pending);
     }
 
     void onCertificates() {

@@ -18,22 +18,23 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.fleet.peers.PeerLiveness;
 import org.bolabaden.outrider.fleet.peers.PeerReportTracker;
-import org.bolabaden.outrider.fleet.routing.TurnEligibilityEvaluator;
 import org.bolabaden.outrider.fleet.routing.RoutingDecisionLoop;
 import org.bolabaden.outrider.fleet.routing.RoutingFromSavedState;
+import org.bolabaden.outrider.fleet.routing.TurnEligibilityEvaluator;
 import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
 import org.bolabaden.outrider.health.drain.ClockJumpTracker;
 import org.bolabaden.outrider.health.drain.DrainManager;
 import org.bolabaden.outrider.support.observe.EventLog;
 
 /**
- * The stages that make the running configuration: the user's files, the peers and the drains, and the routing that follows from them.
+ * The stages that make the running configuration: the user's files, the peers and the drains, and the routing that
+ * follows from them.
  *
  * @param files is made here, because the routing reaches Traefik's API through a router that it writes
  */
 record ConfigurationStages(
         GitPollingStage distribution,
-        LocalRegistryVersion replica,
+        LocalRegistryVersion localVersion,
         RegistryReloader registry,
         HaproxyBackendDiscovery haproxy,
         PeerReportTracker peers,
@@ -55,15 +56,15 @@ record ConfigurationStages(
         Path state = context.stateDirectory();
         EventLog events = context.events();
         Clock clock = context.clock();
-        GitPollingStage distribution = new GitPollingStage(launch.files, state, later::onCommit, events, clock);
-        RegistryHistory history = new RegistryHistory(launch.files, state, events);
+        GitPollingStage distribution = new GitPollingStage(launch.directory, state, later::onCommit, events, clock);
+        RegistryHistory history = new RegistryHistory(launch.directory, state, events);
         PeerReportTracker peers = new PeerReportTracker(
                 context.vertx(), context.settings(), later.peerInputs(), later.peerFollowers(), events, clock);
-        LocalRegistryVersion replica = new LocalRegistryVersion(launch.files, state);
+        LocalRegistryVersion localVersion = new LocalRegistryVersion(launch.directory, state);
         RegistryChangeGuard guard =
-                new HarmfulRegistryEditGuard(replica, distribution::isByPeers, peers.membership()::known);
+                new HarmfulRegistryEditGuard(localVersion, distribution::isByPeers, peers.membership()::known);
         RegistryReloader registry = distribution.explaining(() -> new RegistryReloader(
-                launch.files,
+                launch.directory,
                 history,
                 clock,
                 events,
@@ -84,8 +85,7 @@ record ConfigurationStages(
                 peers::facts,
                 () -> PeerLiveness.of(peers.fleet()),
                 drains::inForce,
-                decided ->
-                        TurnEligibilityEvaluator.of(decided, later::verdict, drains.inForce(), clock.instant()),
+                decided -> TurnEligibilityEvaluator.of(decided, later::verdict, drains.inForce(), clock.instant()),
                 files::authoritiesFault,
                 files,
                 later::onTraefik,
@@ -94,7 +94,7 @@ record ConfigurationStages(
                 context.readers());
         return new ConfigurationStages(
                 distribution,
-                replica,
+                localVersion,
                 registry,
                 haproxy,
                 peers,

@@ -40,8 +40,8 @@ final class DnsWiring {
     }
 
     /**
-     * Returns the nodes that a majority has lost, and since when. A node whose Traefik still takes connections serves its visitors
-     * without its Outrider, and is not dead. Only a node with discovery knows the other nodes' Traefiks.
+     * Returns the nodes that a majority has lost, and since when. A node whose Traefik still takes connections serves
+     * its clients without its Outrider, and is not dead. Only a node with discovery knows the other nodes' Traefiks.
      */
     private static Map<NodeName, Instant> dead(ConfigurationStages configuration, NodeName self) {
         Map<NodeName, Instant> lost = new HashMap<>(

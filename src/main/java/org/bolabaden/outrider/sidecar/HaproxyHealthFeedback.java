@@ -64,9 +64,9 @@ final class HaproxyHealthFeedback implements Stage, TrafficCountersListener {
     }
 
     /** Takes over which servers are in use, and returns true if that calls for a new plan. */
-    boolean adopt(ActualState found) {
+    boolean adopt(ActualState actual) {
         Map<BackendId, InetAddress> serving = ServersUpAtStartup.of(
-                        found, stages.get().services().services().values())
+                        actual, stages.get().services().services().values())
                 .serving();
         boolean held = stages.get()
                 .primaries()
@@ -81,10 +81,10 @@ final class HaproxyHealthFeedback implements Stage, TrafficCountersListener {
      *
      * @return the number of the last plan that is outdated by this; 0 if none is
      */
-    long onFirstSeen(ActualState found) {
+    long onFirstSeen(ActualState actual) {
         // Check the rendered files again: HAProxy may have started with one that was just being replaced.
         stages.get().outputs().look();
-        if (!adopt(found)) {
+        if (!adopt(actual)) {
             return 0;
         }
         // Read the latest plan's number before requesting a new plan, so that the new one does not count as outdated.
@@ -115,7 +115,7 @@ final class HaproxyHealthFeedback implements Stage, TrafficCountersListener {
 
     @Override
     public void answered(BackendId backend, Instant after) {
-        stages.get().health().answeredVisitor(backend, after);
+        stages.get().health().answeredClient(backend, after);
     }
 
     @Override

@@ -29,8 +29,8 @@ class HaproxyRuntimeUpdateTrigger {
     }
 
     /**
-     * Leaves the discovered services out while the node recovers its lost state. It knows only some of their copies so long, and would give
-     * the sessions to one that stands by.
+     * Leaves the discovered services out while the node recovers its lost state. It knows only some of their copies so
+     * long, and would give the sessions to one that stands by.
      */
     private Plan certain(Plan plan) {
         if (!PlannedRouting.of(plan).recovering()) {

@@ -41,7 +41,10 @@ record HealthCheckStages(
         StandbyFailureFilter standbys,
         FollowedCheckFilter followed,
         EarlyMarkDownPolicies falls) {
-    /** Hands each result to the list of recent checks, to the counts, to the watch for replicas and to the health tracker. */
+    /**
+     * Hands each result to the list of recent checks, to the counts, to the watch for replicas and to the health
+     * tracker.
+     */
     private record Results(
             ProbeListener health,
             RecentCheckDurations recent,
@@ -114,7 +117,7 @@ record HealthCheckStages(
                 falls);
     }
 
-    /** Makes one check beside the schedule, which does not count as a visitor either. */
+    /** Makes one check beside the schedule, which does not count as a client either. */
     CompletionStage<ProbeResult> probeOnce(Backend backend, Backend request) {
         return engine.probeOnce(request).thenApply(result -> {
             counts.sent(backend, result);

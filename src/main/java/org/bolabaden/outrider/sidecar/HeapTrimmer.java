@@ -7,13 +7,14 @@ import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.support.process.NativeImageDetector;
 
 /**
- * Gives the memory of a change back once the change is over. The native executable's collector would keep that garbage until it is about as
- * large as all that lives. A stream of changes causes no collection here, and neither does a heap that has hardly grown. Thread-safe.
+ * Gives the memory of a change back once the change is over. The native executable's collector would keep that garbage
+ * until it is about as large as all that lives. A stream of changes causes no collection here, and neither does a heap
+ * that has hardly grown. Thread-safe.
  */
 final class HeapTrimmer implements Stage {
     static final Duration CALM = Duration.ofSeconds(2);
     private static final Duration WITHOUT_CHANGES = Duration.ofMinutes(1);
-    private static final long LEAST_GROWTH = 4 << 20;
+    private static final long MIN_GROWTH = 4 << 20;
     private static final int GROWTH_DIVISOR = 3;
 
     private final LongSupplier nanoTime;
@@ -50,7 +51,7 @@ final class HeapTrimmer implements Stage {
             return false;
         }
         nextLook = now + WITHOUT_CHANGES.toNanos();
-        return usedBytes.getAsLong() - liveBytes > Math.max(LEAST_GROWTH, liveBytes / GROWTH_DIVISOR);
+        return usedBytes.getAsLong() - liveBytes > Math.max(MIN_GROWTH, liveBytes / GROWTH_DIVISOR);
     }
 
     /** Makes a full collection, which stops all threads for about 3 ms for each MiB that lives. */

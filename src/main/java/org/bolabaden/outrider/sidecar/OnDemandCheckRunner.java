@@ -10,7 +10,10 @@ import org.bolabaden.outrider.health.probe.engine.ProbeEngine;
 import org.bolabaden.outrider.health.verdicts.BusyBackendProber;
 import org.bolabaden.outrider.report.traffic.HealthCheckCounter;
 
-/** Makes extra checks on the probe engine. A discovered container gets none: its own request is patient already, and has a budget. */
+/**
+ * Makes extra checks on the probe engine. A discovered container gets none: its own request is patient already, and has
+ * a budget.
+ */
 record OnDemandCheckRunner(Supplier<ProbeEngine> engine, HealthCheckCounter counts) implements BusyBackendProber {
     @Override
     public boolean soon(Backend backend) {
@@ -22,17 +25,17 @@ record OnDemandCheckRunner(Supplier<ProbeEngine> engine, HealthCheckCounter coun
     }
 
     @Override
-    public CompletionStage<Boolean> passesWithin(Backend backend, Duration patience) {
+    public CompletionStage<Boolean> passesWithin(Backend backend, Duration timeout) {
         if (!isWritten(backend) || backend.check() instanceof HealthCheckDefinition.Exec) {
             return CompletableFuture.completedFuture(false);
         }
-        return engine.get().probePatiently(backend, patience).thenApply(result -> {
+        return engine.get().probePatiently(backend, timeout).thenApply(result -> {
             counts.sent(backend, result);
             return result.passed();
         });
     }
 
     private static boolean isWritten(Backend backend) {
-        return backend.check().schedule().patience().isEmpty();
+        return backend.check().schedule().maxWait().isEmpty();
     }
 }

@@ -51,14 +51,14 @@ public final class OutputUpdaterFactory {
             EventSink events,
             RenderMetrics metrics,
             HaproxyMetrics haproxy,
-            LiveRouterPlanner traefik) {
-        ProcessRunner commands = new ProcessRunner();
+            LiveRouterPlanner routerPlanner) {
+        ProcessRunner runner = new ProcessRunner();
         Optional<HaproxyReconcileLoop> applier = stage.map(HaproxySyncStage::applier);
         ReloadStrategy reload = new HaproxyReload(
                 settings.haproxy().socket().map(RuntimeSocket::new),
                 settings.haproxy().masterSocket().map(socket -> new MasterSocket(socket, MASTER_DEADLINE)),
                 applier,
-                commands,
+                runner,
                 outcome -> {
                     haproxy.reloaded(outcome);
                     if (outcome instanceof ReloadStrategy.Outcome.Live live) {
@@ -79,26 +79,25 @@ public final class OutputUpdaterFactory {
                                 List.of(
                                         new ForwardAuthScriptWriter(),
                                         HaproxyCertificateDirectory.check(),
-                                        configurationCheck(settings, commands),
+                                        configurationCheck(settings, runner),
                                         new BindAddressAvailabilityCheck(() -> worker(applier))),
                                 new TemplateEnvironment(() -> worker(applier), events)),
                         ProxyKind.TRAEFIK,
-                        new DynamicConfigurationCheck(traefik::dialect, traefik::named)),
+                        new DynamicConfigurationCheck(routerPlanner::dialect, routerPlanner::named)),
                 Map.of(
                         ProxyKind.HAPROXY,
                         stage.isPresent()
                                 ? new ReadCountersBeforeReloadStrategy(
                                         reload, stage.get().requests())
                                 : reload),
-                commands,
+                runner,
                 lateVerdict,
                 events,
                 metrics);
     }
 
     /** Returns the outputs for a command, which has no metrics and no runtime applier. */
-    public static OutputUpdater outputs(
-            NodeSettings settings, EventSink events, LiveRouterPlanner traefik) {
+    public static OutputUpdater outputs(NodeSettings settings, EventSink events, LiveRouterPlanner routerPlanner) {
         MeterRegistry unread = new SimpleMeterRegistry();
         return endingWithUs(outputs(
                 settings,
@@ -107,7 +106,7 @@ public final class OutputUpdaterFactory {
                 events,
                 new RenderMetrics(unread),
                 new HaproxyMetrics(unread, plan -> {}),
-                traefik));
+                routerPlanner));
     }
 
     /** Makes a stopped command kill the user's commands that it started. The sidecar has a shutdown of its own. */
@@ -120,11 +119,11 @@ public final class OutputUpdaterFactory {
      * Returns the outputs for {@code lint}, on a machine that may lack the proxies. Without HAProxy its files are not
      * checked.
      */
-    public static OutputUpdater forLint(NodeSettings settings, LiveRouterPlanner traefik) {
-        ProcessRunner commands = new ProcessRunner();
-        HaproxySyntaxCheck haproxy = configurationCheck(settings, commands);
+    public static OutputUpdater forLint(NodeSettings settings, LiveRouterPlanner routerPlanner) {
+        ProcessRunner runner = new ProcessRunner();
+        HaproxySyntaxCheck haproxy = configurationCheck(settings, runner);
         Map<ProxyKind, OutputCheck> checks = new EnumMap<>(ProxyKind.class);
-        checks.put(ProxyKind.TRAEFIK, new DynamicConfigurationCheck(traefik::dialect, traefik::named));
+        checks.put(ProxyKind.TRAEFIK, new DynamicConfigurationCheck(routerPlanner::dialect, routerPlanner::named));
         checks.put(
                 ProxyKind.HAPROXY,
                 new CompositeHaproxyConfigCheck(
@@ -138,7 +137,7 @@ public final class OutputUpdaterFactory {
                 store(settings, quiet),
                 checks,
                 Map.of(),
-                commands,
+                runner,
                 () -> {},
                 quiet,
                 new RenderMetrics(new SimpleMeterRegistry())));
@@ -150,9 +149,9 @@ public final class OutputUpdaterFactory {
                 .findFirst();
     }
 
-    private static HaproxySyntaxCheck configurationCheck(NodeSettings settings, ProcessRunner commands) {
+    private static HaproxySyntaxCheck configurationCheck(NodeSettings settings, ProcessRunner runner) {
         return new HaproxySyntaxCheck(
-                commands, HaproxySyntaxCheck.DEFAULT_LIMIT, settings.haproxy().program());
+                runner, HaproxySyntaxCheck.DEFAULT_LIMIT, settings.haproxy().program());
     }
 
     private static OutputStateStore store(NodeSettings settings, EventSink events) {

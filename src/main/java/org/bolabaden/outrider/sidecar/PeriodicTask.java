@@ -30,7 +30,10 @@ final class PeriodicTask implements Stage {
         this.work = work;
     }
 
-    /** Returns the chore that repeats failed writes until the disk takes them. It wakes no worker while no write has failed. */
+    /**
+     * Returns the chore that repeats failed writes until the disk takes them. It wakes no worker while no write has
+     * failed.
+     */
     static PeriodicTask retryWrites(Vertx vertx, List<FailedWriteRetrier> writers) {
         return new PeriodicTask(
                 vertx,
@@ -41,8 +44,8 @@ final class PeriodicTask implements Stage {
     }
 
     /**
-     * Returns the chore that releases {@link ResidentMemoryTrimmer} after the start, and then regularly the pages that a
-     * request or a reload has brought in.
+     * Returns the chore that releases {@link ResidentMemoryTrimmer} after the start, and then regularly the pages that
+     * a request or a reload has brought in.
      */
     static PeriodicTask releasePages(Vertx vertx) {
         return new PeriodicTask(

@@ -11,12 +11,12 @@ import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eclipse.microprofile.reactive.messaging.OnOverflow;
 
 /**
- * The channel {@code plans}. Three appliers subscribe to it: {@link HaproxyRuntimeUpdateTrigger}, {@link ProxyFileWriteTrigger} and
- * {@link OutputUpdateTrigger}.
+ * The channel {@code plans}. Three appliers subscribe to it: {@link HaproxyRuntimeUpdateTrigger},
+ * {@link ProxyFileWriteTrigger} and {@link OutputUpdateTrigger}.
  *
- * <p>Only {@link PlannerThread} publishes, and the subscribers run on that thread, so they must not block. A channel carries on
- * in its sender's Vert.x context, if there is one: sent from a request's thread, a plan would wait for the loop that writes
- * answers.
+ * <p>Only {@link PlannerThread} publishes, and the subscribers run on that thread, so they must not block. A channel
+ * carries on in its sender's Vert.x context, if there is one: sent from a request's thread, a plan would wait for the
+ * loop that writes answers.
  */
 @ApplicationScoped
 class PlanChannel {

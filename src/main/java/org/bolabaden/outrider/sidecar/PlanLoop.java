@@ -75,7 +75,10 @@ final class PlanLoop {
         }
     }
 
-    /** Publishes a last plan without lowered weights, which nothing would raise again. The planner's thread must have ended. */
+    /**
+     * Publishes a last plan without lowered weights, which nothing would raise again. The planner's thread must have
+     * ended.
+     */
     void giveWeightsBack() {
         PlanToApply last = stages.planned().get().orElse(null);
         if (last == null || !hasLowered) {
@@ -83,8 +86,8 @@ final class PlanLoop {
         }
         Plan full = last.plan().atFullWeights(stages.planned().begin());
         plans.publish(new PlanToApply(full, last.running(), last.undecided(), false, Instant.now(), System.nanoTime()));
-        Deadline end = Deadline.after(FOR_THE_LAST_PLAN);
-        while (!end.hasPassed()
+        Deadline deadline = Deadline.after(FOR_THE_LAST_PLAN);
+        while (!deadline.hasPassed()
                 && stages.haproxy()
                         .flatMap(HaproxySyncStage::lastPlan)
                         .filter(sent -> sent.sequence() < full.sequence())

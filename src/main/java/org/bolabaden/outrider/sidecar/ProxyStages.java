@@ -21,7 +21,7 @@ import org.bolabaden.outrider.support.observe.EventLog;
 record ProxyStages(
         Optional<HaproxySyncStage> haproxy,
         HaproxyHealthFeedback feedback,
-        LiveRouterPlanner traefik,
+        LiveRouterPlanner routerPlanner,
         TraefikMetricsExporter traefikMetrics,
         OutputUpdateLoop outputs) {
 
@@ -54,8 +54,8 @@ record ProxyStages(
                 new HaproxySyncStage.Listeners(haproxyMetrics, primaries::noted, feedback::onFirstSeen, feedback));
         haproxy.ifPresent(stage -> haproxyMetrics.driven(context.meters()));
         Runnable render = () -> stages.get().outputs().look();
-        LiveRouterPlanner traefik = LiveRouterPlanner.following(
-                configuration.poller().health(), configuration::settings, render, events);
+        LiveRouterPlanner routerPlanner =
+                LiveRouterPlanner.following(configuration.poller().health(), configuration::settings, render, events);
         TraefikMetricsExporter traefikMetrics = new TraefikMetricsExporter(
                 () -> configuration.settings().traefik().metrics(),
                 () -> configuration.services().services().keySet(),
@@ -68,11 +68,11 @@ record ProxyStages(
                         events,
                         new RenderMetrics(context.meters()),
                         haproxyMetrics,
-                        traefik),
+                        routerPlanner),
                 events,
                 configuration.files()::await,
                 plan -> haproxy.ifPresent(stage -> stage.applier().filesWritten(plan)),
-                traefik);
-        return new ProxyStages(haproxy, feedback, traefik, traefikMetrics, outputs);
+                routerPlanner);
+        return new ProxyStages(haproxy, feedback, routerPlanner, traefikMetrics, outputs);
     }
 }

@@ -21,7 +21,7 @@ class SentinelMessageForwarder {
     // Without @NonBlocking each signal would be handed to a worker, which costs more than processing it.
     @Incoming("sentinel-signals")
     @NonBlocking
-    void heard(SentinelObservationMessage signal) {
-        stages.primaries().heard(signal);
+    void heard(SentinelObservationMessage message) {
+        stages.primaries().heard(message);
     }
 }

@@ -5,8 +5,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.load.LoadedRegistry;
-import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.DistributionSettings;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.support.observe.RecordedEvent;
 import org.bolabaden.outrider.support.process.ReloadSignalHandler;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class SidecarLaunchInputs {
     private static final ScopedValue<SidecarLaunchInputs> CURRENT = ScopedValue.newInstance();
 
-    final ConfigurationDirectory files;
+    final ConfigurationDirectory directory;
     final NodeSettings settings;
     final boolean force;
     final ReloadSignalHandler signals;
@@ -27,12 +27,12 @@ public final class SidecarLaunchInputs {
     private @Nullable CompletableFuture<Optional<LoadedRegistry>> reading;
 
     private SidecarLaunchInputs(
-            ConfigurationDirectory files,
+            ConfigurationDirectory directory,
             NodeSettings settings,
             boolean force,
             ReloadSignalHandler signals,
             Function<RecordedEvent, String> logLine) {
-        this.files = files;
+        this.directory = directory;
         this.settings = settings;
         this.force = force;
         this.signals = signals;
@@ -49,13 +49,13 @@ public final class SidecarLaunchInputs {
      * @param quarkus creates the stages on this thread
      */
     public static void run(
-            ConfigurationDirectory files,
+            ConfigurationDirectory directory,
             NodeSettings settings,
             boolean force,
             ReloadSignalHandler signals,
             Function<RecordedEvent, String> logLine,
             Runnable quarkus) {
-        ScopedValue.where(CURRENT, new SidecarLaunchInputs(files, settings, force, signals, logLine))
+        ScopedValue.where(CURRENT, new SidecarLaunchInputs(directory, settings, force, signals, logLine))
                 .run(quarkus);
     }
 
@@ -73,10 +73,10 @@ public final class SidecarLaunchInputs {
     private Optional<LoadedRegistry> read() {
         try {
             boolean pulledFirst =
-                    files.distribution().flatMap(DistributionSettings::git).isPresent();
-            return pulledFirst ? Optional.empty() : Optional.of(files.load(settings));
-        } catch (ConfigurationException mistakes) {
-            // Not reported here: the registry stage then loads the files itself, and handles the same mistakes.
+                    directory.distribution().flatMap(DistributionSettings::git).isPresent();
+            return pulledFirst ? Optional.empty() : Optional.of(directory.load(settings));
+        } catch (ConfigurationException errors) {
+            // Not reported here: the registry stage then loads the files itself, and handles the same errors.
             return Optional.empty();
         }
     }

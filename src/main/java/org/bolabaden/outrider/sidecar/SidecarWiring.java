@@ -48,6 +48,10 @@ import org.bolabaden.outrider.plan.HealthEventReporter;
 import org.bolabaden.outrider.plan.LatestPlan;
 import org.bolabaden.outrider.plan.PlannerThread;
 import org.bolabaden.outrider.plan.ReplanRequest;
+import org.bolabaden.outrider.report.frontdoor.FrontDoorStage;
+import org.bolabaden.outrider.report.frontdoor.HealthRecheckOnCertificateChange;
+import org.bolabaden.outrider.report.frontdoor.MissingDnsRecordCheck;
+import org.bolabaden.outrider.report.frontdoor.RequestPathMonitor;
 import org.bolabaden.outrider.report.history.HistoryRecordingStage;
 import org.bolabaden.outrider.report.notify.send.DeliveryCounts;
 import org.bolabaden.outrider.report.notify.send.HeartbeatSender;
@@ -56,21 +60,17 @@ import org.bolabaden.outrider.report.notify.send.NotificationSender;
 import org.bolabaden.outrider.report.notify.send.PeerNotificationExchange;
 import org.bolabaden.outrider.report.notify.send.UncleanStopNotifier;
 import org.bolabaden.outrider.report.otlp.BackgroundOtlpExporter;
-import org.bolabaden.outrider.report.frontdoor.HealthRecheckOnCertificateChange;
-import org.bolabaden.outrider.report.frontdoor.MissingDnsRecordCheck;
-import org.bolabaden.outrider.report.frontdoor.FrontDoorStage;
-import org.bolabaden.outrider.report.frontdoor.RequestPathMonitor;
+import org.bolabaden.outrider.report.overview.LatestOverview;
 import org.bolabaden.outrider.report.stages.AddressGuardCheck;
-import org.bolabaden.outrider.report.stages.StageFailureTracker;
 import org.bolabaden.outrider.report.stages.OperatorCommandExecutor;
+import org.bolabaden.outrider.report.stages.OverviewStage;
 import org.bolabaden.outrider.report.stages.OwnAddressWatch;
 import org.bolabaden.outrider.report.stages.ServicesMissingFromProxies;
+import org.bolabaden.outrider.report.stages.StageFailureTracker;
 import org.bolabaden.outrider.report.stages.Stages;
-import org.bolabaden.outrider.report.stages.OverviewStage;
 import org.bolabaden.outrider.report.stages.TraefikDrainProgress;
 import org.bolabaden.outrider.report.statuspage.PublicStatusServer;
 import org.bolabaden.outrider.report.traffic.RequestCounter;
-import org.bolabaden.outrider.report.overview.LatestOverview;
 import org.bolabaden.outrider.support.names.HostResolver;
 import org.bolabaden.outrider.support.observe.EventJson;
 import org.bolabaden.outrider.support.observe.EventLog;
@@ -131,8 +131,7 @@ class SidecarWiring {
         boolean upgraded = OutriderUpgradeDetector.ranHere(settings.stateDir());
 
         ServicesExpectedAfterRestore.keepWanted(settings.node(), settings.stateDir(), events, clock.instant());
-        StageContext context =
-                new StageContext(settings, clock, events, meters, vertx, readers);
+        StageContext context = new StageContext(settings, clock, events, meters, vertx, readers);
         CircularDependencyCallbacks later = new CircularDependencyCallbacks(this::stages, this::checks, running);
         ConfigurationStages configuration = ConfigurationStages.of(context, launch, read, later);
         PlannerThread planner = new PlannerThread(this::plan, events);
@@ -147,7 +146,7 @@ class SidecarWiring {
                 clock.instant(),
                 events,
                 configuration.distribution(),
-                editions(context, launch.files, configuration),
+                editions(context, launch.directory, configuration),
                 configuration.registry(),
                 configuration.discovery(),
                 checks.recent(),
@@ -179,7 +178,7 @@ class SidecarWiring {
                 configuration.files(),
                 proxies.outputs(),
                 proxies.haproxy(),
-                proxies.traefik(),
+                proxies.routerPlanner(),
                 proxies.traefikMetrics(),
                 new TraefikDrainProgress(configuration.poller()),
                 requests(configuration, checks, proxies),
@@ -202,8 +201,8 @@ class SidecarWiring {
                 running::heartbeats);
 
         planning = new PlanLoop(plans, stages);
-        prometheus.sample(StageMetrics.sampled(
-                stages, proxies.traefikMetrics(), certificates.orders(), published, meters));
+        prometheus.sample(
+                StageMetrics.sampled(stages, proxies.traefikMetrics(), certificates.orders(), published, meters));
         StageMetrics.register(stages, checks.engine(), meters);
         series = StageMetrics.series(stages, proxies.traefikMetrics());
         running.addAll(inOrder(context, configuration, proxies.feedback(), certificates.orders()));
@@ -213,10 +212,10 @@ class SidecarWiring {
     }
 
     private RegistryReplicationStage editions(
-            StageContext context, ConfigurationDirectory files, ConfigurationStages configuration) {
+            StageContext context, ConfigurationDirectory directory, ConfigurationStages configuration) {
         return new RegistryReplicationStage(
-                files,
-                configuration.replica(),
+                directory,
+                configuration.localVersion(),
                 configuration.registry(),
                 configuration.distribution()::isByPeers,
                 new PeerSecretsFetcher(context.vertx(), configuration.peers(), configuration::settings),
@@ -272,7 +271,10 @@ class SidecarWiring {
                 events);
     }
 
-    /** Returns all stages in the order in which they start. They stop in reverse, so each comes after those that it needs until it stops. */
+    /**
+     * Returns all stages in the order in which they start. They stop in reverse, so each comes after those that it
+     * needs until it stops.
+     */
     private List<Stage> inOrder(
             StageContext context,
             ConfigurationStages configuration,
@@ -316,7 +318,7 @@ class SidecarWiring {
     private Optional<Stage> following(
             StageContext context, HaproxyBackendDiscovery source, HaproxyHealthFeedback feedback) {
         HaproxyDiscoveryStage.Followers followers = new HaproxyDiscoveryStage.Followers(
-                found -> running.followHaproxy(() -> feedback.adopt(found)),
+                actual -> running.followHaproxy(() -> feedback.adopt(actual)),
                 checks::reported,
                 stages.planner()::replan);
         return stages.haproxy()
@@ -376,8 +378,8 @@ class SidecarWiring {
                 stages.events());
     }
 
-    private static Optional<RotatingEventLogFile> file(NodeSettings.Events wanted) {
-        return wanted.file().map(path -> new RotatingEventLogFile(path, wanted.maxSize(), wanted.keep()));
+    private static Optional<RotatingEventLogFile> file(NodeSettings.Events desired) {
+        return desired.file().map(path -> new RotatingEventLogFile(path, desired.maxSize(), desired.keep()));
     }
 
     PlanLoop planning() {

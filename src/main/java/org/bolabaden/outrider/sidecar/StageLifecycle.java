@@ -28,8 +28,7 @@ final class StageLifecycle {
     private final NotificationDispatcher notifications;
     private final List<Stage> all = new CopyOnWriteArrayList<>();
     private final AtomicBoolean plannedAsRemoved = new AtomicBoolean();
-    private final AtomicReference<KnownNodes> judgedBy =
-            new AtomicReference<>(KnownNodes.NONE);
+    private final AtomicReference<KnownNodes> judgedBy = new AtomicReference<>(KnownNodes.NONE);
 
     // The configuration that the stages got last, guarded by this object's lock.
     private Optional<Configuration> followed = Optional.empty();
@@ -108,12 +107,17 @@ final class StageLifecycle {
         follow();
     }
 
-    /** Writes files and loads them under one lock, so that no load sees only some of them. {@code write} returns whether to force the load. */
+    /**
+     * Writes files and loads them under one lock, so that no load sees only some of them. {@code write} returns whether
+     * to force the load.
+     */
     synchronized void reloadAfter(BooleanSupplier write) {
         reload(write.getAsBoolean());
     }
 
-    /** Gives the stages the running configuration if it has changed, and has a plan made of the last routing decision. */
+    /**
+     * Gives the stages the running configuration if it has changed, and has a plan made of the last routing decision.
+     */
     synchronized void follow() {
         configure();
         stages().planner().replan();
@@ -149,7 +153,10 @@ final class StageLifecycle {
         reconsiderHold();
     }
 
-    /** Judges held files again if more is known of the nodes, as when one of them has got the address that the files give it. */
+    /**
+     * Judges held files again if more is known of the nodes, as when one of them has got the address that the files
+     * give it.
+     */
     private void reconsiderHold() {
         if (stages().registry().isHeld()) {
             KnownNodes known = stages().peers().membership().known();

@@ -14,8 +14,8 @@ import org.bolabaden.outrider.support.observe.TimerCoalescer;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**
- * Checks every second or two that Outrider's own threads work, on a thread that does nothing else. It reports each thread
- * that is stuck, and its recovery. Its findings decide whether systemd's watchdog is fed.
+ * Checks every second or two that Outrider's own threads work, on a thread that does nothing else. It reports each
+ * thread that is stuck, and its recovery. Its findings decide whether systemd's watchdog is fed.
  */
 final class ThreadWatchdog implements AutoCloseable {
     private static final Duration PACE = Duration.ofSeconds(1);
@@ -40,7 +40,7 @@ final class ThreadWatchdog implements AutoCloseable {
         private final Vertx vertx;
         private AtomicBoolean turned = new AtomicBoolean(true);
         private boolean late;
-        private Deadline answerDue = Deadline.after(LOOP);
+        private Deadline responseDue = Deadline.after(LOOP);
 
         EventLoop(String name, Vertx vertx) {
             this.name = name;
@@ -52,11 +52,11 @@ final class ThreadWatchdog implements AutoCloseable {
             if (!late) {
                 AtomicBoolean next = new AtomicBoolean();
                 turned = next;
-                answerDue = Deadline.after(LOOP);
+                responseDue = Deadline.after(LOOP);
                 vertx.runOnContext(now -> next.set(true));
                 return true;
             }
-            return !answerDue.hasPassed();
+            return !responseDue.hasPassed();
         }
     }
 

@@ -29,7 +29,7 @@ final class YoungGenerationSizer implements Stage {
     }
 
     private static int percent(int services, long heapBytes) {
-        long wanted = Math.max(MIN_BYTES, services * BYTES_PER_SERVICE);
-        return Math.clamp(Math.ceilDiv(100 * wanted, heapBytes), 1, MAX_PERCENT);
+        long desired = Math.max(MIN_BYTES, services * BYTES_PER_SERVICE);
+        return Math.clamp(Math.ceilDiv(100 * desired, heapBytes), 1, MAX_PERCENT);
     }
 }

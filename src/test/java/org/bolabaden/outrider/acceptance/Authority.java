@@ -79,7 +79,7 @@ public final class Authority {
         return directory.resolve("own.pem");
     }
 
-    /** The root of the issued certificates, which visitors trust. */
+    /** The root of the issued certificates, which clients trust. */
     public Path root() {
         return directory.resolve("root.pem");
     }

@@ -92,9 +92,9 @@ class Certificates {
                 """.formatted(VAULT, AUTHORITY, node.address(), PORT);
     }
 
-    private boolean everybody(String answer) {
+    private boolean everybody(String response) {
         return stage.nodes().stream()
-                .allMatch(one -> stage.get(one, "http", VAULT).startsWith(answer));
+                .allMatch(one -> stage.get(one, "http", VAULT).startsWith(response));
     }
 
     @Test
@@ -103,7 +103,7 @@ class Certificates {
         vault.start();
         stage.distribute(registry());
 
-        await().atMost(TestCluster.PATIENCE).until(() -> everybody("200 served by node3"));
+        await().atMost(TestCluster.TIMEOUT).until(() -> everybody("200 served by node3"));
         // Thirty days, less some seconds: what the alerts on expiring certificates go by.
         assertThat(node.sidecar().get("/metrics").body())
                 .containsPattern("outrider_tls_certificate_expiry_seconds\\{[^}]*" + VAULT + "[^}]*} 2[.]?59[0-9.E]+");
@@ -112,8 +112,8 @@ class Certificates {
         signedBy("somebody-elses");
         vault.start();
 
-        await().atMost(TestCluster.PATIENCE).until(() -> !everybody("200 "));
-        await().atMost(TestCluster.PATIENCE)
+        await().atMost(TestCluster.TIMEOUT).until(() -> !everybody("200 "));
+        await().atMost(TestCluster.TIMEOUT)
                 .until(() -> stage.nodes().stream()
                         // It may have gone down before, for being away.
                         .map(one ->

@@ -9,8 +9,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Something goes wrong every 20 s, on some node, for some seconds, by chance, while every site is on two nodes. What it is comes
- * from a seed, which is printed: {@code -Doutrider.chaos.seed=N} tells the same again, {@code -Doutrider.chaos.minutes=N} how long.
+ * Something goes wrong every 20 s, on some node, for some seconds, by chance, while every site is on two nodes. What it
+ * is comes from a seed, which is printed: {@code -Doutrider.chaos.seed=N} tells the same again,
+ * {@code -Doutrider.chaos.minutes=N} how long.
  */
 @ExtendWith(SharedCluster.class)
 class Chaos {

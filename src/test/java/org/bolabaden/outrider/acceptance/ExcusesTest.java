@@ -6,7 +6,9 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Which lost requests the acceptance stories forgive. The fault happens at 1,000 ms, and Traefik starts at 2,000 ms. */
+/**
+ * Which lost requests the acceptance stories forgive. The fault happens at 1,000 ms, and Traefik starts at 2,000 ms.
+ */
 class ExcusesTest {
     private static final String ADDRESS = "10.99.0.12";
     private static final VisitedEdge RESTARTED = new VisitedEdge() {

@@ -14,17 +14,17 @@ import java.util.stream.IntStream;
 import org.bolabaden.outrider.deployment.ManualSection;
 
 /**
- * Measures what a move of the floating address costs its visitors, each of whom opens a new connection.
+ * Measures what a move of the floating address costs its clients, each of whom opens a new connection.
  *
  * @param holds tells whether the node of that number, from 1 to 3, has the address
  */
 public record FloatingAddress(Traffic traffic, IntPredicate holds) {
-    /** The pause between two visitors, for 100 requests a second. */
+    /** The pause between two clients, for 100 requests a second. */
     public static final Duration EVERY = Duration.ofMillis(10);
 
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final long POWER_FAILURE_MILLIS = 5_000;
-    // A visitor gives up after ten seconds, so by then every request of a move has its outcome.
+    // A client gives up after ten seconds, so by then every request of a move has its outcome.
     private static final long SETTLING_MILLIS = 11_000;
 
     /** Returns the page's keepalived.conf for that node, with the three edits that the page asks for. */
@@ -40,26 +40,28 @@ public record FloatingAddress(Traffic traffic, IntPredicate holds) {
                 .replace("192.168.1.10", address);
     }
 
-    /** Waits until that node alone has the address, and a hundred visitors in a row are served. */
+    /** Waits until that node alone has the address, and a hundred clients in a row are served. */
     public void awaitServedBy(int node) {
         await("node" + node + " alone holds the address")
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .pollInSameThread()
                 .until(() -> IntStream.rangeClosed(1, 3).filter(holds).boxed().toList(), List.of(node)::equals);
         await("visitors are served")
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(500))
                 .until(
                         () -> traffic.since(System.currentTimeMillis() - 2_000),
                         visits -> visits.size() >= 100 && visits.stream().allMatch(FloatingAddress::served));
     }
 
-    /** Makes a change that moves the address. No request may fail, but on a connection that the old holder had accepted. */
+    /**
+     * Makes a change that moves the address. No request may fail, but on a connection that the old holder had accepted.
+     */
     public void movesGently(String title, int from, int to, Runnable change) {
         long began = System.currentTimeMillis();
         change.run();
         await(title + " takes the address away")
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(20))
                 .pollInSameThread()
@@ -74,7 +76,7 @@ public record FloatingAddress(Traffic traffic, IntPredicate holds) {
                 .allMatch(visit -> visit.outcome().startsWith("cut") && visit.began() <= moved);
     }
 
-    /** Cuts the holder's power, which may cost the visitors five seconds. */
+    /** Cuts the holder's power, which may cost the clients five seconds. */
     public void survives(String title, int to, Runnable powerFailure) {
         long began = System.currentTimeMillis();
         powerFailure.run();
@@ -87,7 +89,7 @@ public record FloatingAddress(Traffic traffic, IntPredicate holds) {
     private List<Request> visitsUntilServedBy(int node, long began) {
         awaitServedBy(node);
         long ended = System.currentTimeMillis();
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .pollInterval(Duration.ofSeconds(1))
                 .until(() -> !traffic.since(ended + SETTLING_MILLIS).isEmpty());
         return traffic.since(began - 1_000).stream()
@@ -99,15 +101,18 @@ public record FloatingAddress(Traffic traffic, IntPredicate holds) {
         return visit.outcome().startsWith("200");
     }
 
-    /** Returns the longest of three times: without an answer, that a served visitor waited, and in which requests began that failed. */
+    /**
+     * Returns the longest of three times: without a response, that a served client waited, and in which requests began
+     * that failed.
+     */
     private static long cost(List<Request> visits) {
-        long[] answers = visits.stream()
+        long[] responses = visits.stream()
                 .filter(FloatingAddress::served)
                 .mapToLong(Request::ended)
                 .sorted()
                 .toArray();
-        long silence = IntStream.range(1, answers.length)
-                .mapToLong(at -> answers[at] - answers[at - 1])
+        long silence = IntStream.range(1, responses.length)
+                .mapToLong(at -> responses[at] - responses[at - 1])
                 .max()
                 .orElseThrow();
         long wait = visits.stream()

@@ -38,7 +38,10 @@ final class InstallersSetUp implements SetUp {
         fleet.start();
     }
 
-    /** The registry that the installer has begun, with the site, and with Dozzle on these nodes. Both also serve plain HTTP. */
+    /**
+     * The registry that the installer has begun, with the site, and with Dozzle on these nodes. Both also serve plain
+     * HTTP.
+     */
     @Override
     public String registry(int... dozzle) {
         return seededRegistry

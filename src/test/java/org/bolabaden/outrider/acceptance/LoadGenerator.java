@@ -30,23 +30,23 @@ import javax.net.ssl.TrustManagerFactory;
 
 /**
  * Simulates the public, as a separate program on its own host. It requests sites and writes to Redis at a steady rate,
- * whatever the answers. It prints each result on standard output in the format that {@link Request} parses.
+ * whatever the responses. It prints each result on standard output in the format that {@link Request} parses.
  *
  * <p>It does no more than a browser: it takes the addresses from DNS, tries the next one if it cannot connect, and
- * accepts any answer once connected. It repeats a request only if a kept connection turns out to be closed.
+ * accepts any response once connected. It repeats a request only if a kept connection turns out to be closed.
  */
 final class LoadGenerator {
     static final long WRITE_EVERY_MILLIS = 50;
     private static final long LOOKED_UP_EVERY_MILLIS = 5_000;
     private static final int CONNECT_MILLIS = 1_000;
-    // A visitor's patience with a page.
+    // A client's patience with a page.
     private static final int ANSWER_MILLIS = 10_000;
 
     // With this many keep-alive requests pending, new ones are skipped: a slow machine gets less load, not a growing
     // queue.
     private static final int MAX_KEPT = 50;
 
-    private final Semaphore visitors = new Semaphore(MAX_KEPT);
+    private final Semaphore clients = new Semaphore(MAX_KEPT);
     private final Queue<KeptConnection> idle = new ConcurrentLinkedQueue<>();
     private final AtomicReference<List<String>> addresses = new AtomicReference<>(List.of());
     private final String dns;
@@ -141,13 +141,13 @@ final class LoadGenerator {
             ask(url);
             return;
         }
-        if (!visitors.tryAcquire()) {
+        if (!clients.tryAcquire()) {
             return;
         }
         try {
             ask(url);
         } finally {
-            visitors.release();
+            clients.release();
         }
     }
 
@@ -165,12 +165,12 @@ final class LoadGenerator {
         }
         int refused = 0;
         List<String> order = inSomeOrder();
-        // With no other address to try, a new visitor goes on waiting for the one that it has.
-        int patience = order.size() == 1 && !visits.keeping() ? ANSWER_MILLIS : CONNECT_MILLIS;
+        // With no other address to try, a new client goes on waiting for the one that it has.
+        int timeout = order.size() == 1 && !visits.keeping() ? ANSWER_MILLIS : CONNECT_MILLIS;
         for (String address : order) {
             Socket socket = new Socket();
             try {
-                socket.connect(new InetSocketAddress(address, scheme.equals("https") ? 443 : 80), patience);
+                socket.connect(new InetSocketAddress(address, scheme.equals("https") ? 443 : 80), timeout);
                 socket.setSoTimeout(ANSWER_MILLIS);
             } catch (IOException notConnected) {
                 refused++;
@@ -212,12 +212,12 @@ final class LoadGenerator {
             socket.getOutputStream()
                     .write(("GET / HTTP/1.1\r\nHost: " + host + "\r\nConnection: close\r\n\r\n")
                             .getBytes(StandardCharsets.US_ASCII));
-            String answer = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            if (!answer.startsWith("HTTP/1.1 ")) {
+            String response = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            if (!response.startsWith("HTTP/1.1 ")) {
                 return "cut";
             }
-            String body = answer.substring(answer.indexOf("\r\n\r\n") + 4).strip();
-            return answer.substring(9, 12) + (body.startsWith("served by ") ? ":" + body.substring(10) : "");
+            String body = response.substring(response.indexOf("\r\n\r\n") + 4).strip();
+            return response.substring(9, 12) + (body.startsWith("served by ") ? ":" + body.substring(10) : "");
         } catch (IOException cut) {
             return "cut:" + cut.getClass().getSimpleName();
         }

@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Counts the acknowledged writes that each fault loses, and compares them with what the settings of Redis and Sentinel allow.
- * docs/development/testing.md derives the bounds. A write counts for the fault after which it is first missed.
+ * Counts the acknowledged writes that each fault loses, and compares them with what the settings of Redis and Sentinel
+ * allow. docs/development/testing.md derives the bounds. A write counts for the fault after which it is first missed.
  */
 final class LostWrites {
     // Redis counts a replica's lag in whole seconds, and looks at it once a second.
@@ -27,7 +27,9 @@ final class LostWrites {
         REDIS_DIES,
         /** No replica acknowledges any more, so that {@code min-replicas-to-write} stops the old primary. */
         REPLICAS_LEAVE,
-        /** A replica goes on acknowledging, so that the old primary takes writes until its node hears of the new one. */
+        /**
+         * A replica goes on acknowledging, so that the old primary takes writes until its node hears of the new one.
+         */
         REPLICAS_LAG
     }
 

@@ -76,7 +76,7 @@ abstract class Node implements VisitedEdge {
     /** Starts the sidecar, and waits until its API answers. */
     void startSidecar() {
         sidecar().start();
-        await().atMost(TestCluster.PATIENCE)
+        await().atMost(TestCluster.TIMEOUT)
                 .until(() -> sidecar().get("/health/live").status() == 200);
     }
 

@@ -24,7 +24,7 @@ public record Outcome(
         Duration convergence,
         List<Request> visits,
         long lostWrites) {
-    // From Traefik's first answer to its first good one. Until it listens, clients go to another node.
+    // From Traefik's first response to its first good one. Until it listens, clients go to another node.
     private static final long EDGE_MILLIS = 3_000;
     // A check every 2 s finds a silent node within 3.3 s. The rest is for Traefik's file and for a busy machine.
     private static final long SILENCE_MILLIS = 5_000;
@@ -91,8 +91,9 @@ public record Outcome(
     }
 
     /**
-     * Like {@link #lostNothingOf}, but excuses a Traefik that has just started, until it has served that URL once. Traefik listens
-     * before it has read its files, and answers with 404, its entry point's redirection or its default certificate meanwhile.
+     * Like {@link #lostNothingOf}, but excuses a Traefik that has just started, until it has served that URL once.
+     * Traefik listens before it has read its files, and answers with 404, its entry point's redirection or its default
+     * certificate meanwhile.
      */
     public Outcome lostNothingButAtTheEdgeOf(VisitedEdge started, String... sites) {
         long since = started.traefikSince();
@@ -100,8 +101,8 @@ public record Outcome(
     }
 
     /**
-     * Like {@link #lostNothingOf}, but excuses requests that went over a kept connection to a node that had just fallen silent,
-     * until a check could notice that. A request that was sent is never sent twice.
+     * Like {@link #lostNothingOf}, but excuses requests that went over a kept connection to a node that had just fallen
+     * silent, until a check could notice that. A request that was sent is never sent twice.
      */
     public Outcome lostNothingButWhatWasHandedOn(String... sites) {
         return lostNothingUnless(this::wasHandedOn, sites);

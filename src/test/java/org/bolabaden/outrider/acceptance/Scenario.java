@@ -13,7 +13,7 @@ import org.awaitility.core.ConditionTimeoutException;
  * runs even if a step fails.
  */
 public final class Scenario {
-    // Longer than any visitor waits.
+    // Longer than any client waits.
     private static final long BEFORE_MILLIS = 12_000;
 
     private final Cluster stage;
@@ -84,12 +84,12 @@ public final class Scenario {
 
     private void awaitSettled() {
         try {
-            await().atMost(TestCluster.PATIENCE)
+            await().atMost(TestCluster.TIMEOUT)
                     .pollInterval(Duration.ofMillis(25))
                     .ignoreExceptions()
                     .until(settled);
         } catch (ConditionTimeoutException never) {
-            throw new AssertionError(title + ": not settled after " + TestCluster.PATIENCE, never);
+            throw new AssertionError(title + ": not settled after " + TestCluster.TIMEOUT, never);
         }
     }
 }

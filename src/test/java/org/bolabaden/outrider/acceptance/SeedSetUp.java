@@ -89,7 +89,7 @@ final class SeedSetUp implements SetUp {
         }
         // The stand-in for systemctl loses a reload while HAProxy starts, so the file must have the primary by then.
         for (SeedsNode node : nodes) {
-            await().atMost(TestCluster.PATIENCE)
+            await().atMost(TestCluster.TIMEOUT)
                     .untilAsserted(() -> assertThat(node.etc("haproxy/haproxy.d/bolabaden.cfg"))
                             .as(node.sidecar().log())
                             .content()

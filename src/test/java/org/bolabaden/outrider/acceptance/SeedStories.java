@@ -9,7 +9,10 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
-/** The first user's six checklist items and three failure stories, on his own files. The stopped sync is in both of his lists. */
+/**
+ * The first user's six checklist items and three failure stories, on his own files. The stopped sync is in both of his
+ * lists.
+ */
 @GuardsOrWrites
 class SeedStories {
     @AutoClose

@@ -15,7 +15,10 @@ import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.bolabaden.outrider.endtoend.rig.NodeOutrider;
 import org.bolabaden.outrider.endtoend.rig.NodeTraefik;
 
-/** A node with the first user's files: a HAProxy without any socket, a Traefik without an API, and Redis on the first two nodes. */
+/**
+ * A node with the first user's files: a HAProxy without any socket, a Traefik without an API, and Redis on the first
+ * two nodes.
+ */
 final class SeedsNode extends Node {
     private final SeedHost files;
     private final Map<String, Daemon> programs = new LinkedHashMap<>();

@@ -23,13 +23,14 @@ import org.bolabaden.outrider.config.distribution.GitRepository;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
 
 /**
- * Three nodes of one {@link SetUp}, the public DNS and the certificate authority on the internet, and the visitors. The site is on node1 and node2,
- * Dozzle on node3, the Redis that begins as the primary on node1. Each test leaves it as it found it.
+ * Three nodes of one {@link SetUp}, the public DNS and the certificate authority on the internet, and the clients. The
+ * site is on node1 and node2, Dozzle on node3, the Redis that begins as the primary on node1. Each test leaves it as it
+ * found it.
  */
 final class TestCluster implements Cluster, AutoCloseable {
     static final String SITE = "bolabaden.org";
     static final String DOZZLE = "dozzle.bolabaden.org";
-    static final Duration PATIENCE = Duration.ofSeconds(90);
+    static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final int NODES = 3;
     private static final Duration VALIDITY = Duration.ofDays(90);
     private static final String REPOSITORY = "git://" + PublicDns.ADDRESS + "/registry.git";
@@ -112,9 +113,9 @@ final class TestCluster implements Cluster, AutoCloseable {
         nodes.forEach(
                 node -> node.program(node == node(NODES) ? "dozzle" : "site").start());
         setUp.start(fleet);
-        // The visitors take the nodes' addresses from DNS, and a node enters DNS when it has a certificate.
+        // The clients take the nodes' addresses from DNS, and a node enters DNS when it has a certificate.
         await("all nodes in DNS; see " + directory)
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .until(() -> nodes.stream().allMatch(node -> dns.hasAdded(SITE, node.address())));
     }
 
@@ -191,12 +192,12 @@ final class TestCluster implements Cluster, AutoCloseable {
     public void awaitWell() {
         String[] last = {""};
         try {
-            await().atMost(PATIENCE).pollInterval(LOOK).until(() -> {
+            await().atMost(TIMEOUT).pollInterval(LOOK).until(() -> {
                 last[0] = whatIsWrong();
                 return last[0].isEmpty();
             });
         } catch (org.awaitility.core.ConditionTimeoutException never) {
-            throw new AssertionError("not well after " + PATIENCE + ": " + last[0] + "; see " + directory, never);
+            throw new AssertionError("not well after " + TIMEOUT + ": " + last[0] + "; see " + directory, never);
         }
     }
 
@@ -234,10 +235,10 @@ final class TestCluster implements Cluster, AutoCloseable {
     private String sites(Node node) {
         for (String site : List.of(SITE, DOZZLE)) {
             for (String scheme : List.of("http", "https")) {
-                String answer = get(node, scheme, site);
-                if (!answer.startsWith("200 ")
-                        || (site.equals(SITE) && node != node(3) && !answer.endsWith(node.name()))) {
-                    return scheme + "://" + site + " answers " + answer;
+                String response = get(node, scheme, site);
+                if (!response.startsWith("200 ")
+                        || (site.equals(SITE) && node != node(3) && !response.endsWith(node.name()))) {
+                    return scheme + "://" + site + " answers " + response;
                 }
             }
         }
@@ -260,7 +261,7 @@ final class TestCluster implements Cluster, AutoCloseable {
                 && redis(seen.get("ip"), Node.REDIS, "INFO", "replication").contains("connected_slaves:" + replicas);
     }
 
-    /** Runs redis-cli on the visitors' host against a Redis or a Sentinel, and returns its output. */
+    /** Runs redis-cli on the clients' host against a Redis or a Sentinel, and returns its output. */
     String redis(String address, int port, String... words) {
         List<String> command = new ArrayList<>(List.of("redis-cli", "-h", address, "-p", "" + port));
         if ((port == Node.REDIS || port == Node.SENTINEL)
@@ -275,7 +276,7 @@ final class TestCluster implements Cluster, AutoCloseable {
     Node primary() {
         Map<String, Long> named = nodes.stream()
                 .map(node -> redis(node.address(), Node.SENTINEL, "SENTINEL", "GET-MASTER-ADDR-BY-NAME", "redis-main"))
-                .collect(Collectors.groupingBy(answer -> answer.split("\n", 2)[0], Collectors.counting()));
+                .collect(Collectors.groupingBy(response -> response.split("\n", 2)[0], Collectors.counting()));
         String most = named.entrySet().stream()
                 .max(Map.Entry.comparingByValue())
                 .orElseThrow()
@@ -286,10 +287,10 @@ final class TestCluster implements Cluster, AutoCloseable {
                 .orElseThrow();
     }
 
-    /** Requests the site from that node as a visitor, and returns the status and the body. */
+    /** Requests the site from that node as a client, and returns the status and the body. */
     String get(Node node, String scheme, String site) {
         int port = scheme.equals("https") ? 443 : 80;
-        String answer = output(
+        String response = output(
                 "user",
                 List.of(
                         "curl",
@@ -303,9 +304,9 @@ final class TestCluster implements Cluster, AutoCloseable {
                         "-w",
                         "\n%{http_code}",
                         scheme + "://" + site + "/"));
-        int end = answer.lastIndexOf('\n');
-        return answer.substring(end + 1) + " "
-                + answer.substring(0, Math.max(end, 0)).strip();
+        int end = response.lastIndexOf('\n');
+        return response.substring(end + 1) + " "
+                + response.substring(0, Math.max(end, 0)).strip();
     }
 
     /** Runs a command on the host and returns its output. */
@@ -322,14 +323,14 @@ final class TestCluster implements Cluster, AutoCloseable {
 
     /** Waits until every sidecar reports the backend as up. */
     void awaitUp(String backend) {
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .until(() ->
                         nodes.stream().allMatch(node -> verdict(node, backend).equals("up")));
     }
 
     /** Waits until every node serves the site from {@code server}, then gives Traefik time to read its latest file. */
     void awaitServedBy(Node server, String site) {
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .until(() ->
                         nodes.stream().allMatch(node -> get(node, "http", site).endsWith("served by " + server)));
         pause(Duration.ofSeconds(3));
@@ -338,7 +339,7 @@ final class TestCluster implements Cluster, AutoCloseable {
     /** Waits until no Traefik sends requests to that backend any more. */
     void awaitLeftOut(Node node, int port) {
         String there = node.serverAt(port);
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .until(() -> nodes.stream()
                         .noneMatch(other -> output(
                                         other.name(),
@@ -391,7 +392,7 @@ final class TestCluster implements Cluster, AutoCloseable {
 
     /** Waits until the time of the backend's last check is less than {@code ahead} ahead of the test's clock. */
     void awaitCheckedBefore(Node node, String backend, Duration ahead) {
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .until(() -> checkedAt(node, backend).isBefore(Instant.now().plus(ahead)));
     }
 

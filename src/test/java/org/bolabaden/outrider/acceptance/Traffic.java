@@ -11,7 +11,7 @@ import org.bolabaden.outrider.blackbox.NativeCrypto;
 /** A running {@link LoadGenerator} and its results so far. */
 public final class Traffic {
     private final Path seen;
-    private final Program visitors;
+    private final Program clients;
 
     /**
      * Starts the load at once.
@@ -23,7 +23,7 @@ public final class Traffic {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:+UseSerialGC",
-                // Visitors at a fixed rate pile up during a stall, each with the buffers of its handshake.
+                // Clients at a fixed rate pile up during a stall, each with the buffers of its handshake.
                 "-Xms128m",
                 "-Xmx512m",
                 "-XX:+ExitOnOutOfMemoryError",
@@ -36,11 +36,11 @@ public final class Traffic {
                 PublicDns.ADDRESS,
                 root.toString()));
         command.addAll(visits.arguments());
-        visitors = new Program(network, host, seen, command).start();
+        clients = new Program(network, host, seen, command).start();
     }
 
     public long pid() {
-        return visitors.pid();
+        return clients.pid();
     }
 
     /** All requests that began at that moment or later and have ended. */
@@ -64,10 +64,10 @@ public final class Traffic {
 
     /** Stops the load. The results so far are kept. */
     public void stop() {
-        visitors.kill();
+        clients.kill();
     }
 
     public boolean isRunning() {
-        return visitors.isRunning();
+        return clients.isRunning();
     }
 }

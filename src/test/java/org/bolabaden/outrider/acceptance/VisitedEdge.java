@@ -1,6 +1,6 @@
 package org.bolabaden.outrider.acceptance;
 
-/** Where visitors come in: the Traefik of a node. */
+/** Where clients come in: the Traefik of a node. */
 public interface VisitedEdge {
     String address();
 

@@ -13,8 +13,8 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * One server behind both HAProxies. It has no queue, and a rate limit for each, so the clients of one do not affect the other's. Confined
- * to the event loop.
+ * One server behind both HAProxies. It has no queue, and a rate limit for each, so the clients of one do not affect the
+ * other's. Confined to the event loop.
  */
 final class AppServer {
     private static final int USUAL_MILLIS = 20;
@@ -78,7 +78,9 @@ final class AppServer {
                 : listeners.remove(address).close();
     }
 
-    /** The kernel frees a port only at the event loop's next turn, and later if a child process is just being started. */
+    /**
+     * The kernel frees a port only at the event loop's next turn, and later if a child process is just being started.
+     */
     private Future<NetServer> listen(SocketAddress address, boolean first, int tries) {
         return vertx.createNetServer()
                 .connectHandler(socket -> accept(socket, first))

@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Compares what the same requests got from both HAProxies, by a sign test. If Outrider does no harm, a request that went badly at only one
- * of them is at most as likely to have done so at ours. By Hoeffding's bound, chance then gives ours a lead of {@code 4.5 * sqrt(n)} among
- * n such requests less than once in 20,000 comparisons.
+ * Compares what the same requests got from both HAProxies, by a sign test. If Outrider does no harm, a request that
+ * went badly at only one of them is at most as likely to have done so at ours. By Hoeffding's bound, chance then gives
+ * ours a lead of {@code 4.5 * sqrt(n)} among n such requests less than once in 20,000 comparisons.
  *
- * <p>Requests near a reload, or near a change of state in HAProxy alone, do not count. They are not independent: all of them fare better at
- * the HAProxy whose check happens to come first. Nor are a user's requests independent while a cookie or a stick table keeps the user at a server,
- * so {@link SessionRules} judges those backends.
+ * <p>Requests near a reload, or near a change of state in HAProxy alone, do not count. They are not independent: all of
+ * them fare better at the HAProxy whose check happens to come first. Nor are a user's requests independent while a
+ * cookie or a stick table keeps the user at a server, so {@link SessionRules} judges those backends.
  */
 final class ClientRules {
     private static final double DEVIATIONS = 4.5;

@@ -7,7 +7,8 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.alone.DrawnServer.Role;
 
 /**
- * One backend of haproxy.cfg. What Outrider may do with it follows from these fields, and never from what Outrider says.
+ * One backend of haproxy.cfg. What Outrider may do with it follows from these fields, and never from what Outrider
+ * says.
  *
  * @param balance empty if the file has none, or if the affinity sets it
  */

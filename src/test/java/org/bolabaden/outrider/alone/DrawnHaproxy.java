@@ -54,7 +54,7 @@ final class DrawnHaproxy implements AutoCloseable {
     String send(DrawnBackend backend, int server, String command) {
         String name =
                 ServerTable.of(ask("show servers state " + backend.name())).name(backend, server);
-        return await().atMost(Sidecar.PATIENCE)
+        return await().atMost(Sidecar.TIMEOUT)
                 .pollDelay(Duration.ZERO)
                 .pollInSameThread()
                 .until(
@@ -66,7 +66,7 @@ final class DrawnHaproxy implements AutoCloseable {
     void reload() throws IOException, InterruptedException {
         String old = worker();
         process.reload();
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .pollInterval(Duration.ofMillis(30))
                 .during(Duration.ofMillis(300))
                 .ignoreExceptions()
@@ -75,7 +75,7 @@ final class DrawnHaproxy implements AutoCloseable {
     }
 
     void awaitSrvRecords() {
-        await().atMost(Sidecar.PATIENCE).pollDelay(Duration.ZERO).until(() -> {
+        await().atMost(Sidecar.TIMEOUT).pollDelay(Duration.ZERO).until(() -> {
             ServerTable table = servers();
             return scenario.stories().stream()
                     .map(Story::backend)
@@ -115,7 +115,7 @@ final class DrawnHaproxy implements AutoCloseable {
     /** Reads the response to its end however late it comes, since a client that hangs up can crash HAProxy 3.2. */
     private String ask(String command) {
         return CompletableFuture.supplyAsync(() -> exchange(command), Thread::startVirtualThread)
-                .orTimeout(Sidecar.PATIENCE.toSeconds(), TimeUnit.SECONDS)
+                .orTimeout(Sidecar.TIMEOUT.toSeconds(), TimeUnit.SECONDS)
                 .join();
     }
 

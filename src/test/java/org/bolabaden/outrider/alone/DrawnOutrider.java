@@ -53,7 +53,10 @@ final class DrawnOutrider implements AutoCloseable {
         return started.isDone();
     }
 
-    /** Does not wait for the response. A request that fails leaves a gap, and {@link Rule#STATUS_RECOVERS} needs a response. */
+    /**
+     * Does not wait for the response. A request that fails leaves a gap, and {@link Rule#STATUS_RECOVERS} needs a
+     * response.
+     */
     void askForStatus(Consumer<JsonNode> receiver) {
         if (asked.isDone()) {
             asked = CompletableFuture.runAsync(

@@ -20,7 +20,9 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The servers and clients of a round. They share one event loop, so a pause of the machine hits both HAProxies alike. */
+/**
+ * The servers and clients of a round. They share one event loop, so a pause of the machine hits both HAProxies alike.
+ */
 final class Farm implements AutoCloseable {
     private final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
     private final Context loop = vertx.getOrCreateContext();
@@ -94,7 +96,10 @@ final class Farm implements AutoCloseable {
         changes.add(done);
     }
 
-    /** Sends each request to both HAProxies. A user with a session waits for both responses, so that the requests have an order. */
+    /**
+     * Sends each request to both HAProxies. A user with a session waits for both responses, so that the requests have
+     * an order.
+     */
     void startClients(History history) {
         Traffic traffic = history.story.traffic();
         FrontendClient toAlone = new FrontendClient(sources, history.backend, ports.alone());
@@ -135,7 +140,10 @@ final class Farm implements AutoCloseable {
         stopped = true;
     }
 
-    /** All backends keep one beat, which saves most wake-ups. A late beat is left out, so a busy machine gets fewer requests. */
+    /**
+     * All backends keep one beat, which saves most wake-ups. A late beat is left out, so a busy machine gets fewer
+     * requests.
+     */
     private void repeat(int millis, Runnable action) {
         long now = System.currentTimeMillis();
         long due = ((now + 2) / millis + 1) * millis;

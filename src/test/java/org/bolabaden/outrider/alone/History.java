@@ -146,7 +146,10 @@ final class History {
                         event -> backend.isAt(server, event.path("backend").asText()));
     }
 
-    /** Whether an event of Outrider's had begun a condition of the server by {@code to}, and none had ended it by {@code from}. */
+    /**
+     * Whether an event of Outrider's had begun a condition of the server by {@code to}, and none had ended it by
+     * {@code from}.
+     */
     boolean reported(int server, String begin, String end, double from, double to) {
         return events(server)
                 .filter(event ->

@@ -5,8 +5,8 @@ import java.util.stream.DoubleStream;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 
 /**
- * Says what a HAProxy can have done by itself, at any phase of its health checks. The other HAProxy shows only one phase, so a difference
- * from it proves nothing after an outage that is about as long as the {@code fall}.
+ * Says what a HAProxy can have done by itself, at any phase of its health checks. The other HAProxy shows only one
+ * phase, so a difference from it proves nothing after an outage that is about as long as the {@code fall}.
  */
 record OwnChecks(History history) {
     /** A server and a check each take a moment to see a change. */
@@ -23,7 +23,10 @@ record OwnChecks(History history) {
                 || mayBeStuck(server, to);
     }
 
-    /** Whether the operator has disabled the health check at a time when the two HAProxies can have had different states. */
+    /**
+     * Whether the operator has disabled the health check at a time when the two HAProxies can have had different
+     * states.
+     */
     boolean mayBeStuck(int server, double at) {
         DrawnCheck check = history.backend.check();
         return history.commands(0, at)

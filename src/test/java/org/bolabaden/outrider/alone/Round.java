@@ -11,7 +11,9 @@ import java.util.OptionalDouble;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Plays a scenario. One thread makes all changes and takes all samples, so no sample sees a change in only one HAProxy. */
+/**
+ * Plays a scenario. One thread makes all changes and takes all samples, so no sample sees a change in only one HAProxy.
+ */
 final class Round {
     private static final Duration SAMPLE_INTERVAL = Duration.ofMillis(400);
     private static final double STATUS_INTERVAL = 3;
@@ -95,8 +97,8 @@ final class Round {
         farm.stopClients();
     }
 
-    private void goOnUntil(double patience, Rule... rules) throws Exception {
-        double deadline = log.now() + patience;
+    private void goOnUntil(double timeout, Rule... rules) throws Exception {
+        double deadline = log.now() + timeout;
         List<History> open = new ArrayList<>(histories);
         while (!open.isEmpty() && log.now() < deadline) {
             step();

@@ -5,7 +5,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** A response to {@code show servers state}. It finds a server by its address, since SRV records fill a template in any order. */
+/**
+ * A response to {@code show servers state}. It finds a server by its address, since SRV records fill a template in any
+ * order.
+ */
 record ServerTable(Map<String, List<String[]>> linesByBackend) {
     static ServerTable of(String response) {
         return new ServerTable(response.lines()

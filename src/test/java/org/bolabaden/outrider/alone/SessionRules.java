@@ -11,8 +11,9 @@ import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 
 /**
- * Judges the backends whose clients lose state when they change their server. Many users move at once, so counting them would be no test.
- * A move is a finding only if HAProxy's own checks cannot explain it at any phase, while they explain each move at HAProxy alone.
+ * Judges the backends whose clients lose state when they change their server. Many users move at once, so counting them
+ * would be no test. A move is a finding only if HAProxy's own checks cannot explain it at any phase, while they explain
+ * each move at HAProxy alone.
  */
 final class SessionRules {
     private static final double SLOWSTART = 6;

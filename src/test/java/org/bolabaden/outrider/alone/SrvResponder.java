@@ -36,7 +36,7 @@ record SrvResponder(List<DrawnBackend> backends, Ports ports) {
         List<DrawnBackend> named = backends.stream()
                 .filter(backend -> type == SRV && encode(backend.srvName()).equals(name))
                 .toList();
-        List<Buffer> answers = type == A
+        List<Buffer> responses = type == A
                 ? backends.stream()
                         .flatMap(SrvResponder::addressRecords)
                         .filter(record -> record.toString().startsWith(name.toString()))
@@ -45,9 +45,9 @@ record SrvResponder(List<DrawnBackend> backends, Ports ports) {
         List<Buffer> additional =
                 named.stream().flatMap(SrvResponder::addressRecords).toList();
         Buffer response = query.getBuffer(0, 2).appendShort(AUTHORITATIVE_RESPONSE);
-        Stream.of(1, answers.size(), 0, additional.size()).forEach(count -> response.appendUnsignedShort(count));
+        Stream.of(1, responses.size(), 0, additional.size()).forEach(count -> response.appendUnsignedShort(count));
         response.appendBuffer(name).appendShort(type).appendShort(INTERNET);
-        Stream.concat(answers.stream(), additional.stream()).forEach(response::appendBuffer);
+        Stream.concat(responses.stream(), additional.stream()).forEach(response::appendBuffer);
         return response;
     }
 

@@ -26,7 +26,10 @@ final class StateRules {
                 && !history.ownChecks.mayBeOut(server, sample.at(), sample.at()));
     }
 
-    /** A server whose pages work is out before {@code fall} checks can have failed. After a reload or maintenance, one check is enough. */
+    /**
+     * A server whose pages work is out before {@code fall} checks can have failed. After a reload or maintenance, one
+     * check is enough.
+     */
     static Optional<String> outBeforeFall(History history) {
         DrawnCheck check = history.backend.check();
         return history.first((sample, server) -> {
@@ -42,7 +45,9 @@ final class StateRules {
         });
     }
 
-    /** A server that was down in both HAProxies while its check failed is in before {@code rise} checks can have passed. */
+    /**
+     * A server that was down in both HAProxies while its check failed is in before {@code rise} checks can have passed.
+     */
     static Optional<String> inBeforeRise(History history) {
         DrawnCheck check = history.backend.check();
         return history.first((sample, server) -> sample.ours().get(server).serves()

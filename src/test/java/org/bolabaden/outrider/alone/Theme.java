@@ -5,8 +5,8 @@ package org.bolabaden.outrider.alone;
  *
  * @param errors false if servers are only slow, since a bug that errors provoke can hide all others in its round
  * @param fixedServers true if services.yaml lists the servers, so that the operator adds and moves none
- * @param stickRules false if the file has no {@code stick} or {@code use-server} rule. Unless Outrider is sure of the file, one stick table
- *     makes it watch all backends.
+ * @param stickRules false if the file has no {@code stick} or {@code use-server} rule. Unless Outrider is sure of the
+ *     file, one stick table makes it watch all backends.
  */
 record Theme(boolean errors, boolean fixedServers, File file, boolean stickRules) {
     /** How well Outrider can know haproxy.cfg. */

@@ -23,7 +23,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** What befalls the services outside within a year. Each is told once, with its remedy, and is right again without a restart. */
+/**
+ * What befalls the services outside within a year. Each is told once, with its remedy, and is right again without a
+ * restart.
+ */
 @Execution(ExecutionMode.CONCURRENT)
 @Tag("long")
 class AYearOutsideIT {
@@ -56,11 +59,11 @@ class AYearOutsideIT {
 
     /** The trouble outlasts another attempt, and is mended then. */
     private void isToldOnce(String trouble, String remedy, Callable<?> mending, String over) throws Exception {
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .during(Duration.ofSeconds(3))
                 .until(() -> !news(trouble).isEmpty());
         mending.call();
-        await().atMost(Sidecar.PATIENCE).until(() -> !news(over).isEmpty());
+        await().atMost(Sidecar.TIMEOUT).until(() -> !news(over).isEmpty());
         assertThat(news(trouble)).singleElement().asString().contains(remedy);
         read = sidecar.events().size();
     }
@@ -104,7 +107,7 @@ class AYearOutsideIT {
                     .awaitEvent("dns_updated", any -> true);
             read = sidecar.events().size();
         }
-        await().atMost(Sidecar.PATIENCE).until(() -> !news("dns_failed").isEmpty());
+        await().atMost(Sidecar.TIMEOUT).until(() -> !news("dns_failed").isEmpty());
 
         try (var _ = new NamedServer(directory, NamedServer.Program.POWERDNS, port)) {
             isToldOnce("dns_failed", "correct dns.server", () -> "by itself", "dns_updated");
@@ -139,7 +142,7 @@ class AYearOutsideIT {
             read = sidecar.events().size();
 
             host.wantsFromTheNextPostOn("the-second-token");
-            await().atMost(Sidecar.PATIENCE)
+            await().atMost(Sidecar.TIMEOUT)
                     .until(() -> !news("registry_fetch_failed").isEmpty());
             DirectoryListing.delete(remote);
             String commit = new GitRepository(Files.createDirectory(remote), "sha256")
@@ -151,7 +154,7 @@ class AYearOutsideIT {
                     "token_file",
                     () -> sidecar.write("token", "the-second-token"),
                     "registry_fetched");
-            await().atMost(Sidecar.PATIENCE)
+            await().atMost(Sidecar.TIMEOUT)
                     .until(() -> commit.startsWith(sidecar.get("/api/v1/registry")
                             .json()
                             .path("commit")

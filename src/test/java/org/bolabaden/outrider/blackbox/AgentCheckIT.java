@@ -69,12 +69,11 @@ class AgentCheckIT {
     }
 
     private void awaitStatus(String server, String status) {
-        await().atMost(Sidecar.PATIENCE).until(() -> status(server), status::equals);
+        await().atMost(Sidecar.TIMEOUT).until(() -> status(server), status::equals);
     }
 
     private void awaitWeight(String server, int weight) {
-        await().atMost(Sidecar.PATIENCE)
-                .until(() -> front.server("site", server).weight() == weight);
+        await().atMost(Sidecar.TIMEOUT).until(() -> front.server("site", server).weight() == weight);
     }
 
     private void run(String... arguments) {

@@ -30,8 +30,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Three nodes, each with its HAProxy, and a real Prometheus with the shipped rules, hurried up ({@link Prometheus#hurried}).
- * What the rules watch is broken for real and mended, all of it in one scene.
+ * Three nodes, each with its HAProxy, and a real Prometheus with the shipped rules, hurried up
+ * ({@link Prometheus#hurried}). What the rules watch is broken for real and mended, all of it in one scene.
  *
  * <p>Those of {@link #NOT_BROKEN_HERE} have the unit tests of the rules alone. It takes a minute, since the proof that
  * something is over is that time passes.
@@ -39,8 +39,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class AlertsIT {
     /**
-     * These take networks, visitors or an edge of their own. IsolationIT, PeerStoreIT, VisitorsResultsIT and EdgeCertificateIT look at their
-     * metrics, and promtool tests their rules.
+     * These take networks, clients or an edge of their own. IsolationIT, PeerStoreIT, VisitorsResultsIT and
+     * EdgeCertificateIT look at their metrics, and promtool tests their rules.
      */
     private static final Set<String> NOT_BROKEN_HERE = Set.of(
             "OutriderNodeIsolated",
@@ -51,7 +51,7 @@ class AlertsIT {
             "OutriderEdgeCertificateAboutToExpire");
 
     // Each takes seconds; a machine that is busy takes its time.
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     @TempDir
     Path directory;
@@ -222,7 +222,7 @@ class AlertsIT {
 
     /** All three begin at once, so that each may take longer than one alone. */
     private static void awaitAnswer(Sidecar sidecar) {
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .ignoreExceptionsMatching(AssertionError.class::isInstance)
                 .until(() -> sidecar.get("/health/live").status() == 200);
     }
@@ -345,9 +345,9 @@ class AlertsIT {
 
     @Test
     void whatIsBrokenFiresAndIsOverWhenItIsMended() throws IOException {
-        prometheus.awaitNone("up == 0 or outrider_haproxy_up == 0", PATIENCE);
+        prometheus.awaitNone("up == 0 or outrider_haproxy_up == 0", TIMEOUT);
         // From the start, no server of redis-role reports the role master.
-        prometheus.awaitFired("OutriderNoPrimaryOffered", "master=\"redis-role\"", PATIENCE);
+        prometheus.awaitFired("OutriderNoPrimaryOffered", "master=\"redis-role\"", TIMEOUT);
         Sidecar a = node("node-a").sidecar();
         Sidecar c = node("node-c").sidecar();
 
@@ -412,14 +412,14 @@ class AlertsIT {
         Files.move(remote, repository.bare());
         node("node-b").edge().start();
 
-        prometheus.awaitQuiet(PATIENCE);
+        prometheus.awaitQuiet(TIMEOUT);
 
         c.kill();
         fired("OutriderSidecarDown", "instance=\"node-c\"");
         fired("OutriderPeerDown", "instance=\"node-b\",peer=\"node-c\"");
         c.launch();
         awaitAnswer(c);
-        prometheus.awaitQuiet(PATIENCE);
+        prometheus.awaitQuiet(TIMEOUT);
         Set<String> seen = new TreeSet<>(NOT_BROKEN_HERE);
         seen.addAll(prometheus.everFired());
         assertThat(seen).containsExactlyInAnyOrderElementsOf(allAlerts());
@@ -434,17 +434,20 @@ class AlertsIT {
     }
 
     private void fired(String alert, String matchers) {
-        prometheus.awaitFired(alert, matchers, PATIENCE);
+        prometheus.awaitFired(alert, matchers, TIMEOUT);
     }
 
-    /** Prometheus must have the count from before. A change by hand that meets a change of the plan is no drift, and is made again. */
+    /**
+     * Prometheus must have the count from before. A change by hand that meets a change of the plan is no drift, and is
+     * made again.
+     */
     private void threeSettingsByHand(Node node) {
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .until(() -> !prometheus
                         .query("outrider_haproxy_drift_total{instance=\"node-c\"}")
                         .isEmpty());
         double before = drift(node.sidecar());
-        await().atMost(PATIENCE).until(() -> {
+        await().atMost(TIMEOUT).until(() -> {
             drainThreeServers(node.edge());
             return drift(node.sidecar()) >= before + 3;
         });
@@ -464,7 +467,7 @@ class AlertsIT {
                 "comes-and-goes/127.0.0.1:" + one.port())) {
             edge.ask("set server " + server + " state drain");
         }
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .until(() -> edge.ask("show servers state pool").lines().noneMatch(line -> line.contains(" 8 ")));
     }
 
@@ -474,9 +477,9 @@ class AlertsIT {
         String backend = "127.0.0.1:" + flapping.port();
         do {
             flapping.kill();
-            await().atMost(PATIENCE).until(() -> status(watching, backend).equals("down"));
+            await().atMost(TIMEOUT).until(() -> status(watching, backend).equals("down"));
             flapping.start();
-            await().atMost(PATIENCE).until(() -> !status(watching, backend).equals("down"));
+            await().atMost(TIMEOUT).until(() -> !status(watching, backend).equals("down"));
         } while (!status(watching, backend).equals("held"));
     }
 

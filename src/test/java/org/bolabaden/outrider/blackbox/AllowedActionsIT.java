@@ -28,8 +28,8 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
- * One {@code outrider run --haproxy} beside backends that limit its actions. The same fault also hits a backend that allows the action,
- * which shows when Outrider would have acted. HAProxy's own {@code fall} is longer than any test.
+ * One {@code outrider run --haproxy} beside backends that limit its actions. The same fault also hits a backend that
+ * allows the action, which shows when Outrider would have acted. HAProxy's own {@code fall} is longer than any test.
  */
 @Execution(ExecutionMode.CONCURRENT)
 class AllowedActionsIT {

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.blackbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.bolabaden.outrider.blackbox.Sidecar.PATIENCE;
+import static org.bolabaden.outrider.blackbox.Sidecar.TIMEOUT;
 
 import java.io.IOException;
 import java.net.Socket;
@@ -57,7 +57,9 @@ class ApiTlsIT {
         }
     }
 
-    /** The certificate that it shows is in {@code own.pem} and {@code own.key}, callers' authorities in {@code ca.pem}. */
+    /**
+     * The certificate that it shows is in {@code own.pem} and {@code own.key}, callers' authorities in {@code ca.pem}.
+     */
     private Sidecar start() throws IOException {
         Files.writeString(directory.resolve("token"), "correct-horse-battery");
         Pki.exchange(node.certificate(), directory.resolve("own.pem"));
@@ -82,11 +84,11 @@ class ApiTlsIT {
                             backends: [{host: 127.0.0.1, port: 7001}, {host: 127.0.0.1, port: 7002}]
                         """)
                 .launch();
-        await().atMost(PATIENCE).until(() -> curl("/health/live").status() == 200);
+        await().atMost(TIMEOUT).until(() -> curl("/health/live").status() == 200);
         return sidecar;
     }
 
-    /** What curl got; status 0: no answer at all. */
+    /** What curl got; status 0: no response at all. */
     private record Answer(int exit, int status, String body) {}
 
     private Answer curl(String path, String... options) {
@@ -146,9 +148,9 @@ class ApiTlsIT {
             assertThat(curl(path).status()).as(path).isEqualTo(403);
         }
         for (Pki.Issued refused : List.of(strange, late)) {
-            Answer answer = curlAs(refused, STATUS);
-            assertThat(answer.exit()).as(answer.body()).isNotZero();
-            assertThat(answer.body()).contains("alert");
+            Answer response = curlAs(refused, STATUS);
+            assertThat(response.exit()).as(response.body()).isNotZero();
+            assertThat(response.body()).contains("alert");
         }
         assertThat(Pki.Programs.run(directory, "curl", "-sS", "-m", "20", "http://127.0.0.1:" + sidecar.port() + STATUS)
                         .exit())
@@ -176,7 +178,7 @@ class ApiTlsIT {
                 socket.close();
             }
         }
-        await().atMost(PATIENCE).until(() -> curl("/health/live").status() == 200);
+        await().atMost(TIMEOUT).until(() -> curl("/health/live").status() == 200);
     }
 
     @Test
@@ -209,11 +211,11 @@ class ApiTlsIT {
     void exchangedFilesAreShownFromTheNextConnectionOnAndNoRequestIsLost() throws Exception {
         start();
         Pki.Issued next = ours.issue("next");
-        Map<Integer, Integer> answers = new TreeMap<>();
+        Map<Integer, Integer> responses = new TreeMap<>();
         AtomicBoolean enough = new AtomicBoolean();
-        Thread visitor = Thread.ofPlatform().start(() -> {
+        Thread client = Thread.ofPlatform().start(() -> {
             while (!enough.get()) {
-                answers.merge(curlAs(caller, STATUS).status(), 1, Integer::sum);
+                responses.merge(curlAs(caller, STATUS).status(), 1, Integer::sum);
             }
         });
 
@@ -225,9 +227,9 @@ class ApiTlsIT {
         sidecar.awaitEvent(
                 "certificate_renewed", event -> event.path("reason").asText().contains("api.tls"));
         enough.set(true);
-        visitor.join();
+        client.join();
 
-        assertThat(answers).containsOnlyKeys(200);
+        assertThat(responses).containsOnlyKeys(200);
         Pki.Programs.Ended shown =
                 Pki.Programs.run(directory, "openssl", "s_client", "-connect", "127.0.0.1:" + sidecar.port());
         assertThat(shown.text()).containsPattern("subject=CN ?= ?next");
@@ -253,7 +255,7 @@ class ApiTlsIT {
         assertThat(curlAs(caller, STATUS).status()).isNotEqualTo(200);
     }
 
-    /** The status line; the answer is read to its end. */
+    /** The status line; the response is read to its end. */
     private static String ask(Socket socket) throws IOException {
         socket.setSoTimeout(20_000);
         socket.getOutputStream()

@@ -50,8 +50,8 @@ public final class Artefact {
     }
 
     /**
-     * A wrapper that runs a command as that user and group. The checkout may be closed to them, so the JVM gets its jars by a mount of
-     * its own. The native executable is opened with root's rights.
+     * A wrapper that runs a command as that user and group. The checkout may be closed to them, so the JVM gets its
+     * jars by a mount of its own. The native executable is opened with root's rights.
      */
     public static String[] asUser(int id) {
         List<String> words = new ArrayList<>();

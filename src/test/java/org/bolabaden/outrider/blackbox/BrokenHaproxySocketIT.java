@@ -83,7 +83,7 @@ class BrokenHaproxySocketIT {
     }
 
     private void awaitAnswerers(int port, String... names) {
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .untilAsserted(() -> assertThat(new Client(port).answerers(8))
                         .as(() -> "%s %s".formatted(sidecar.events(), sidecar.errors()))
                         .containsExactlyInAnyOrder(names));
@@ -101,7 +101,7 @@ class BrokenHaproxySocketIT {
     }
 
     private void awaitAnother(String event, List<String> before) {
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .untilAsserted(() -> assertThat(told(event))
                         .as(() -> "%s %s".formatted(sidecar.events(), sidecar.errors()))
                         .hasSizeGreaterThan(before.size()));
@@ -115,7 +115,7 @@ class BrokenHaproxySocketIT {
 
     @Test
     void aRuntimeSocketThatDoesNotAnswerIsToldAndCostsNothing() {
-        await().atMost(Sidecar.PATIENCE).until(() -> ready() == 200);
+        await().atMost(Sidecar.TIMEOUT).until(() -> ready() == 200);
         Footprint before = Footprint.of(sidecar);
         int calm = told("haproxy_down").size();
         for (BrokenSocket.Manner manner : crooked()) {
@@ -123,9 +123,9 @@ class BrokenHaproxySocketIT {
             List<String> failures = told("backend_down");
             runtime.becomes(manner);
             awaitAnother("haproxy_down", downs);
-            await().atMost(Sidecar.PATIENCE).until(() -> ready() == 503);
-            // A socket that owes an answer gets only one further connection in ten seconds.
-            await().atMost(Sidecar.PATIENCE).until(() -> runtime.met() > 1);
+            await().atMost(Sidecar.TIMEOUT).until(() -> ready() == 503);
+            // A socket that owes a response gets only one further connection in ten seconds.
+            await().atMost(Sidecar.TIMEOUT).until(() -> runtime.met() > 1);
             two.kill();
             awaitAnother("backend_down", failures);
             assertThat(sidecar.get("/health/live").status()).isEqualTo(200);
@@ -133,7 +133,7 @@ class BrokenHaproxySocketIT {
 
             runtime.becomes(BrokenSocket.Manner.HONEST);
             awaitAnswerers(port, "one");
-            await().atMost(Sidecar.PATIENCE).until(() -> ready() == 200);
+            await().atMost(Sidecar.TIMEOUT).until(() -> ready() == 200);
             two.start();
             awaitAnswerers(port, "one", "two");
         }
@@ -155,7 +155,7 @@ class BrokenHaproxySocketIT {
 
         master.becomes(BrokenSocket.Manner.HONEST);
         // The pause before another try has grown with each that failed.
-        await().atMost(Sidecar.PATIENCE.multipliedBy(3))
+        await().atMost(Sidecar.TIMEOUT.multipliedBy(3))
                 .until(() -> edge.ask("show stat").contains("another"));
     }
 

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("long")
 class BrokenPushIT {
     // Git needs many seconds of a busy machine for the push of 65 MiB.
-    private static final Duration PATIENCE = Sidecar.PATIENCE;
+    private static final Duration TIMEOUT = Sidecar.TIMEOUT;
     private static final Set<String> REPORTS = Set.of("registry_rejected", "registry_held", "registry_fetch_failed");
     private static final String GOOD = """
             version: 1
@@ -231,7 +231,7 @@ class BrokenPushIT {
 
         kind.push().accept(files());
 
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(sidecar.events().stream()
                                 .skip(before)
                                 .filter(event ->
@@ -240,7 +240,7 @@ class BrokenPushIT {
                         .as(kind.name())
                         .anyMatch(reason -> reason.contains(kind.says())));
         // The event comes a moment before the status that it tells of.
-        await().atMost(PATIENCE).untilAsserted(() -> {
+        await().atMost(TIMEOUT).untilAsserted(() -> {
             JsonNode now = registry();
             assertThat(now.path("error").asText() + now.path("remote_error").asText())
                     .contains(kind.says());
@@ -255,10 +255,10 @@ class BrokenPushIT {
     }
 
     private void awaitLive(String commit) {
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(
                         () -> assertThat(registry().path("commit").asText()).isEqualTo(commit));
-        await().atMost(PATIENCE).until(() -> {
+        await().atMost(TIMEOUT).until(() -> {
             JsonNode now = registry();
             // It is fetched a moment before it is loaded.
             return !now.path("loaded").asText().isEmpty()

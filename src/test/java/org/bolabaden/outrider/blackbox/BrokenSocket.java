@@ -29,13 +29,13 @@ final class BrokenSocket implements AutoCloseable {
         SILENT,
         /** What is said is read, and never answered. */
         LISTENS,
-        /** Half of HAProxy's answer, and no end. */
+        /** Half of HAProxy's response, and no end. */
         HALF,
         /** A byte now and then, for ever. */
         DRIPS,
-        /** Closed before there is an answer. */
+        /** Closed before there is a response. */
         HANGS_UP,
-        /** No answer will come, says the end of the stream; the other direction stays open. */
+        /** No response will come, says the end of the stream; the other direction stays open. */
         HALF_CLOSED,
         /** Bytes that no HAProxy says, then the end. */
         GARBAGE,
@@ -84,8 +84,8 @@ final class BrokenSocket implements AutoCloseable {
             switch (manner) {
                 case HONEST -> connection.write(answer(connection));
                 case HALF -> {
-                    ByteBuffer answer = answer(connection);
-                    connection.write(answer.limit(answer.limit() / 2));
+                    ByteBuffer response = answer(connection);
+                    connection.write(response.limit(response.limit() / 2));
                     await(connection);
                 }
                 case SILENT -> LockSupport.park();

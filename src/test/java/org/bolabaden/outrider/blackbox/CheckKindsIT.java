@@ -87,7 +87,7 @@ class CheckKindsIT {
                         "timeout: 300ms, type: exec, command: [sh, -c, 'sleep 307 & echo $$ $! > " + pids + "; wait']"))
                 .isEqualTo("response_timeout");
         for (String pid : Files.readString(pids).strip().split(" ", -1)) {
-            await().atMost(Sidecar.PATIENCE)
+            await().atMost(Sidecar.TIMEOUT)
                     .until(() -> ProcessHandle.of(Long.parseLong(pid)).isEmpty());
         }
     }

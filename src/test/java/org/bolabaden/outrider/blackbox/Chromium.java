@@ -15,7 +15,10 @@ import org.bolabaden.outrider.support.process.Programs;
 
 /** The machine's own Chromium without a window, driven by Playwright. */
 final class Chromium implements AutoCloseable {
-    /** The headless shell is preferred to the full browser, which has the same engine but also draws a toolbar for each window. */
+    /**
+     * The headless shell is preferred to the full browser, which has the same engine but also draws a toolbar for each
+     * window.
+     */
     private static final Path PROGRAM = Programs.find("chromium-headless-shell")
             .or(() -> Programs.find("chromium"))
             .orElse(Path.of("chromium-headless-shell"));
@@ -75,7 +78,7 @@ final class Chromium implements AutoCloseable {
     private Window open(String url, Browser.NewContextOptions options) {
         BrowserContext context = browser.newContext(options);
         contexts.add(context);
-        context.setDefaultTimeout(Sidecar.PATIENCE.toMillis());
+        context.setDefaultTimeout(Sidecar.TIMEOUT.toMillis());
         List<String> complaints = new ArrayList<>();
         Page page = context.newPage();
         page.onConsoleMessage(message -> {

@@ -34,13 +34,13 @@ final class Client {
             socket.getOutputStream()
                     .write(("GET / HTTP/1.1\r\nHost: " + host + "\r\nConnection: close\r\n\r\n")
                             .getBytes(StandardCharsets.US_ASCII));
-            String answer = new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
-            if (!answer.startsWith("HTTP/1.1 200")) {
-                return answer.isEmpty()
+            String response = new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
+            if (!response.startsWith("HTTP/1.1 200")) {
+                return response.isEmpty()
                         ? "failed: empty answer"
-                        : answer.lines().findFirst().orElse("");
+                        : response.lines().findFirst().orElse("");
             }
-            return answer.substring(answer.indexOf("\r\n\r\n") + 4).strip();
+            return response.substring(response.indexOf("\r\n\r\n") + 4).strip();
         } catch (IOException failed) {
             return "failed: " + failed.getMessage();
         }
@@ -48,11 +48,11 @@ final class Client {
 
     /** Sends that many requests, and counts each distinct answer. */
     Map<String, Integer> ask(int times) {
-        Map<String, Integer> answers = new TreeMap<>();
+        Map<String, Integer> responses = new TreeMap<>();
         for (int i = 0; i < times; i++) {
-            answers.merge(ask(), 1, Integer::sum);
+            responses.merge(ask(), 1, Integer::sum);
         }
-        return answers;
+        return responses;
     }
 
     Set<String> answerers(int times) {
@@ -69,15 +69,15 @@ final class Client {
         return new Load(1, pauseMillis);
     }
 
-    /** Sends requests in the background and counts their answers. */
+    /** Sends requests in the background and counts their responses. */
     final class Load implements AutoCloseable {
         private final Map<String, LongAdder> answers = new ConcurrentHashMap<>();
         private final Thread[] threads;
         private final long pauseMillis;
         private volatile boolean stopped;
 
-        private Load(int visitors, long pauseMillis) {
-            this.threads = new Thread[visitors];
+        private Load(int clients, long pauseMillis) {
+            this.threads = new Thread[clients];
             this.pauseMillis = pauseMillis;
             for (int i = 0; i < threads.length; i++) {
                 threads[i] = Thread.ofPlatform().daemon().start(this::work);
@@ -86,7 +86,7 @@ final class Client {
 
         private void work() {
             while (!stopped) {
-                answers.computeIfAbsent(ask(), answer -> new LongAdder()).increment();
+                answers.computeIfAbsent(ask(), response -> new LongAdder()).increment();
                 LockSupport.parkNanos(pauseMillis * 1_000_000);
             }
         }
@@ -98,9 +98,9 @@ final class Client {
         /** Counts the requests that none of these backends answered, grouped by result. */
         Map<String, Long> failures(Set<String> backends) {
             Map<String, Long> failures = new TreeMap<>();
-            answers.forEach((answer, count) -> {
-                if (!backends.contains(answer)) {
-                    failures.put(answer, count.sum());
+            answers.forEach((response, count) -> {
+                if (!backends.contains(response)) {
+                    failures.put(response, count.sum());
                 }
             });
             return failures;

@@ -90,7 +90,7 @@ class ClockJumpIT {
     }
 
     private void awaitAnswerers(String... names) {
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .until(() -> new Client(haproxy.port("edge")).answerers(8).equals(Set.of(names)));
     }
 
@@ -101,7 +101,7 @@ class ClockJumpIT {
     }
 
     private void awaitJump(Duration by) {
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .until(() -> Duration.between(Instant.now().plus(by), checkedAt())
                                 .abs()
                                 .compareTo(Duration.ofMinutes(10))
@@ -151,7 +151,7 @@ class ClockJumpIT {
         two.start();
         sidecar.awaitEvent("backend_up", event -> event.path("from").asText().equals("down"));
         sidecar.services(services("other"));
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .untilAsserted(() -> assertThat(directory.resolve("out.txt"))
                         .exists()
                         .content()
@@ -174,7 +174,7 @@ class ClockJumpIT {
 
         assertThat(drain("site/" + two.endpoint(), "{\"for\": \"4s\"}")).isEqualTo(200);
         jump(Duration.ofHours(-24));
-        await().atMost(Sidecar.PATIENCE).until(() -> !isDrained("site/" + two.endpoint()));
+        await().atMost(Sidecar.TIMEOUT).until(() -> !isDrained("site/" + two.endpoint()));
         awaitAnswerers("one", "two");
         sidecar.awaitEvent("drain_ended", event -> event.path("reason").asText().contains("expired"));
     }

@@ -12,7 +12,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/** OpenTelemetry's own collector, which {@code ./verify --versions} builds, with a path before its routes as hosted ones have. */
+/**
+ * OpenTelemetry's own collector, which {@code ./verify --versions} builds, with a path before its routes as hosted ones
+ * have.
+ */
 @Tag("long")
 class CollectorIT {
 
@@ -44,7 +47,7 @@ class CollectorIT {
                         .formatted(FreePorts.next()))) {
             try (RunningServer collector = new RunningServer(directory, port, command)) {
                 sidecar.start();
-                await().atMost(Sidecar.PATIENCE)
+                await().atMost(Sidecar.TIMEOUT)
                         .untilAsserted(() -> assertThat(collector.log())
                                 .contains(
                                         "service.name: Str(outrider)",

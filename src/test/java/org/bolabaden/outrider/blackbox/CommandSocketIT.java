@@ -2,7 +2,7 @@ package org.bolabaden.outrider.blackbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.bolabaden.outrider.blackbox.Sidecar.PATIENCE;
+import static org.bolabaden.outrider.blackbox.Sidecar.TIMEOUT;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
@@ -23,7 +23,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Commands reach the sidecar over its own socket, and never send the token to an untrusted listener. */
 class CommandSocketIT {
-    /** Takes connections, answers nothing but an empty object, and prints what it hears; Python, as anybody may run it. */
+    /**
+     * Takes connections, answers nothing but an empty object, and prints what it hears; Python, as anybody may run it.
+     */
     private static final String LISTENER = """
             import socket, sys
             server = socket.create_server(("127.0.0.1", int(sys.argv[1])))
@@ -238,7 +240,7 @@ class CommandSocketIT {
                 .redirectOutput(heard.toFile())
                 .start();
         try {
-            await().atMost(PATIENCE).ignoreExceptions().until(() -> {
+            await().atMost(TIMEOUT).ignoreExceptions().until(() -> {
                 new Socket(InetAddress.getLoopbackAddress(), sidecar.port()).close();
                 return true;
             });

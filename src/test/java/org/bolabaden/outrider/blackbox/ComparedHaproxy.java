@@ -49,25 +49,27 @@ final class ComparedHaproxy implements AutoCloseable {
     void reload() throws IOException, InterruptedException {
         long worker = process.read().worker().pid();
         process.reload();
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .ignoreExceptions()
                 .until(() -> process.read().worker().pid() != worker);
     }
 
     /** Returns the different answers that clients get, by the kind of file. */
     Map<String, Set<String>> answers() {
-        Map<String, Set<String>> answers = new TreeMap<>();
-        ports.forEach((kind, port) -> answers.put(
+        Map<String, Set<String>> responses = new TreeMap<>();
+        ports.forEach((kind, port) -> responses.put(
                 kind,
                 Stream.generate(() -> kind.startsWith("redis") ? write(port) : visit(port))
                         .limit(REQUESTS)
                         .collect(Collectors.toCollection(TreeSet::new))));
-        return answers;
+        return responses;
     }
 
     static String visit(int port) {
-        String answer = exchange(port, "GET / HTTP/1.0\r\nCookie: SERVER=two\r\n\r\n");
-        return answer.matches("(?s)HTTP/1.. 200.*") ? answer.lines().toList().getLast() : FAILED;
+        String response = exchange(port, "GET / HTTP/1.0\r\nCookie: SERVER=two\r\n\r\n");
+        return response.matches("(?s)HTTP/1.. 200.*")
+                ? response.lines().toList().getLast()
+                : FAILED;
     }
 
     private static String write(int port) {

@@ -18,7 +18,9 @@ import org.bolabaden.outrider.apply.dns.update.NamedServer;
 import org.bolabaden.outrider.health.sentinel.RedisFleet;
 import org.bolabaden.outrider.health.sentinel.RedisProcess;
 
-/** The servers behind both HAProxies of {@link FixedKinds}: three applications, a sorry page, Redis and a name server. */
+/**
+ * The servers behind both HAProxies of {@link FixedKinds}: three applications, a sorry page, Redis and a name server.
+ */
 final class ComparedServers implements AutoCloseable {
     /** A sick application serves, and fails only Outrider's check. */
     enum Health {

@@ -49,7 +49,7 @@ class ConfigurationIT {
                 "\tversion: 1\n",
                 "",
             })
-    void everyMistakeIsALineWithItsPlaceAndExitCode2(String services) {
+    void everyErrorIsALineWithItsPlaceAndExitCode2(String services) {
         new Sidecar(directory).watcher("").services(services);
 
         for (String command : new String[] {"lint", "run"}) {
@@ -63,7 +63,7 @@ class ConfigurationIT {
     }
 
     @Test
-    void allMistakesOfAFileComeInOneGo() {
+    void allErrorsOfAFileComeInOneGo() {
         new Sidecar(directory).services("""
                 version: 1
                 tcp:
@@ -112,7 +112,7 @@ class ConfigurationIT {
                 .contains("services.yaml:2:");
 
         sidecar.services(good(7003));
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .untilAsserted(
                         () -> assertThat(sidecar.get("/api/v1/backends").body()).contains("127.0.0.1:7003"));
         assertThat(sidecar.get("/api/v1/status").json().path("registry").has("error"))
@@ -156,7 +156,7 @@ class ConfigurationIT {
                 directory.resolve("services.d/more.yaml"),
                 "tcp: {more: {port: 6380, backends: [{host: 127.0.0.1, port: 7009}]}}\n");
 
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .untilAsserted(
                         () -> assertThat(sidecar.get("/api/v1/services/more").status())
                                 .isEqualTo(200));
@@ -190,7 +190,7 @@ class ConfigurationIT {
         assertThat(sidecar.get("/metrics", "text/plain").body()).contains("outrider_registry_serving_last_good 1");
 
         sidecar.services(good(7003));
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .untilAsserted(
                         () -> assertThat(sidecar.get("/api/v1/backends").body()).contains("127.0.0.1:7003"));
         assertThat(sidecar.get("/metrics", "text/plain").body()).contains("outrider_registry_serving_last_good 0");
@@ -203,7 +203,7 @@ class ConfigurationIT {
                 .services(good(7001))
                 .start();
         sidecar.services(good(7002));
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .untilAsserted(
                         () -> assertThat(sidecar.get("/api/v1/backends").body()).contains("127.0.0.1:7002"));
 
@@ -221,7 +221,7 @@ class ConfigurationIT {
         Files.writeString(
                 directory.resolve("state/registry/pinned.json"),
                 "{\"generation\": 1, \"overrides\": \"" + overridden + "\"}");
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .untilAsserted(
                         () -> assertThat(sidecar.get("/api/v1/backends").body()).contains("127.0.0.1:7001"));
         sidecar.awaitEvent("registry_rolled_back", event -> true);

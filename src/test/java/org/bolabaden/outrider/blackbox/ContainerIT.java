@@ -25,8 +25,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The image of the native executable, built by podman from {@code src/main/docker/Dockerfile.native} on a Debian of our own
- * making, and run as an operator would. The figures are printed.
+ * The image of the native executable, built by podman from {@code src/main/docker/Dockerfile.native} on a Debian of our
+ * own making, and run as an operator would. The figures are printed.
  */
 @Timeout(600)
 @Tag("long")

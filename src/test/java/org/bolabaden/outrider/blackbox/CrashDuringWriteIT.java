@@ -28,11 +28,11 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
- * The sidecar dies between two of its system calls, or in the middle of a write: what it keeps is whole, what it said to have
- * done is done, and the next start goes on from there. Each life begins with what the one before left behind.
+ * The sidecar dies between two of its system calls, or in the middle of a write: what it keeps is whole, what it said
+ * to have done is done, and the next start goes on from there. Each life begins with what the one before left behind.
  *
- * <p>It dies once at each kind of call on each kind of file; with {@code -Doutrider.crashes=all} at every single call, with a number
- * at so many of the kinds.
+ * <p>It dies once at each kind of call on each kind of file; with {@code -Doutrider.crashes=all} at every single call,
+ * with a number at so many of the kinds.
  */
 @Execution(ExecutionMode.CONCURRENT)
 @Tag("long")
@@ -93,7 +93,9 @@ class CrashDuringWriteIT {
         redis.destroyForcibly();
     }
 
-    /** Another registry than the one before: with another service for each proxy, and so another primary to remember. */
+    /**
+     * Another registry than the one before: with another service for each proxy, and so another primary to remember.
+     */
     private void services() {
         second = !second;
         sidecar.services("""
@@ -132,7 +134,7 @@ class CrashDuringWriteIT {
     }
 
     private void awaitAnswer() throws IOException {
-        await().atMost(Sidecar.PATIENCE).until(() -> !sidecar.isRunning() || sidecar.isAnswering());
+        await().atMost(Sidecar.TIMEOUT).until(() -> !sidecar.isRunning() || sidecar.isAnswering());
         if (!sidecar.isRunning()) {
             throw new IOException("before it answered");
         }
@@ -159,7 +161,7 @@ class CrashDuringWriteIT {
         kept.unsureOfOutputs();
         // A HAProxy that is slow to reload on a busy machine is tried again, as an operator would; only what is said
         // counts.
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .untilAsserted(
                         () -> assertThat(ask("POST", "/api/v1/reload", "").body())
                                 .as("life %s: what Outrider told: %s", lives, sidecar.events())
@@ -171,7 +173,7 @@ class CrashDuringWriteIT {
         try {
             return DescribedAnswers.checked(HTTP.send(
                     HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + sidecar.port() + path))
-                            .timeout(Sidecar.PATIENCE)
+                            .timeout(Sidecar.TIMEOUT)
                             .method(method, HttpRequest.BodyPublishers.ofString(body))
                             .build(),
                     HttpResponse.BodyHandlers.ofString()));

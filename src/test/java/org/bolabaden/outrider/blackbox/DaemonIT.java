@@ -56,7 +56,7 @@ class DaemonIT {
     }
 
     private void awaitService(String name) {
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .until(() -> sidecar.get("/api/v1/services/" + name).status() == 200);
     }
 
@@ -84,7 +84,7 @@ class DaemonIT {
         for (int round = 0; round < 3; round++) {
             List<String> before = loads();
             signal("HUP");
-            await().atMost(Sidecar.PATIENCE).until(() -> !loads().equals(before));
+            await().atMost(Sidecar.TIMEOUT).until(() -> !loads().equals(before));
         }
 
         sidecar.awaitEvent("reload_requested", any -> true);
@@ -128,14 +128,14 @@ class DaemonIT {
     /** A load that finds a new file is followed by another one, which would see a mended mode by luck. */
     private void awaitQuiet() {
         List<List<String>> seen = new ArrayList<>(List.of(loads()));
-        await().atMost(Sidecar.PATIENCE).pollInterval(Duration.ofSeconds(1)).until(() -> {
+        await().atMost(Sidecar.TIMEOUT).pollInterval(Duration.ofSeconds(1)).until(() -> {
             seen.addFirst(loads());
             return seen.get(0).equals(seen.get(1));
         });
     }
 
     @Test
-    void anExpressionTooLargeToCompileIsAMistakeLikeAnyOther() {
+    void anExpressionTooLargeToCompileIsAnErrorLikeAnyOther() {
         sidecar.start();
 
         sidecar.services("http: {shop: {" + backends + ", check: {expect: {body_regex: '((a{1000}){1000}){1000}'}}}}");

@@ -16,7 +16,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node as bootstrap.sh makes it: what it wrote is understood, and HAProxy and Outrider find each other from nothing. */
+/**
+ * A node as bootstrap.sh makes it: what it wrote is understood, and HAProxy and Outrider find each other from nothing.
+ */
 @Timeout(600)
 class DeployedNodeIT {
     @TempDir
@@ -41,7 +43,7 @@ class DeployedNodeIT {
     }
 
     @Test
-    void outriderFindsNoMistakeInWhatItWrote() {
+    void outriderFindsNoErrorInWhatItWrote() {
         Bootstrapped node = Bootstrapped.in(directory);
 
         Artefact.Ended lint = Artefact.runIn(node.etc(), "lint");
@@ -50,7 +52,7 @@ class DeployedNodeIT {
     }
 
     @Test
-    void outriderFindsNoMistakeInANewNodeWithCertificatesDiscoveryAndARecord() {
+    void outriderFindsNoErrorInANewNodeWithCertificatesDiscoveryAndARecord() {
         Bootstrapped node = Bootstrapped.first(
                 directory, Map.of("CF_DNS_API_TOKEN", "secret", "ACME_CA", "https://127.0.0.1:9/directory"));
 
@@ -148,12 +150,12 @@ class DeployedNodeIT {
                 .redirectErrorStream(true)
                 .redirectOutput(directory.resolve("haproxy.log").toFile())
                 .start();
-        await().atMost(Sidecar.PATIENCE).until(() -> status(health) == 200);
+        await().atMost(Sidecar.TIMEOUT).until(() -> status(health) == 200);
 
         sidecar.start();
 
-        await().atMost(Sidecar.PATIENCE).until(() -> status(service) == 200);
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT).until(() -> status(service) == 200);
+        await().atMost(Sidecar.TIMEOUT)
                 .until(() -> Artefact.runIn(node.etc(), "status").exit() == 0);
         assertThat(Artefact.runIn(node.etc(), "drain", "echo", "--for", "1m", "--force")
                         .exit())

@@ -24,8 +24,8 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 
 /**
- * Fails a test that gets an answer of which this build's OpenAPI document is not true. A test that waits may swallow the failure, so
- * each mismatch is also appended to {@code target/openapi-mismatches.txt}.
+ * Fails a test that gets a response of which this build's OpenAPI document is not true. A test that waits may swallow
+ * the failure, so each mismatch is also appended to {@code target/openapi-mismatches.txt}.
  */
 public final class DescribedAnswers {
     private static final Path MISMATCHES =
@@ -37,15 +37,18 @@ public final class DescribedAnswers {
 
     private DescribedAnswers() {}
 
-    /** Returns the answer if the document describes it. An answer that differs from an earlier one only in digits is not parsed again. */
-    public static Sidecar.Answer checked(String method, String target, Sidecar.Answer answer) {
-        String request = method + " " + target + " answered " + answer.status();
-        long form = hashWithoutDigits((request + answer.type()).hashCode(), answer.body());
+    /**
+     * Returns the response if the document describes it. A response that differs from an earlier one only in digits is
+     * not parsed again.
+     */
+    public static Sidecar.Answer checked(String method, String target, Sidecar.Answer response) {
+        String request = method + " " + target + " answered " + response.status();
+        long form = hashWithoutDigits((request + response.type()).hashCode(), response.body());
         // The tests' clients report a missing answer as status 0.
-        if (answer.status() == 0 || DOCUMENT.isEmpty() || FITTING.contains(form)) {
-            return answer;
+        if (response.status() == 0 || DOCUMENT.isEmpty() || FITTING.contains(form)) {
+            return response;
         }
-        List<String> mismatches = DOCUMENT.get().mismatches(method, target, answer);
+        List<String> mismatches = DOCUMENT.get().mismatches(method, target, response);
         if (!mismatches.isEmpty()) {
             mismatches.stream()
                     .map(one -> request + ": " + one)
@@ -54,22 +57,22 @@ public final class DescribedAnswers {
             throw new AssertionError(request + ", which the OpenAPI document does not describe: " + mismatches);
         }
         FITTING.add(form);
-        return answer;
+        return response;
     }
 
-    /** The same for an answer that the JDK's client got. */
-    public static HttpResponse<String> checked(HttpResponse<String> answer) {
+    /** The same for a response that the JDK's client got. */
+    public static HttpResponse<String> checked(HttpResponse<String> response) {
         checked(
-                answer.request().method(),
-                answer.uri().getRawPath(),
+                response.request().method(),
+                response.uri().getRawPath(),
                 new Sidecar.Answer(
-                        answer.statusCode(),
-                        answer.headers().firstValue("Content-Type").orElse(""),
-                        answer.body()));
-        return answer;
+                        response.statusCode(),
+                        response.headers().firstValue("Content-Type").orElse(""),
+                        response.body()));
+        return response;
     }
 
-    /** Sends the connection's request, and returns the answer if the document describes it. */
+    /** Sends the connection's request, and returns the response if the document describes it. */
     public static Sidecar.Answer checked(HttpURLConnection connection) throws IOException {
         int status = connection.getResponseCode();
         try (InputStream in = status < 400 ? connection.getInputStream() : connection.getErrorStream()) {
@@ -81,26 +84,29 @@ public final class DescribedAnswers {
         }
     }
 
-    /** Checks the bytes that a socket got for a request which begins with method and target, and returns them as text. */
+    /**
+     * Checks the bytes that a socket got for a request which begins with method and target, and returns them as text.
+     */
     public static String checked(String request, byte[] received) {
         String[] words = request.split(" ", 3);
-        Matcher answer = RAW.matcher(new String(received, StandardCharsets.ISO_8859_1));
-        if (words.length > 1 && answer.matches()) {
-            String head = answer.group(2);
-            String body =
-                    header(head, "transfer-encoding").equals("chunked") ? unchunked(answer.group(3)) : answer.group(3);
+        Matcher response = RAW.matcher(new String(received, StandardCharsets.ISO_8859_1));
+        if (words.length > 1 && response.matches()) {
+            String head = response.group(2);
+            String body = header(head, "transfer-encoding").equals("chunked")
+                    ? unchunked(response.group(3))
+                    : response.group(3);
             checked(
                     words[0],
                     words[1],
                     new Sidecar.Answer(
-                            Integer.parseInt(answer.group(1)),
+                            Integer.parseInt(response.group(1)),
                             header(head, "content-type"),
                             new String(body.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8)));
         }
         return new String(received, StandardCharsets.UTF_8);
     }
 
-    /** Returns the value of a header in an answer's head; empty if it has none. */
+    /** Returns the value of a header in a response's head; empty if it has none. */
     public static String header(String head, String name) {
         Matcher line = Pattern.compile("(?im)^" + name + ": *(.*)").matcher(head);
         return line.find() ? line.group(1) : "";
@@ -159,7 +165,9 @@ public final class DescribedAnswers {
         }
     }
 
-    /** An IDE compiles without generating the document. Then no answer is checked, and only {@link OpenApiIT} fails. */
+    /**
+     * An IDE compiles without generating the document. Then no response is checked, and only {@link OpenApiIT} fails.
+     */
     private static boolean isOutdated(File document) throws IOException {
         long generated = document.lastModified();
         try (Stream<Path> files = Files.walk(document.toPath().getParent().resolveSibling("org"))) {

@@ -27,7 +27,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What one node serves, every node serves: three nodes, each with a Traefik of its own and no service in services.yaml. */
+/**
+ * What one node serves, every node serves: three nodes, each with a Traefik of its own and no service in services.yaml.
+ */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @GuardsOrWrites
 class DiscoveryIT {
@@ -61,11 +63,11 @@ class DiscoveryIT {
         return "Host(`" + host + "`)";
     }
 
-    /** Waits until visitors of each node get that. */
-    private static void awaitEverywhere(String host, String path, String answer, String... options) {
+    /** Waits until clients of each node get that. */
+    private static void awaitEverywhere(String host, String path, String response, String... options) {
         NODES.forEach(node -> await(node.name())
-                .atMost(Sidecar.PATIENCE)
-                .until(() -> node.visit(host, path, options), answer::equals));
+                .atMost(Sidecar.TIMEOUT)
+                .until(() -> node.visit(host, path, options), response::equals));
     }
 
     private static Set<String> answers(int node, String host, int visits) {
@@ -74,12 +76,12 @@ class DiscoveryIT {
                 .collect(Collectors.toSet());
     }
 
-    /** Visits a node until that answers; each visitor before is served too. */
-    private static void awaitWithoutLoss(int number, String host, String answer) {
-        await(node(number).name()).atMost(Sidecar.PATIENCE).until(() -> {
+    /** Visits a node until that answers; each client before is served too. */
+    private static void awaitWithoutLoss(int number, String host, String response) {
+        await(node(number).name()).atMost(Sidecar.TIMEOUT).until(() -> {
             String got = node(number).visit(host, "/");
             assertThat(got).contains(" on node");
-            return got.equals(answer);
+            return got.equals(response);
         });
     }
 
@@ -108,11 +110,11 @@ class DiscoveryIT {
     }
 
     @Test
-    void whereItStillRunsVisitorsGoWhenItIsStopped() {
+    void whereItStillRunsClientsGoWhenItIsStopped() {
         String host = "shop.example.org";
         node(1).run("shop", rule(host), "127.0.0.24", PORT);
         node(2).run("shop", rule(host), "127.0.0.25", PORT);
-        await().atMost(Sidecar.PATIENCE).until(() -> !node(3).visit(host, "/").equals("404"));
+        await().atMost(Sidecar.TIMEOUT).until(() -> !node(3).visit(host, "/").equals("404"));
         awaitWithoutLoss(3, host, "shop on node1");
         awaitWithoutLoss(3, host, "shop on node2");
 
@@ -125,7 +127,7 @@ class DiscoveryIT {
     }
 
     @Test
-    void whatIsDrainedCanBeStoppedWithoutALossForItsNodeSendsVisitorsOn() throws IOException, InterruptedException {
+    void whatIsDrainedCanBeStoppedWithoutALossForItsNodeSendsClientsOn() throws IOException, InterruptedException {
         String host = "drained.example.org";
         node(1).run("drained", rule(host), "127.0.0.30", PORT);
         node(2).run("drained", rule(host), "127.0.0.31", PORT);
@@ -155,10 +157,10 @@ class DiscoveryIT {
             node(1).awaitHealthy(host, 2);
             node(2).awaitHealthy(host, 2);
             CompletableFuture<String> visit = container.inBackground(() -> node(1).visit(host, "/held", "-m", "120"));
-            await().atMost(Sidecar.PATIENCE).until(container::isHolding);
+            await().atMost(Sidecar.TIMEOUT).until(container::isHolding);
 
             node(2).sidecar().drain(backend);
-            await().atMost(Sidecar.PATIENCE)
+            await().atMost(Sidecar.TIMEOUT)
                     .untilAsserted(() -> assertThat(node(2).sidecar()
                                     .get("/api/v1/drains")
                                     .json()
@@ -173,21 +175,21 @@ class DiscoveryIT {
             assertThat(Artefact.runIn(node(2).sidecar().directory(), "drain", backend, "--wait")
                             .exit())
                     .isZero();
-            assertThat(visit).succeedsWithin(Sidecar.PATIENCE).isEqualTo("held on node1");
+            assertThat(visit).succeedsWithin(Sidecar.TIMEOUT).isEqualTo("held on node1");
             node(2).sidecar().undrain(backend);
         }
     }
 
     @Tag(Artefact.EVERYDAY)
     @Test
-    void whileItsContainerIsSickANodeSendsVisitorsToOneThatIsHealthy() {
+    void whileItsContainerIsSickANodeSendsClientsToOneThatIsHealthy() {
         String host = "sick.example.org";
         Nginx here = node(1).run("sick", rule(host), "127.0.0.32", PORT);
         node(2).run("sick", rule(host), "127.0.0.33", PORT);
         node(1).awaitHealthy(host, 2);
 
         here.kill();
-        await().atMost(Sidecar.PATIENCE).until(() -> node(1).visit(host, "/"), "sick on node2"::equals);
+        await().atMost(Sidecar.TIMEOUT).until(() -> node(1).visit(host, "/"), "sick on node2"::equals);
 
         here.start();
         awaitWithoutLoss(1, host, "sick on node1");
@@ -195,14 +197,14 @@ class DiscoveryIT {
 
     /** The login answers as ever: only the node that has the container can tell. */
     @Test
-    void aDeadContainerBehindALoginGetsNoVisitorsOfItsNode() {
+    void aDeadContainerBehindALoginGetsNoClientsOfItsNode() {
         String host = "guarded.example.org";
         Nginx here = node(1).run("guarded", rule(host), "127.0.0.36", PORT, "login");
         node(2).run("guarded", rule(host), "127.0.0.37", PORT, "login");
         node(1).awaitHealthy(host, 2);
 
         here.kill();
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .until(() -> node(1).visit(host, "/", "-u", "me:password"), "guarded on node2"::equals);
     }
 
@@ -215,8 +217,8 @@ class DiscoveryIT {
 
         node(3).sidecar().stop();
         node(1).pass("nearby", "nearby");
-        await().atMost(Sidecar.PATIENCE).until(() -> node(3).visit(host, "/"), "418"::equals);
-        await().atMost(Sidecar.PATIENCE).until(() -> node(2).visit(host, "/"), "nearby on node1"::equals);
+        await().atMost(Sidecar.TIMEOUT).until(() -> node(3).visit(host, "/"), "418"::equals);
+        await().atMost(Sidecar.TIMEOUT).until(() -> node(2).visit(host, "/"), "nearby on node1"::equals);
 
         node(3).sidecar().launch();
         awaitEverywhere(host, "/", "nearby on node1");
@@ -232,9 +234,9 @@ class DiscoveryIT {
         String said = "";
         int questions = 0;
         for (; !said.contains(host); questions++) {
-            HttpResponse<String> answer = node(1).sidecar().askAsPeer(tag, Duration.ofSeconds(50));
-            tag = answer.headers().firstValue("ETag").orElseThrow();
-            said = answer.body();
+            HttpResponse<String> response = node(1).sidecar().askAsPeer(tag, Duration.ofSeconds(50));
+            tag = response.headers().firstValue("ETag").orElseThrow();
+            said = response.body();
         }
 
         assertThat(questions).isLessThan(10);
@@ -262,13 +264,13 @@ class DiscoveryIT {
     }
 
     @Test
-    void aSidecarThatHasLostItsStateTakesNoNameFromVisitors() throws IOException {
+    void aSidecarThatHasLostItsStateTakesNoNameFromClients() throws IOException {
         String host = "lasting.example.org";
         node(1).run("lasting", rule(host), "127.0.0.34", PORT);
         awaitEverywhere(host, "/", "lasting on node1");
 
         node(3).beginAnew();
-        await().atMost(Sidecar.PATIENCE).until(() -> {
+        await().atMost(Sidecar.TIMEOUT).until(() -> {
             assertThat(node(3).visit(host, "/")).isEqualTo("lasting on node1");
             return node(3).sidecar().isAnswering()
                     && node(3).sidecar().get("/api/v1/discovered").body().contains(host);
@@ -302,11 +304,11 @@ class DiscoveryIT {
     /** The last one: that node does not come back. */
     @Test
     @Order(Integer.MAX_VALUE)
-    void aNodeThatDiesLosesNoVisitorOfTheOthers() {
+    void aNodeThatDiesLosesNoClientOfTheOthers() {
         String host = "twin.example.org";
         node(2).run("twin", rule(host), "127.0.0.27", PORT);
         node(3).run("twin", rule(host), "127.0.0.28", PORT);
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .until(() -> answers(1, host, 8), Set.of("twin on node2", "twin on node3")::equals);
 
         NODES.removeLast().close();

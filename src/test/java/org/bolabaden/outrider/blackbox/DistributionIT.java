@@ -72,7 +72,7 @@ class DistributionIT {
     }
 
     private void awaitServed(int port) {
-        await().atMost(Sidecar.PATIENCE).until(() -> serves(port));
+        await().atMost(Sidecar.TIMEOUT).until(() -> serves(port));
     }
 
     private String metrics() {
@@ -115,7 +115,7 @@ class DistributionIT {
             double before = metric(unchanged);
             double[] missed = {0};
             int pushed = port;
-            await().atMost(Sidecar.PATIENCE).until(() -> {
+            await().atMost(Sidecar.TIMEOUT).until(() -> {
                 double looks = metric(unchanged);
                 boolean live = serves(pushed);
                 missed[0] = live ? missed[0] : looks - before;
@@ -127,7 +127,7 @@ class DistributionIT {
                     .isLessThanOrEqualTo(1);
         }
 
-        await().atMost(Sidecar.PATIENCE).until(() -> metric(updated) >= 6 && metric(unchanged) > 0);
+        await().atMost(Sidecar.TIMEOUT).until(() -> metric(updated) >= 6 && metric(unchanged) > 0);
     }
 
     @Test
@@ -136,11 +136,11 @@ class DistributionIT {
         pulling("1h").start();
         String commit = push(7201);
 
-        JsonNode answer = reload();
+        JsonNode response = reload();
 
-        assertThat(answer.path("status").asText()).isEqualTo("ok");
-        assertThat(answer.path("registry").path("commit").asText()).isEqualTo(commit);
-        assertThat(answer.path("registry").path("branch").asText()).isEqualTo("main");
+        assertThat(response.path("status").asText()).isEqualTo("ok");
+        assertThat(response.path("registry").path("commit").asText()).isEqualTo(commit);
+        assertThat(response.path("registry").path("branch").asText()).isEqualTo("main");
         assertThat(serves(7201)).isTrue();
 
         double before = metric("outrider_distribution_fetches_total{result=\"unchanged\",}");
@@ -178,7 +178,7 @@ class DistributionIT {
         Files.move(repository.bare(), away);
 
         sidecar.awaitEvent("registry_fetch_failed", event -> true);
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .until(() -> metric("outrider_distribution_fetches_total{result=\"failed\",}") >= 3);
         assertThat(sidecar.events().stream()
                         .filter(event -> event.path("event").asText().equals("registry_fetch_failed")))
@@ -191,7 +191,7 @@ class DistributionIT {
         sidecar.kill();
         sidecar.start();
         assertThat(serves(7200)).isTrue();
-        await().atMost(Sidecar.PATIENCE).until(() -> registry().has("remote_error"));
+        await().atMost(Sidecar.TIMEOUT).until(() -> registry().has("remote_error"));
         assertThat(metric("outrider_distribution_last_success_timestamp_seconds"))
                 .isGreaterThan(1e9);
 
@@ -225,7 +225,7 @@ class DistributionIT {
         assertThat(back.exit()).as(back.toString()).isZero();
         awaitServed(7200);
         double looks = metric("outrider_distribution_fetches_total{result=\"unchanged\",}");
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .until(() -> metric("outrider_distribution_fetches_total{result=\"unchanged\",}") >= looks + 3);
         assertThat(serves(7200)).isTrue();
         reload();

@@ -66,12 +66,12 @@ class DnsIT {
     }
 
     private void awaitRecords(String... records) {
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .untilAsserted(() -> assertThat(api.of(NAME)).containsExactlyInAnyOrder(records));
     }
 
     private static void awaitState(Sidecar sidecar, String state) {
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .untilAsserted(
                         () -> assertThat(sidecar.get("/api/v1/dns").json().path("records"))
                                 .filteredOn(set -> set.path("type").asText().equals("A"))
@@ -117,8 +117,7 @@ class DnsIT {
         drain(1, "drain");
         awaitRecords(own(2));
         one.awaitEvent("dns_withdrawn", event -> event.path("reason").asText().contains("this node is drained"));
-        await().atMost(Sidecar.PATIENCE)
-                .until(() -> Files.exists(one.directory().resolve("state/drained")));
+        await().atMost(Sidecar.TIMEOUT).until(() -> Files.exists(one.directory().resolve("state/drained")));
         assertThat(two.directory().resolve("state/drained")).doesNotExist();
         drain(2, "drain");
         two.awaitEvent("dns_refused", event -> event.path("reason").asText().contains("it is the last record"));
@@ -127,7 +126,7 @@ class DnsIT {
         drain(1, "undrain");
         awaitRecords(own(1));
         one.awaitEvent("dns_restored", event -> true);
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .until(() -> Files.notExists(one.directory().resolve("state/drained")));
         drain(2, "undrain");
         awaitRecords(own(1), own(2));
@@ -168,7 +167,7 @@ class DnsIT {
         drain(1, "drain");
         other.join();
 
-        await().atMost(Sidecar.PATIENCE).until(() -> api.of(NAME).size() == 1);
+        await().atMost(Sidecar.TIMEOUT).until(() -> api.of(NAME).size() == 1);
         await().during(Duration.ofSeconds(3))
                 .atMost(Duration.ofSeconds(10))
                 .until(() -> api.of(NAME).size() == 1 && api.of("*.example.org").size() == 1);
@@ -197,7 +196,7 @@ class DnsIT {
         one.start();
 
         awaitRecords(own(1), own(2));
-        await().atMost(Sidecar.PATIENCE).until(() -> api.of("*.example.org").size() == 2);
+        await().atMost(Sidecar.TIMEOUT).until(() -> api.of("*.example.org").size() == 2);
         assertThat(api.everEmpty()).isEmpty();
     }
 
@@ -215,9 +214,9 @@ class DnsIT {
         awaitState(one, "published");
         onItsWay.release();
 
-        await().atMost(Sidecar.PATIENCE).until(() -> api.changes().getLast().startsWith("POST"));
+        await().atMost(Sidecar.TIMEOUT).until(() -> api.changes().getLast().startsWith("POST"));
         awaitRecords(own(1), own(2));
-        await().atMost(Sidecar.PATIENCE).until(() -> api.of("*.example.org").size() == 2);
+        await().atMost(Sidecar.TIMEOUT).until(() -> api.of("*.example.org").size() == 2);
     }
 
     @Test
@@ -265,7 +264,7 @@ class DnsIT {
         one.awaitEvent("dns_failed", event -> event.path("reason").asText().contains("no answer within 10 s"));
         assertThat(one.get("/health/live").status()).isEqualTo(200);
         api.hanging(false);
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .until(() ->
                         one.get("/api/v1/dns").json().path("status").asText().equals("ok"));
 
@@ -273,7 +272,7 @@ class DnsIT {
         api.remove(api.records().getFirst().path("id").asText());
         one.awaitEvent("dns_failed", event -> event.path("reason").asText().contains("HTTP 429"));
         api.limit(1_200, Duration.ofMinutes(5));
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .until(() -> api.of(NAME).size() + api.of("*.example.org").size() == 2);
         assertThat(one.backend("node1:9").path("backend").asText()).isEqualTo("node1:9");
     }
@@ -385,7 +384,7 @@ class DnsIT {
             drain(1, "undrain");
             awaitState(one, "published");
             awaitState(two, "withdrawn");
-            await().atMost(Sidecar.PATIENCE)
+            await().atMost(Sidecar.TIMEOUT)
                     .untilAsserted(() -> assertThat(one.get("/api/v1/dns")
                                     .json()
                                     .path("records")

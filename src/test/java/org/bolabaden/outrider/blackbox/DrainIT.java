@@ -2,7 +2,7 @@ package org.bolabaden.outrider.blackbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.bolabaden.outrider.blackbox.Sidecar.PATIENCE;
+import static org.bolabaden.outrider.blackbox.Sidecar.TIMEOUT;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
@@ -65,16 +65,16 @@ class DrainIT {
         String ask() throws IOException {
             socket.getOutputStream().write("GET / HTTP/1.1\r\nHost: site\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
             InputStream in = socket.getInputStream();
-            StringBuilder answer = new StringBuilder();
+            StringBuilder response = new StringBuilder();
             // The body is a name and a line's end.
-            while (!answer.toString().matches("(?s).*\r\n\r\n..\n")) {
+            while (!response.toString().matches("(?s).*\r\n\r\n..\n")) {
                 int octet = in.read();
                 if (octet < 0) {
-                    throw new IOException("cut off after: " + answer);
+                    throw new IOException("cut off after: " + response);
                 }
-                answer.append((char) octet);
+                response.append((char) octet);
             }
-            return answer.substring(answer.length() - 3, answer.length() - 1);
+            return response.substring(response.length() - 3, response.length() - 1);
         }
 
         void leave() throws IOException {
@@ -132,7 +132,7 @@ class DrainIT {
         for (JsonNode drain : drains()) {
             undrain(drain.path("target").asText());
         }
-        await().atMost(PATIENCE).until(() -> answerers().equals(Set.of("n1", "n2")));
+        await().atMost(TIMEOUT).until(() -> answerers().equals(Set.of("n1", "n2")));
     }
 
     private static Set<String> answerers() {
@@ -180,9 +180,9 @@ class DrainIT {
 
     @Test
     void sessionsOnADrainedNodeEndByThemselvesWhileNewOnesGoElsewhere() throws IOException {
-        Client visitors = new Client(haproxy.port("edge"));
+        Client clients = new Client(haproxy.port("edge"));
         try (Guest guest = Guest.ofOne();
-                Client.Load load = visitors.every(10)) {
+                Client.Load load = clients.every(10)) {
             JsonNode drained = drain(NODE, "{\"reason\": \"new kernel\", \"for\": \"30m\"}")
                     .json();
 
@@ -191,11 +191,10 @@ class DrainIT {
             assertThat(drained.path("reason").asText()).isEqualTo("new kernel");
             assertThat(drained.path("until").asText())
                     .isGreaterThan(drained.path("since").asText());
-            await().atMost(PATIENCE).until(() -> state(one) == Admin.DRAIN);
+            await().atMost(TIMEOUT).until(() -> state(one) == Admin.DRAIN);
             assertThat(answerers()).containsExactly("n2");
             assertThat(guest.ask()).isEqualTo("n1");
-            await().atMost(PATIENCE)
-                    .until(() -> drains().get(0).path("sessions").asLong() == 1);
+            await().atMost(TIMEOUT).until(() -> drains().get(0).path("sessions").asLong() == 1);
             assertThat(sidecar.backend(one.endpoint()).path("state").asText()).isEqualTo("drain");
             assertThat(sidecar.backend(one.endpoint()).path("plan_reason").asText())
                     .contains("drained since ", ": new kernel, until ");
@@ -221,7 +220,7 @@ class DrainIT {
 
             Artefact.Ended back = outrider("undrain", NODE);
             assertThat(back.exit()).isZero();
-            await().atMost(PATIENCE).until(() -> answerers().equals(Set.of("n1", "n2")));
+            await().atMost(TIMEOUT).until(() -> answerers().equals(Set.of("n1", "n2")));
             load.stop();
             assertThat(load.failures(Set.of("n1", "n2"))).isEmpty();
         }
@@ -233,15 +232,15 @@ class DrainIT {
 
     @Test
     void aDrainEndsByItself() {
-        Sidecar.Answer answer = drain("site%2F" + one.endpoint(), "{\"for\": \"2s\"}");
+        Sidecar.Answer response = drain("site%2F" + one.endpoint(), "{\"for\": \"2s\"}");
 
-        assertThat(answer.json().path("target").asText()).isEqualTo("site/" + one.endpoint());
-        await().atMost(PATIENCE).until(() -> state(one) == Admin.DRAIN);
+        assertThat(response.json().path("target").asText()).isEqualTo("site/" + one.endpoint());
+        await().atMost(TIMEOUT).until(() -> state(one) == Admin.DRAIN);
         JsonNode ended = sidecar.awaitEvent(
                 "drain_ended", event -> event.path("reason").asText().contains("expired at"));
         assertThat(ended.path("service").asText()).isEqualTo("site");
         assertThat(ended.path("backend").asText()).isEqualTo(one.endpoint());
-        await().atMost(PATIENCE).until(() -> state(one) == Admin.READY);
+        await().atMost(TIMEOUT).until(() -> state(one) == Admin.READY);
         assertThat(drains()).isEmpty();
     }
 
@@ -260,7 +259,7 @@ class DrainIT {
         assertThat(answerers()).containsExactly("n2");
 
         assertThat(drain("site", "{\"force\": true}").status()).isEqualTo(200);
-        await().atMost(PATIENCE).until(() -> state(one) == Admin.DRAIN && state(two) == Admin.DRAIN);
+        await().atMost(TIMEOUT).until(() -> state(one) == Admin.DRAIN && state(two) == Admin.DRAIN);
         Artefact.Ended listed = outrider("drains");
         assertThat(listed.out()).contains("service site is drained since ", ", forced, by elsewhere");
         assertThat(outrider("status").out()).contains("service site is drained since ");

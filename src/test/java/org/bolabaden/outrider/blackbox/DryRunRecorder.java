@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Kills a release's dry run that has seen an outage and a blip, while it watches a slow server. It records the state, and the report that the
- * release makes of it, for {@link ReleasedDryRunIT}. It is run by hand, once for each release.
+ * Kills a release's dry run that has seen an outage and a blip, while it watches a slow server. It records the state,
+ * and the report that the release makes of it, for {@link ReleasedDryRunIT}. It is run by hand, once for each release.
  */
 @Timeout(600)
 class DryRunRecorder {

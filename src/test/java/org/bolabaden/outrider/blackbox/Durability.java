@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Whether a power cut could undo what a program did to its files, by the calls that it made: a file is flushed before it
- * takes another's name, and the directory that names it afterwards.
+ * Whether a power cut could undo what a program did to its files, by the calls that it made: a file is flushed before
+ * it takes another's name, and the directory that names it afterwards.
  */
 final class Durability {
     private final Set<Path> unflushed = new LinkedHashSet<>();

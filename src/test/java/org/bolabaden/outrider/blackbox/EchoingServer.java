@@ -38,11 +38,12 @@ final class EchoingServer implements AutoCloseable {
         String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.ISO_8859_1);
         bodies.merge(place, body, EchoingServer::joined);
         requests.merge(place, path + exchange.getRequestHeaders().values(), EchoingServer::joined);
-        byte[] answer = ("refused: " + own + path + exchange.getRequestHeaders().values() + body)
+        byte[] response = ("refused: " + own + path
+                        + exchange.getRequestHeaders().values() + body)
                 .getBytes(StandardCharsets.UTF_8);
         exchange.getResponseHeaders().set("Location", "http://127.0.0.1/" + own);
-        exchange.sendResponseHeaders(status(path), answer.length);
-        exchange.getResponseBody().write(answer);
+        exchange.sendResponseHeaders(status(path), response.length);
+        exchange.getResponseBody().write(response);
         exchange.close();
     }
 

@@ -72,7 +72,7 @@ final class Edge implements AutoCloseable {
 
     /** Starts it once its files are there, and waits until it answers. */
     Edge start() {
-        await().atMost(Sidecar.PATIENCE).until(() -> files.stream().allMatch(Files::exists));
+        await().atMost(Sidecar.TIMEOUT).until(() -> files.stream().allMatch(Files::exists));
         try {
             List<String> command = new ArrayList<>(List.of(
                     version.program().toString(),
@@ -88,7 +88,7 @@ final class Edge implements AutoCloseable {
         } catch (IOException failed) {
             throw new AssertionError(failed);
         }
-        await().atMost(Sidecar.PATIENCE).until(() -> {
+        await().atMost(Sidecar.TIMEOUT).until(() -> {
             if (!process.isAlive()) {
                 throw new AssertionError("HAProxy did not start: " + Files.readString(log()));
             }
@@ -102,7 +102,7 @@ final class Edge implements AutoCloseable {
      * socket again.
      */
     void awaitMaster() {
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .ignoreException(IOException.class)
                 .until(
                         new MasterSocket(masterSocket().toString(), RuntimeSocket.DEFAULT_DEADLINE)::processes,
@@ -132,9 +132,9 @@ final class Edge implements AutoCloseable {
         }
     }
 
-    String ask(String question) {
+    String ask(String request) {
         try {
-            return PatientSocket.ask(socket().toString(), question);
+            return PatientSocket.ask(socket().toString(), request);
         } catch (IOException failed) {
             throw new AssertionError(failed);
         }
@@ -148,6 +148,6 @@ final class Edge implements AutoCloseable {
         List<ProcessHandle> all = new ArrayList<>(process.descendants().toList());
         all.add(process.toHandle());
         all.forEach(ProcessHandle::destroyForcibly);
-        await().atMost(Sidecar.PATIENCE).until(() -> all.stream().noneMatch(ProcessHandle::isAlive));
+        await().atMost(Sidecar.TIMEOUT).until(() -> all.stream().noneMatch(ProcessHandle::isAlive));
     }
 }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** A node is in public DNS only while it has a certificate that visitors accept. */
+/** A node is in public DNS only while it has a certificate that clients accept. */
 @Execution(ExecutionMode.CONCURRENT)
 @Tag("long")
 class EdgeCertificateIT {
@@ -130,14 +130,14 @@ class EdgeCertificateIT {
     }
 
     private void renew(Path certificate, TestAuthority.Issued next) throws IOException {
-        RuntimeSocket socket = new RuntimeSocket(edge.socket().toString(), Sidecar.PATIENCE);
+        RuntimeSocket socket = new RuntimeSocket(edge.socket().toString(), Sidecar.TIMEOUT);
         Files.writeString(certificate, next.withKey());
         socket.say("set ssl cert " + certificate + " <<\n" + next.withKey());
         assertThat(socket.say("commit ssl cert " + certificate)).contains("Success!");
     }
 
     private static void awaitRecords(CloudflareStandIn zone, String... records) {
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .untilAsserted(() -> assertThat(zone.of(NAME)).containsExactlyInAnyOrder(records));
     }
 }

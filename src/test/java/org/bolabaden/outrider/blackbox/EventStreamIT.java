@@ -29,7 +29,7 @@ class EventStreamIT {
                         .services(services(1, dead))
                         .start();
                 Socket reader = new Socket("127.0.0.1", sidecar.port())) {
-            reader.setSoTimeout((int) Sidecar.PATIENCE.toMillis());
+            reader.setSoTimeout((int) Sidecar.TIMEOUT.toMillis());
             reader.getOutputStream()
                     .write("GET /api/v1/events HTTP/1.1\r\nHost: localhost\r\nAccept: text/event-stream\r\n\r\n"
                             .getBytes(StandardCharsets.UTF_8));

@@ -69,13 +69,13 @@ class EventsIT {
     void aFlappingBackendIsNoFloodAndEveryLineFitsTheSchemaAndIsInTheFile() throws IOException {
         Path file = Files.createDirectories(directory.resolve("log")).resolve("events.jsonl");
         sidecar = flapping().start();
-        await().atMost(Sidecar.PATIENCE).until(() -> suppressed() >= 5);
+        await().atMost(Sidecar.TIMEOUT).until(() -> suppressed() >= 5);
         sidecar.write("services.yaml", "version: 2\n");
         sidecar.awaitEvent("registry_rejected", event -> true);
 
         sidecar.stop();
 
-        await().atMost(Sidecar.PATIENCE).until(() -> !told("events_suppressed").isEmpty());
+        await().atMost(Sidecar.TIMEOUT).until(() -> !told("events_suppressed").isEmpty());
         assertThat(told("events_suppressed").getFirst().path("reason").asText())
                 .matches("suppressed [0-9]+ backend_(up|down) event[(]s[)] over the rate limit; the last one: .*");
         assertThat(told("backend_down")).hasSizeBetween(10, 20);

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.blackbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.bolabaden.outrider.blackbox.Sidecar.PATIENCE;
+import static org.bolabaden.outrider.blackbox.Sidecar.TIMEOUT;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpExchange;
@@ -43,10 +43,10 @@ class FalsePeerIT {
     private Sidecar two;
 
     private interface Answer {
-        void to(HttpExchange question) throws IOException;
+        void to(HttpExchange request) throws IOException;
     }
 
-    private volatile Answer answer = question -> {};
+    private volatile Answer response = request -> {};
 
     @BeforeEach
     void twoNodes() throws IOException {
@@ -86,20 +86,20 @@ class FalsePeerIT {
 
     private int listen(int port) throws IOException {
         stranger = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
-        stranger.createContext("/", question -> {
-            heard.add(question.getRequestHeaders().entrySet().toString());
-            answer.to(question);
-            question.close();
+        stranger.createContext("/", request -> {
+            heard.add(request.getRequestHeaders().entrySet().toString());
+            response.to(request);
+            request.close();
         });
         stranger.start();
         return stranger.getAddress().getPort();
     }
 
-    private static void send(HttpExchange question, int status, String body) throws IOException {
+    private static void send(HttpExchange request, int status, String body) throws IOException {
         byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
-        question.getResponseHeaders().set("ETag", "\"1\"");
-        question.sendResponseHeaders(status, bytes.length);
-        question.getResponseBody().write(bytes);
+        request.getResponseHeaders().set("ETag", "\"1\"");
+        request.sendResponseHeaders(status, bytes.length);
+        request.getResponseBody().write(bytes);
     }
 
     private JsonNode peer() {
@@ -111,7 +111,7 @@ class FalsePeerIT {
     }
 
     private void awaitReason(String words) {
-        await().atMost(PATIENCE).until(() -> peer().path("reason").asText().contains(words));
+        await().atMost(TIMEOUT).until(() -> peer().path("reason").asText().contains(words));
     }
 
     private boolean isDrained() {
@@ -120,37 +120,37 @@ class FalsePeerIT {
 
     @Test
     void whoeverAnswersInThePlaceOfAPeerGetsNoTokenAndDrainsNothing() throws IOException {
-        answer = question -> send(question, 401, "{}");
+        response = request -> send(request, 401, "{}");
         start(one, "n1", "n2", listen(), withToken());
         awaitReason("the peer wants the raw token, as earlier Outrider releases do");
 
-        answer = question -> send(question, 200, DRAINING);
+        response = request -> send(request, 200, DRAINING);
         awaitReason("does not prove that it knows the token");
 
-        answer = question -> {
-            question.getResponseHeaders().add("WWW-Authenticate", "Outrider nonce=\"mine\"");
-            question.getResponseHeaders().add("Authentication-Info", "nonce=\"mine\", proof=\"mine\"");
-            send(question, heard.size() % 2 == 0 ? 401 : 200, DRAINING);
+        response = request -> {
+            request.getResponseHeaders().add("WWW-Authenticate", "Outrider nonce=\"mine\"");
+            request.getResponseHeaders().add("Authentication-Info", "nonce=\"mine\", proof=\"mine\"");
+            send(request, heard.size() % 2 == 0 ? 401 : 200, DRAINING);
         };
-        await().atMost(PATIENCE).until(() -> heard.stream().anyMatch(question -> question.contains("nonce=\"mine\"")));
+        await().atMost(TIMEOUT).until(() -> heard.stream().anyMatch(request -> request.contains("nonce=\"mine\"")));
         int before = heard.size();
-        await().atMost(PATIENCE).until(() -> heard.size() > before + 4);
+        await().atMost(TIMEOUT).until(() -> heard.size() > before + 4);
 
         assertThat(peer().path("up").asBoolean()).isFalse();
         assertThat(isDrained()).isFalse();
-        assertThat(heard).noneMatch(question -> question.contains(TOKEN));
+        assertThat(heard).noneMatch(request -> request.contains(TOKEN));
     }
 
     @Test
     void anEarlierReleaseIsSentTheTokenAndWhoeverTakesItsPlaceIsNot() throws IOException {
-        answer = question ->
-                send(question, question.getRequestHeaders().containsKey("Authorization") ? 200 : 401, DRAINING);
+        response = request ->
+                send(request, request.getRequestHeaders().containsKey("Authorization") ? 200 : 401, DRAINING);
         int port = listen();
         start(one, "n1", "n2", port, withToken());
         // As its sidecar does all the time.
-        await().atMost(PATIENCE).until(() -> ask("Bearer " + TOKEN) == 200 && isUp(one));
+        await().atMost(TIMEOUT).until(() -> ask("Bearer " + TOKEN) == 200 && isUp(one));
         assertThat(peer().path("sent_token").asBoolean()).isTrue();
-        assertThat(heard).anyMatch(question -> question.contains(TOKEN));
+        assertThat(heard).anyMatch(request -> request.contains(TOKEN));
 
         assertThat(ask("Bearer " + TOKEN)).isEqualTo(200);
         stranger.stop(0);
@@ -158,22 +158,22 @@ class FalsePeerIT {
         listen(port);
 
         awaitReason("the peer wants the raw token");
-        assertThat(heard).isNotEmpty().noneMatch(question -> question.contains(TOKEN));
+        assertThat(heard).isNotEmpty().noneMatch(request -> request.contains(TOKEN));
     }
 
     @Test
     void withoutATokenWhoeverAnswersIsBelieved() throws IOException {
-        answer = question -> send(question, 200, DRAINING);
+        response = request -> send(request, 200, DRAINING);
         start(one, "n1", "n2", listen(), "");
 
-        await().atMost(PATIENCE).until(this::isDrained);
+        await().atMost(TIMEOUT).until(this::isDrained);
     }
 
     @Test
     void wrongTokensFromAPeersAddressDoNotCutItOff() throws IOException {
         start(one, "n1", "n2", two.port(), withToken());
         start(two, "n2", "n1", one.port(), withToken());
-        await().atMost(PATIENCE).until(() -> isUp(one) && isUp(two));
+        await().atMost(TIMEOUT).until(() -> isUp(one) && isUp(two));
         int before = one.events().size();
         for (int i = 0; i < 100; i++) {
             assertThat(ask(
@@ -186,10 +186,10 @@ class FalsePeerIT {
         int drained = put(two, "/api/v1/drains/n2", "{\"force\": true}");
 
         assertThat(drained).isEqualTo(200);
-        await().atMost(PATIENCE).until(this::isDrained);
+        await().atMost(TIMEOUT).until(this::isDrained);
         int other = put(one, "/api/v1/drains/n1", "{\"force\": true}");
         assertThat(other).isEqualTo(200);
-        await().atMost(PATIENCE).until(() -> two.get("/api/v1/drains").json().size() == 2);
+        await().atMost(TIMEOUT).until(() -> two.get("/api/v1/drains").json().size() == 2);
         assertThat(one.events().subList(before, one.events().size()))
                 .noneMatch(event -> event.path("event").asText().equals("peer_down"));
     }

@@ -18,9 +18,9 @@ import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 /**
  * Compares what is not drawn: Redis with Sentinel, resolvers, tracking, and checks that only Outrider has.
  *
- * <p>Three HAProxies have the same hand-written file. One runs alone, one has an Outrider whose services.yaml lists the servers, and one is
- * followed by {@code --haproxy}. Whenever all have settled, each serves whatever the first serves. The one exception is a kill beside HAProxy 2.6, for the servers of which the status has
- * warned.
+ * <p>Three HAProxies have the same hand-written file. One runs alone, one has an Outrider whose services.yaml lists the
+ * servers, and one is followed by {@code --haproxy}. Whenever all have settled, each serves whatever the first serves.
+ * The one exception is a kill beside HAProxy 2.6, for the servers of which the status has warned.
  *
  * <p>In each round Outrider starts, and is then killed or stopped. Servers die, fall sick and recover before and after
  * that. {@code -Doutrider.alone.rounds=10} runs more rounds, and {@code -Doutrider.alone.seed=7} others.
@@ -97,7 +97,7 @@ public final class FixedKinds {
         void excuseWhatTheStatusNames(HaproxyVersion version, List<String> story) {
             Set<String> allowed = version == HaproxyVersion.V2_6 ? BEYOND_CHECKS : Set.of();
             // The status is a second behind, so it has to stay the same for a while.
-            await().atMost(Sidecar.PATIENCE)
+            await().atMost(Sidecar.TIMEOUT)
                     .pollInterval(Duration.ofMillis(300))
                     .during(Duration.ofSeconds(1))
                     .untilAsserted(() -> {
@@ -122,7 +122,7 @@ public final class FixedKinds {
                 side.excused().clear();
             }
             compare("Outrider starts");
-            await().atMost(Sidecar.PATIENCE).untilAsserted(sides.getFirst()::assertNotes);
+            await().atMost(Sidecar.TIMEOUT).untilAsserted(sides.getFirst()::assertNotes);
             if (random.nextBoolean()) {
                 failOver();
                 servers.reviveRedis();
@@ -168,7 +168,7 @@ public final class FixedKinds {
 
         private void compare(Side side) {
             await().alias("seed " + SEED + ", options " + side.options() + ", after " + story)
-                    .atMost(Sidecar.PATIENCE)
+                    .atMost(Sidecar.TIMEOUT)
                     .pollDelay(Duration.ZERO)
                     .pollInterval(Duration.ofMillis(700))
                     .during(SETTLED)

@@ -88,7 +88,7 @@ class FlapIT {
 
         steady.kill();
 
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .until(() ->
                         sidecar.backend(flapping.endpoint()).path("serving").asBoolean());
         JsonNode serving = sidecar.backend(flapping.endpoint());

@@ -150,10 +150,10 @@ final class FollowedFarm implements AutoCloseable {
     }
 
     static void soon(ThrowingRunnable assertion) {
-        await().atMost(Sidecar.PATIENCE).pollInterval(Duration.ofMillis(300)).untilAsserted(assertion);
+        await().atMost(Sidecar.TIMEOUT).pollInterval(Duration.ofMillis(300)).untilAsserted(assertion);
     }
 
-    /** Returns how many of six visitors each server has answered. */
+    /** Returns how many of six clients each server has answered. */
     static Map<String, Long> visits(int port) {
         return Stream.generate(() -> ComparedHaproxy.visit(port))
                 .limit(6)

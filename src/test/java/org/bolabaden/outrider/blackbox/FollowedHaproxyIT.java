@@ -21,7 +21,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** One {@code outrider run --haproxy SOCKET} without a file, started before its HAProxy. Each story leaves the servers as it found them. */
+/**
+ * One {@code outrider run --haproxy SOCKET} without a file, started before its HAProxy. Each story leaves the servers
+ * as it found them.
+ */
 @Execution(ExecutionMode.SAME_THREAD)
 class FollowedHaproxyIT {
     private static final String WELL = "All is well";
@@ -132,7 +135,7 @@ class FollowedHaproxyIT {
     }
 
     @Test
-    void anUnknownTcpServerIsAskedOnlyWhenVisitorsFailAndAKillLeavesNoTrace() throws Exception {
+    void anUnknownTcpServerIsAskedOnlyWhenClientsFailAndAKillLeavesNoTrace() throws Exception {
         farm.ssh.getLast().close();
         soon(() -> assertThat(visits(farm.sshPort))
                 .containsOnlyKeys(farm.ssh.getFirst().toString()));

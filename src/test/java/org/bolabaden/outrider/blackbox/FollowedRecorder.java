@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Kills a release while it has scaled the weights of a followed HAProxy and holds two servers out. It records the release's state and
- * HAProxy's for {@link ReleasedFollowedIT}, and is run by hand, once for each release.
+ * Kills a release while it has scaled the weights of a followed HAProxy and holds two servers out. It records the
+ * release's state and HAProxy's for {@link ReleasedFollowedIT}, and is run by hand, once for each release.
  */
 class FollowedRecorder {
     private final String commit = System.getProperty("outrider.record-release", "");

@@ -26,7 +26,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Errors, blips and deploys beside one {@code outrider run --haproxy} with its defaults. Each test has a backend of its own. */
+/**
+ * Errors, blips and deploys beside one {@code outrider run --haproxy} with its defaults. Each test has a backend of its
+ * own.
+ */
 @Execution(ExecutionMode.CONCURRENT)
 class FollowedRoutineIT {
     private static final Map<String, List<Application>> BACKENDS = new HashMap<>();

@@ -91,7 +91,7 @@ class FollowingLimitIT {
     }
 
     private static void awaitServing(HaproxyProcess haproxy, boolean serving) {
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .ignoreExceptions()
                 .until(() -> haproxy.server("web", "dead").serving() == serving);
     }

@@ -25,8 +25,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * No token is set, so that who is on this machine may drain: and strangers reach the sidecar through a proxy that is on it as
- * well.
+ * No token is set, so that who is on this machine may drain: and strangers reach the sidecar through a proxy that is on
+ * it as well.
  */
 @GuardsOrWrites
 class ForwardedCallersIT {
@@ -161,7 +161,7 @@ class ForwardedCallersIT {
                         .forEach(one -> one.toFile().delete());
             }
         });
-        await().atMost(Sidecar.PATIENCE).until(() -> {
+        await().atMost(Sidecar.TIMEOUT).until(() -> {
             try (Socket socket = new Socket("127.0.0.1", second)) {
                 return socket.isConnected();
             } catch (IOException notYet) {
@@ -180,9 +180,10 @@ class ForwardedCallersIT {
                                     + "\r\nConnection: close\r\n\r\n" + wish)
                             .getBytes(StandardCharsets.US_ASCII));
             byte[] received = socket.getInputStream().readAllBytes();
-            String answer = new String(received, StandardCharsets.UTF_8);
-            boolean ofTheProxy = DescribedAnswers.header(answer, "content-type").startsWith("text/html");
-            return ofTheProxy ? answer : DescribedAnswers.checked("PUT " + DRAIN, received);
+            String response = new String(received, StandardCharsets.UTF_8);
+            boolean ofTheProxy =
+                    DescribedAnswers.header(response, "content-type").startsWith("text/html");
+            return ofTheProxy ? response : DescribedAnswers.checked("PUT " + DRAIN, received);
         }
     }
 
@@ -224,11 +225,11 @@ class ForwardedCallersIT {
                 }
             }
         }
-        // While those connections are still queued, a further one may be closed without an answer.
-        assertThat(await().atMost(Sidecar.PATIENCE)
+        // While those connections are still queued, a further one may be closed without a response.
+        assertThat(await().atMost(Sidecar.TIMEOUT)
                         .until(
                                 () -> drain(TO_NAMED.get("HAProxy tcp-"), "127.0.0.1:" + named.port()),
-                                answer -> !answer.isEmpty()))
+                                response -> !response.isEmpty()))
                 .startsWith("HTTP/1.1 403");
         assertThat(named.get("/api/v1/drains").json()).isEmpty();
     }
@@ -248,7 +249,7 @@ class ForwardedCallersIT {
 
     @Test
     void aCheckOfTheRegistryDrainsNothing() {
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .until(() -> named.backend("127.0.0.1:" + named.port())
                         .path("last_check")
                         .path("reason")

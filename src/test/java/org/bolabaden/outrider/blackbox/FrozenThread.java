@@ -7,7 +7,10 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** One thread of a sidecar that stands still, as one in an endless loop or in a system call that hangs does, until this is closed. */
+/**
+ * One thread of a sidecar that stands still, as one in an endless loop or in a system call that hangs does, until this
+ * is closed.
+ */
 final class FrozenThread implements AutoCloseable {
     private static final int SHOWN = 15;
 

@@ -21,7 +21,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The disk of the state and of the proxy's file takes nothing: traffic follows all the same, and the disk catches up. */
+/**
+ * The disk of the state and of the proxy's file takes nothing: traffic follows all the same, and the disk catches up.
+ */
 @Tag("long")
 class FullDiskIT {
     private static final HttpClient HTTP = HttpClient.newHttpClient();
@@ -99,7 +101,7 @@ class FullDiskIT {
     }
 
     private void awaitAnswerers(String... names) {
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .until(() -> new Client(port).answerers(8).equals(Set.of(names)));
     }
 
@@ -130,7 +132,7 @@ class FullDiskIT {
         sidecar.start();
         edge.start();
         awaitAnswerers("one", "two");
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .until(() -> Files.exists(disk.directory().resolve("state/registry/0001")));
         String before = Files.readString(output);
 
@@ -150,9 +152,9 @@ class FullDiskIT {
         assertThat(drains()).contains(two.endpoint());
 
         refusal.ends.accept(disk);
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .until(() -> new Client(another).answerers(2).equals(Set.of("one")));
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .until(() -> Files.exists(disk.directory().resolve("state/registry/0002")));
         sidecar.awaitEvent(
                 "state_written", event -> event.path("reason").asText().contains("drain"));

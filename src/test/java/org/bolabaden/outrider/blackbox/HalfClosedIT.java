@@ -21,7 +21,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Those who shut one side of a connection and keep the other, or never read: backends, peers, sentinels, clients of the API. */
+/**
+ * Those who shut one side of a connection and keep the other, or never read: backends, peers, sentinels, clients of the
+ * API.
+ */
 @Tag("long")
 class HalfClosedIT {
     private static final int CLIENTS = 100;
@@ -162,11 +165,11 @@ class HalfClosedIT {
                         """.formatted(peer.port()))
                 .services(services.toString())
                 .start();
-        await().atMost(Sidecar.PATIENCE).until(() -> servers.stream().allMatch(server -> server.met.get() >= 5));
+        await().atMost(Sidecar.TIMEOUT).until(() -> servers.stream().allMatch(server -> server.met.get() >= 5));
         Footprint before = Footprint.of(sidecar);
 
         List<Integer> met = servers.stream().map(server -> server.met.get()).toList();
-        await().atMost(Sidecar.PATIENCE).until(() -> {
+        await().atMost(Sidecar.TIMEOUT).until(() -> {
             for (int i = 0; i < met.size(); i++) {
                 if (servers.get(i).met.get() < met.get(i) + 20) {
                     return false;
@@ -209,7 +212,7 @@ class HalfClosedIT {
             clients.add(client);
         }
 
-        await().atMost(Sidecar.PATIENCE).until(() -> Footprint.of(sidecar).isLike(before));
+        await().atMost(Sidecar.TIMEOUT).until(() -> Footprint.of(sidecar).isLike(before));
         assertThat(sidecar.get("/api/v1/status").status()).isEqualTo(200);
         for (Socket client : clients) {
             client.close();
@@ -235,6 +238,6 @@ class HalfClosedIT {
         for (Socket client : clients) {
             client.close();
         }
-        await().atMost(Sidecar.PATIENCE).until(() -> Footprint.of(sidecar).isLike(before));
+        await().atMost(Sidecar.TIMEOUT).until(() -> Footprint.of(sidecar).isLike(before));
     }
 }

@@ -109,16 +109,16 @@ class HangingDnsIT {
     void whatNeedsNoNameServerIsCheckedAndTheStopIsPrompt() {
         sidecar.start();
 
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .until(() -> of("literal").path("status").asText().equals("up"));
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .until(() -> of("known").path("status").asText().equals("up"));
         assertThat(asked).hasPositiveValue();
         // Longer than a look-up hangs, so that each name has failed and is asked for again.
         for (int i = 0; i < 30; i++) {
             Instant literal = checkedAt("literal");
             Instant known = checkedAt("known");
-            await().atMost(Sidecar.PATIENCE)
+            await().atMost(Sidecar.TIMEOUT)
                     .until(() -> checkedAt("literal").isAfter(literal)
                             && checkedAt("known").isAfter(known));
         }

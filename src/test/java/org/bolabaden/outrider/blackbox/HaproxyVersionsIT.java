@@ -30,23 +30,23 @@ class HaproxyVersionsIT {
                 Nginx two = new Nginx("two", directory, "127.0.0.12", Sidecar.freePort()).start();
                 Sidecar sidecar = sidecar(haproxy, one, two).start()) {
             assertThat(sidecar.get("/health/live").status()).isEqualTo(200);
-            Client visitors = new Client(haproxy.port("edge"));
-            awaitAnswerers(visitors, "one", "two");
+            Client clients = new Client(haproxy.port("edge"));
+            awaitAnswerers(clients, "one", "two");
 
             two.kill();
-            awaitAnswerers(visitors, "one");
+            awaitAnswerers(clients, "one");
 
             long worker = haproxy.read().worker().pid();
             haproxy.reload();
-            await().atMost(Sidecar.PATIENCE).until(() -> haproxy.read().worker().pid() != worker);
-            awaitAnswerers(visitors, "one");
+            await().atMost(Sidecar.TIMEOUT).until(() -> haproxy.read().worker().pid() != worker);
+            awaitAnswerers(clients, "one");
 
             two.start();
-            awaitAnswerers(visitors, "one", "two");
+            awaitAnswerers(clients, "one", "two");
 
             haproxy.kill();
             haproxy.restart();
-            awaitAnswerers(visitors, "one", "two");
+            awaitAnswerers(clients, "one", "two");
         }
     }
 
@@ -64,7 +64,7 @@ class HaproxyVersionsIT {
                         .start();
                 Sidecar sidecar = sidecar(haproxy, one, two).start()) {
             sidecar.awaitStatus(two.endpoint(), "up");
-            await().atMost(Sidecar.PATIENCE)
+            await().atMost(Sidecar.TIMEOUT)
                     .until(() -> sidecar.backend(two.endpoint()).has("out"));
 
             JsonNode second = sidecar.backend(two.endpoint());
@@ -78,7 +78,7 @@ class HaproxyVersionsIT {
 
             haproxy.kill();
 
-            await().atMost(Sidecar.PATIENCE)
+            await().atMost(Sidecar.TIMEOUT)
                     .until(() -> sidecar.get("/api/v1/services/site")
                             .json()
                             .path("serving")
@@ -103,7 +103,7 @@ class HaproxyVersionsIT {
                         """.formatted(one.port(), two.port()));
     }
 
-    private static void awaitAnswerers(Client visitors, String... names) {
-        await().atMost(Sidecar.PATIENCE).until(() -> visitors.answerers(6).equals(Set.of(names)));
+    private static void awaitAnswerers(Client clients, String... names) {
+        await().atMost(Sidecar.TIMEOUT).until(() -> clients.answerers(6).equals(Set.of(names)));
     }
 }

@@ -13,7 +13,10 @@ import java.net.Socket;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** An HTTP backend that answers with its name. Its answer to {@code /hold} goes on until it is released, and ends with "done". */
+/**
+ * An HTTP backend that answers with its name. Its response to {@code /hold} goes on until it is released, and ends with
+ * "done".
+ */
 final class HoldingServer implements AutoCloseable {
     private final String name;
     private final ServerSocket listening = new ServerSocket(0, 1_000, InetAddress.getLoopbackAddress());

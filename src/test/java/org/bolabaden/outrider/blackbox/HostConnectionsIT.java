@@ -24,7 +24,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Every client of the sidecar connects as curl does: with the host's roots of the moment, and by any address of a name. */
+/**
+ * Every client of the sidecar connects as curl does: with the host's roots of the moment, and by any address of a name.
+ */
 @Tag("long")
 class HostConnectionsIT {
     private static final String NAME = "firm.example.org";
@@ -52,7 +54,7 @@ class HostConnectionsIT {
                 Sidecar sidecar = new Sidecar(Files.createDirectory(directory.resolve("node")))) {
             configure(sidecar, port).of(withMounts(certs, hosts)).start();
 
-            await().atMost(Sidecar.PATIENCE)
+            await().atMost(Sidecar.TIMEOUT)
                     .untilAsserted(() -> assertThat(asked).contains("check", "hook", "v1", "dns", "acme"));
             sidecar.awaitStatus(NAME + ":" + port, "up");
             awaitFailure(sidecar, "other.example.org:" + port, "tls:name_mismatch");
@@ -67,7 +69,7 @@ class HostConnectionsIT {
     }
 
     private static void awaitFailure(Sidecar sidecar, String backend, String reason) {
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .untilAsserted(() -> assertThat(sidecar.backend(backend)
                                 .at("/last_check/reason")
                                 .asText())

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.blackbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.bolabaden.outrider.blackbox.Sidecar.PATIENCE;
+import static org.bolabaden.outrider.blackbox.Sidecar.TIMEOUT;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
@@ -48,9 +48,9 @@ class HttpInterfaceIT {
         sidecar.awaitEvent("haproxy_up", event -> true);
         // What HAProxy is given as it is met says nothing of how fast it follows, and is not counted.
         services("");
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .until(() -> sidecar.backend(alive.endpoint()).path("weight").asInt() == 100);
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .until(() -> sidecar.get("/metrics", "text/plain")
                         .body()
                         .lines()
@@ -186,11 +186,11 @@ class HttpInterfaceIT {
 
     @Test
     void errorsAreProblemJson() {
-        Sidecar.Answer answer = sidecar.get("/api/v1/services/nobody");
+        Sidecar.Answer response = sidecar.get("/api/v1/services/nobody");
 
-        assertThat(answer.status()).isEqualTo(404);
-        assertThat(answer.type()).startsWith("application/problem+json");
-        assertThat(answer.json().path("detail").asText()).contains("nobody");
+        assertThat(response.status()).isEqualTo(404);
+        assertThat(response.type()).startsWith("application/problem+json");
+        assertThat(response.json().path("detail").asText()).contains("nobody");
         assertThat(sidecar.get("/api/v1/events?limit=0").status()).isEqualTo(400);
     }
 
@@ -204,10 +204,10 @@ class HttpInterfaceIT {
         "/openapi.yml, text/html, yaml"
     })
     void theInterfaceDescribesItself(String path, String accepted, String format) {
-        Sidecar.Answer answer = sidecar.get(path, accepted);
+        Sidecar.Answer response = sidecar.get(path, accepted);
 
-        assertThat(answer.type()).isEqualTo("application/" + format + ";charset=UTF-8");
-        assertThat(answer.body()).contains(format.equals("json") ? "\"/api/v1/status\" :" : "/api/v1/status:");
+        assertThat(response.type()).isEqualTo("application/" + format + ";charset=UTF-8");
+        assertThat(response.body()).contains(format.equals("json") ? "\"/api/v1/status\" :" : "/api/v1/status:");
     }
 
     @Test

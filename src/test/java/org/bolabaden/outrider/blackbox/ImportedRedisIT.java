@@ -14,7 +14,9 @@ import org.bolabaden.outrider.support.process.RunningServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A haproxy.cfg that finds Redis' primary by a check for its role still sends every write there once it is imported. */
+/**
+ * A haproxy.cfg that finds Redis' primary by a check for its role still sends every write there once it is imported.
+ */
 @GuardsOrWrites
 class ImportedRedisIT {
     @Test
@@ -39,7 +41,7 @@ class ImportedRedisIT {
                 RunningServer _ = redis(directory, replica, " --replicaof 127.0.0.1 " + primary);
                 SiteNode node = new SiteNode(HaproxyVersion.V2_6.name(), directory)) {
             node.start(imported.out());
-            await().atMost(Sidecar.PATIENCE).until(() -> write(directory, port).equals("OK"));
+            await().atMost(Sidecar.TIMEOUT).until(() -> write(directory, port).equals("OK"));
 
             assertThat(Stream.generate(() -> write(directory, port)).limit(10)).containsOnly("OK");
         }

@@ -11,8 +11,9 @@ import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * Fails a test during which an Outrider has logged an internal error, whatever the test itself looks at. Each harness hands in the
- * output of the Outriders that it starts. Of tests that run concurrently, the first to end fails, so the message names the source.
+ * Fails a test during which an Outrider has logged an internal error, whatever the test itself looks at. Each harness
+ * hands in the output of the Outriders that it starts. Of tests that run concurrently, the first to end fails, so the
+ * message names the source.
  */
 public final class InternalErrors implements AfterEachCallback, AfterAllCallback {
     private static final Pattern ERROR = Pattern.compile(String.join(

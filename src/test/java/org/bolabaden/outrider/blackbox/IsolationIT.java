@@ -114,7 +114,7 @@ class IsolationIT {
             network.plug("node");
         }
         sidecar.awaitEvent("isolation_ended", any -> true);
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .until(() ->
                         sidecar.backend(ONE).path("last_check").path("passed").asBoolean()
                                 && sidecar.backend(TWO)

@@ -15,7 +15,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is kept of the user's files is his alone, whatever the umask; what proxies and log collectors read stays theirs. */
+/**
+ * What is kept of the user's files is his alone, whatever the umask; what proxies and log collectors read stays theirs.
+ */
 class KeptRightsIT {
     private static final Set<String> WITHOUT_TEXT = Set.of(
             "lock",
@@ -74,12 +76,12 @@ class KeptRightsIT {
                             "version: 1\ninclude: ['services.d/*']\ntcp: {redis: {port: 6379, backends: ['127.0.0.1:1']}}\n")
                     .through("sh", "-c", "umask 000; exec \"$@\"", "sh")
                     .start();
-            await().atMost(Sidecar.PATIENCE)
+            await().atMost(Sidecar.TIMEOUT)
                     .until(() -> Files.exists(directory.resolve("out.cfg"))
                             && Files.exists(state.resolve("registry/0002/services.d/more.yaml")));
             sidecar.awaitEvent("started", event -> true);
 
-            await().atMost(Sidecar.PATIENCE)
+            await().atMost(Sidecar.TIMEOUT)
                     .untilAsserted(() -> assertThat(open(state)).isEmpty());
             assertThat(mode(state)).isEqualTo(before);
             assertThat(List.of(mode(directory.resolve("out.cfg")), mode(directory.resolve("events.jsonl"))))

@@ -136,7 +136,7 @@ final class LabelledNode implements AutoCloseable {
 
     /** Waits until its sidecar finds that host's application healthy on so many nodes. */
     void awaitHealthy(String host, int nodes) {
-        await(name).atMost(Sidecar.PATIENCE).until(() -> {
+        await(name).atMost(Sidecar.TIMEOUT).until(() -> {
             int healthy = 0;
             for (JsonNode backend : sidecar.get("/api/v1/backends").json()) {
                 boolean up = backend.path("status").asText().equals("up");

@@ -72,7 +72,7 @@ class LargeRegistryIT {
                 .asText();
     }
 
-    /** Each question costs as much as the registry is large, and takes that time from the work that is awaited. */
+    /** Each request costs as much as the registry is large, and takes that time from the work that is awaited. */
     private static ConditionFactory awaitAskingRarely() {
         return await().atMost(Duration.ofMinutes(3)).pollInterval(Duration.ofSeconds(1));
     }
@@ -109,7 +109,7 @@ class LargeRegistryIT {
         sidecar.services(services(10)).start();
 
         // More than the heap gives back after the start.
-        await().atMost(Sidecar.PATIENCE).until(() -> Footprint.givenBackKib(sidecar) > 10 << 10);
+        await().atMost(Sidecar.TIMEOUT).until(() -> Footprint.givenBackKib(sidecar) > 10 << 10);
     }
 
     @Test

@@ -51,7 +51,7 @@ class LastGoodIT {
     }
 
     private void awaitServed(String names) {
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .until(() -> Files.exists(output) && Files.readString(output).equals(names));
     }
 
@@ -73,8 +73,8 @@ class LastGoodIT {
         awaitServed(names(1, 4));
         sidecar.stop();
         sidecar.services("version: 1\ntcp: {s1: {prot: 1}}\n");
-        assertAnswersBesideTheMistake("explain", "s2");
-        assertAnswersBesideTheMistake("probe", "s2");
+        assertAnswersBesideTheError("explain", "s2");
+        assertAnswersBesideTheError("probe", "s2");
         sidecar.start();
 
         sidecar.awaitEvent("registry_last_good", event -> true);
@@ -83,14 +83,14 @@ class LastGoodIT {
         assertThat(registry().path("error").asText()).contains("services.yaml:2:");
         assertThat(sidecar.get("/health/ready").body()).contains("last_good").contains("services.yaml:2:");
         assertThat(sidecar.get("/metrics", "text/plain").body()).contains("outrider_registry_serving_last_good 1");
-        assertAnswersBesideTheMistake("explain", "s2");
+        assertAnswersBesideTheError("explain", "s2");
 
         sidecar.services(services(1, 5));
         awaitServed(names(1, 5));
         assertThat(registry().path("last_good").asBoolean()).isFalse();
     }
 
-    private void assertAnswersBesideTheMistake(String... command) {
+    private void assertAnswersBesideTheError(String... command) {
         Artefact.Ended ended = outrider(command);
         assertThat(ended.out()).contains("127.0.0.1:7202");
         assertThat(ended.err()).contains("last good configuration", "services.yaml:2:");

@@ -20,7 +20,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The shipped pipelines for Loki on lines that a running sidecar, a running HAProxy and a running Traefik have just written. */
+/**
+ * The shipped pipelines for Loki on lines that a running sidecar, a running HAProxy and a running Traefik have just
+ * written.
+ */
 @Tag("long")
 class LogPipelinesIT {
     private static final List<LogPipeline> PIPELINES = LogPipeline.shipped();
@@ -64,7 +67,7 @@ class LogPipelinesIT {
                             """.formatted(web.port(), tcpPort, web.port()))
                     .start();
             edge.start();
-            await().atMost(Sidecar.PATIENCE)
+            await().atMost(Sidecar.TIMEOUT)
                     .until(() -> new Client(httpPort, "site.example.org").ask().equals("web"));
             new Client(httpPort, "nobody.example.org").ask();
             new Client(tcpPort, "any").ask();
@@ -114,7 +117,7 @@ class LogPipelinesIT {
     }
 
     private static String logged(Path file, String part) {
-        await().atMost(Sidecar.PATIENCE).until(() -> lines(file).stream().anyMatch(line -> line.contains(part)));
+        await().atMost(Sidecar.TIMEOUT).until(() -> lines(file).stream().anyMatch(line -> line.contains(part)));
         return lines(file).stream()
                 .filter(line -> line.contains(part))
                 .findFirst()
@@ -144,7 +147,7 @@ class LogPipelinesIT {
                     .settings("accessLog: {format: %s, filePath: '%s'}%n".formatted(format, log))
                     .file("site.yaml", routes)
                     .start()) {
-                await().atMost(Sidecar.PATIENCE)
+                await().atMost(Sidecar.TIMEOUT)
                         .until(() -> new Client(traefik.port("web"), "site.example.org")
                                 .ask()
                                 .equals("web"));

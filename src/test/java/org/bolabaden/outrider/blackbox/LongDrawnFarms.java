@@ -33,7 +33,10 @@ class LongDrawnFarms {
     @TempDir
     Path directory;
 
-    /** The first draws with a fault at some of the servers that one test process can serve on time, and that a single HAProxy balances. */
+    /**
+     * The first draws with a fault at some of the servers that one test process can serve on time, and that a single
+     * HAProxy balances.
+     */
     static LongStream seeds() {
         return LongStream.range(0, 10_000)
                 .filter(seed -> {
@@ -56,16 +59,16 @@ class LongDrawnFarms {
         AtomicLong began = new AtomicLong();
         DoubleSupplier clock = () -> (System.nanoTime() - began.get()) / 1e9;
         try (WrittenPool alone = pool(farm, requests, clock);
-                WrittenPool steered = pool(farm, requests, clock)) {
-            steered.steer(directory, "elsewhere", "");
+                WrittenPool managed = pool(farm, requests, clock)) {
+            managed.steer(directory, "elsewhere", "");
             began.set(System.nanoTime());
-            List<CompletableFuture<Double>> runs = Stream.of(alone, steered)
+            List<CompletableFuture<Double>> runs = Stream.of(alone, managed)
                     .map(pool -> CompletableFuture.supplyAsync(
                             () -> cost(pool, farm, requests, clock), Thread::startVirtualThread))
                     .toList();
             double[] real = runs.stream().mapToDouble(CompletableFuture::join).toArray();
             double[] simulated = {
-                FarmRun.alone(farm, seed).cost(), FarmRun.steered(farm, seed).cost()
+                FarmRun.alone(farm, seed).cost(), FarmRun.managed(farm, seed).cost()
             };
             System.out.printf(
                     "seed %d: alone %.3f s (simulated %.3f), steered %.3f s (simulated %.3f), %s%n",
@@ -105,10 +108,10 @@ class LongDrawnFarms {
             String path = "/" + number;
             QueuedApplication.sleep(seconds(at - clock.getAsDouble()));
             CompletableFuture<Double> cost = CompletableFuture.supplyAsync(
-                    () -> pool.visit(path).equals("served") ? clock.getAsDouble() - at : FarmRun.PATIENCE,
+                    () -> pool.visit(path).equals("served") ? clock.getAsDouble() - at : FarmRun.TIMEOUT,
                     Thread::startVirtualThread);
             if (at >= farm.fault().from()) {
-                costs.add(cost.completeOnTimeout(FarmRun.PATIENCE, (long) FarmRun.PATIENCE, TimeUnit.SECONDS));
+                costs.add(cost.completeOnTimeout(FarmRun.TIMEOUT, (long) FarmRun.TIMEOUT, TimeUnit.SECONDS));
             }
         }
         return costs.stream().mapToDouble(CompletableFuture::join).average().orElseThrow();

@@ -29,8 +29,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The README's command beside HAProxy 3.2, with a plain, a sticky and a database backend. Three HAProxies share the servers and get the
- * same requests: one alone, one with a dry run, and one with Outrider. The phases last fixed times, because they are what is compared.
+ * The README's command beside HAProxy 3.2, with a plain, a sticky and a database backend. Three HAProxies share the
+ * servers and get the same requests: one alone, one with a dry run, and one with Outrider. The phases last fixed times,
+ * because they are what is compared.
  */
 class LongMainJob {
     private static final List<String> BACKENDS = List.of("plain", "sticky", "database");
@@ -47,7 +48,9 @@ class LongMainJob {
     @TempDir
     Path directory;
 
-    /** What the clients of one backend got in one phase. A client has moved if another server than its own has answered. */
+    /**
+     * What the clients of one backend got in one phase. A client has moved if another server than its own has answered.
+     */
     private record Tally(LongAdder served, LongAdder failed, LongAdder moved, LongAdder millis) {
         long mean() {
             return millis.sum() / Math.max(1, served.sum());

@@ -24,7 +24,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The report of {@code --observe} agrees with a client and with HAProxy's log. The page's pictures go to {@code target/trial}. */
+/**
+ * The report of {@code --observe} agrees with a client and with HAProxy's log. The page's pictures go to
+ * {@code target/trial}.
+ */
 @Timeout(600)
 class LongObservedTrial {
     // So many requests can be under way at either end of an observation.

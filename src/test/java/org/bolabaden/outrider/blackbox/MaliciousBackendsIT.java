@@ -159,9 +159,9 @@ class MaliciousBackendsIT {
         sidecar =
                 new Sidecar(directory).watcher("node: n1\n").services(services).start();
         villains.forEach((name, villain) -> await().alias(name)
-                .atMost(Sidecar.PATIENCE)
+                .atMost(Sidecar.TIMEOUT)
                 .untilAsserted(() -> assertThat(reason(name)).startsWith(villain.reason)));
-        await().atMost(Sidecar.PATIENCE).until(() -> checks() > 500);
+        await().atMost(Sidecar.TIMEOUT).until(() -> checks() > 500);
         long before = rss();
 
         double seen = checks();

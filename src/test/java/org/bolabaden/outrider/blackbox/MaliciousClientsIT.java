@@ -2,7 +2,7 @@ package org.bolabaden.outrider.blackbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.bolabaden.outrider.blackbox.Sidecar.PATIENCE;
+import static org.bolabaden.outrider.blackbox.Sidecar.TIMEOUT;
 
 import java.io.IOException;
 import java.net.Socket;
@@ -49,7 +49,7 @@ class MaliciousClientsIT {
 
     private static Socket connect() throws IOException {
         Socket socket = new Socket("127.0.0.1", sidecar.port());
-        socket.setSoTimeout((int) PATIENCE.toMillis());
+        socket.setSoTimeout((int) TIMEOUT.toMillis());
         return socket;
     }
 
@@ -96,7 +96,7 @@ class MaliciousClientsIT {
                 slow.add(socket);
             }
             // Each says one more byte a second, so that none is ever idle.
-            await().atMost(PATIENCE).until(() -> {
+            await().atMost(TIMEOUT).until(() -> {
                 for (Socket socket : slow) {
                     try {
                         say(socket, "a");
@@ -134,7 +134,7 @@ class MaliciousClientsIT {
             for (int i = 0; i < 2 * MAX_FROM_ONE_ADDRESS; i++) {
                 open.add(connect());
             }
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .until(() ->
                             open.stream().filter(MaliciousClientsIT::isClosed).count() >= MAX_FROM_ONE_ADDRESS);
         } finally {
@@ -142,7 +142,7 @@ class MaliciousClientsIT {
                 socket.close();
             }
         }
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .ignoreExceptions()
                 .until(() -> sidecar.get("/health/live").status() == 200);
     }
@@ -163,7 +163,7 @@ class MaliciousClientsIT {
                 assertThat(line(tooMany)).contains(" 503 ");
             }
             readers.removeLast().close();
-            await().atMost(PATIENCE).until(() -> {
+            await().atMost(TIMEOUT).until(() -> {
                 try (Socket next = connect()) {
                     say(next, follow);
                     return line(next).contains(" 200 ");
@@ -203,8 +203,8 @@ class MaliciousClientsIT {
     @Test
     void aNameThatIsNobodysHereIsRefusedButForProbes() throws IOException {
         for (String path : List.of("/", "/page/app.js", "/api/v1/status", "/openapi")) {
-            String answer = ask("GET " + path, "Host: evil.example:" + sidecar.port());
-            assertThat(answer).as(path).startsWith("HTTP/1.1 421").contains("api.hosts");
+            String response = ask("GET " + path, "Host: evil.example:" + sidecar.port());
+            assertThat(response).as(path).startsWith("HTTP/1.1 421").contains("api.hosts");
         }
         for (String path : List.of("/metrics", "/health/live")) {
             assertThat(ask("GET " + path, "Host: prometheus.example:" + sidecar.port()))
@@ -229,8 +229,8 @@ class MaliciousClientsIT {
     void everyAnswerSaysWhatABrowserMayMakeOfIt() throws IOException {
         for (String path : List.of(
                 "/api/v1/status", "/metrics", "/openapi", "/health/live", "/nothing", "/api/v1/services/none")) {
-            String answer = ask("GET " + path, "Host: localhost", "Origin: http://evil.example");
-            String head = answer.substring(0, answer.indexOf("\r\n\r\n")).toLowerCase(java.util.Locale.ROOT);
+            String response = ask("GET " + path, "Host: localhost", "Origin: http://evil.example");
+            String head = response.substring(0, response.indexOf("\r\n\r\n")).toLowerCase(java.util.Locale.ROOT);
             assertThat(head)
                     .as(path)
                     .contains(
@@ -264,7 +264,7 @@ class MaliciousClientsIT {
             assertThat(reload("guess-" + i)).startsWith("HTTP/1.1 401");
         }
         // One a second is let through: a machine that is slow has to be given more of them.
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(1))
                 .until(() -> reload("one-more").startsWith("HTTP/1.1 429"));
         sidecar.awaitEvent(
@@ -289,10 +289,10 @@ class MaliciousClientsIT {
             assertThat(ask("GET /api/v1/registry", "Host: localhost")).startsWith("HTTP/1.1 200");
             assertThat(reload("correct-horse-battery")).startsWith("HTTP/1.1 200");
             assertThat(isClosed(held.getFirst())).isTrue();
-            operator.setSoTimeout((int) PATIENCE.toMillis());
+            operator.setSoTimeout((int) TIMEOUT.toMillis());
             say(operator, wish);
             // Behind what was answered before, which ends without a line's end.
-            await().atMost(PATIENCE).until(() -> line(operator).contains("HTTP/1.1 200"));
+            await().atMost(TIMEOUT).until(() -> line(operator).contains("HTTP/1.1 200"));
         } finally {
             for (Socket socket : held) {
                 socket.close();
@@ -306,12 +306,12 @@ class MaliciousClientsIT {
         var mode = Files.getPosixFilePermissions(token);
         try {
             Files.setPosixFilePermissions(token, java.nio.file.attribute.PosixFilePermissions.fromString("rw-rw-rw-"));
-            String answer = ask(
+            String response = ask(
                     "POST /api/v1/reload",
                     "Host: localhost",
                     "Content-Length: 0",
                     "Authorization: Bearer correct-horse-battery");
-            assertThat(answer).startsWith("HTTP/1.1 403").doesNotContain("correct-horse");
+            assertThat(response).startsWith("HTTP/1.1 403").doesNotContain("correct-horse");
             sidecar.awaitEvent(
                     "token_unreadable", event -> event.path("reason").asText().contains("chmod go-w"));
         } finally {

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What Prometheus reads of a sidecar whose HAProxy serves visitors. */
+/** What Prometheus reads of a sidecar whose HAProxy serves clients. */
 class MetricsIT {
     private static final int AT_MOST_BESIDES = 160;
 
@@ -46,7 +46,7 @@ class MetricsIT {
                 .services(services("{host: 127.0.0.12, port: %d}".formatted(Sidecar.freePort())))
                 .start();
         edge.start();
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .until(() -> new Client(sitePort).answerers(1).equals(Set.of("one"))
                         && new Client(webPort, "web.example.org").answerers(1).equals(Set.of("one")));
     }
@@ -89,13 +89,13 @@ class MetricsIT {
     void whatHaproxyCountsIsToldOfEachServiceAndBackendAndPromtoolHasNothingToSay() {
         String labels =
                 "{service=\"web.example.org\",backend=\"127.0.0.11:%d\",node=\"127.0.0.11\"}".formatted(one.port());
-        await().atMost(Sidecar.PATIENCE).until(() -> value("outrider_upstream_requests_total" + labels) > 0);
+        await().atMost(Sidecar.TIMEOUT).until(() -> value("outrider_upstream_requests_total" + labels) > 0);
         double before = value("outrider_service_requests_total{service=\"web.example.org\"}");
 
         new Client(webPort, "web.example.org").ask(7);
         new Client(sitePort).ask(3);
 
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .until(() -> value("outrider_service_requests_total{service=\"web.example.org\"}") == before + 7
                         && value("outrider_service_requests_total{service=\"site\"}") >= 3);
         assertThat(value("outrider_upstream_response_seconds" + labels)).isBetween(0.0, 5.0);
@@ -128,7 +128,7 @@ class MetricsIT {
     @Test
     void theSeriesOfARemovedBackendGoAndThoseOfNoBackendAreFew() {
         String gone = "backend=\"127.0.0.12:";
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .until(() -> metrics().contains("outrider_upstream_requests_total{service=\"site\"," + gone));
         List<String> besides = metrics()
                 .lines()
@@ -138,6 +138,6 @@ class MetricsIT {
 
         sidecar.services(services("{host: 127.0.0.11, port: %d}".formatted(Sidecar.freePort())));
 
-        await().atMost(Sidecar.PATIENCE).until(() -> !metrics().contains(gone));
+        await().atMost(Sidecar.TIMEOUT).until(() -> !metrics().contains(gone));
     }
 }

@@ -31,7 +31,7 @@ class MisplacedSecretsIT {
         }
     }
 
-    /** Files with a mistake each, or with several that are all told at once; {@code %s} is a secret of its own. */
+    /** Files with an error each, or with several that are all told at once; {@code %s} is a secret of its own. */
     private static Map<String, String> registries() {
         Map<String, String> files = new LinkedHashMap<>();
         files.put("keys and values", """
@@ -105,7 +105,7 @@ class MisplacedSecretsIT {
     }
 
     @Test
-    void lintTellsThePlaceOfEachMistakeWithoutTheSecret() throws IOException {
+    void lintTellsThePlaceOfEachErrorWithoutTheSecret() throws IOException {
         Map<String, Path> wrong = new LinkedHashMap<>();
         // It reads them as the sidecar does, to which each of them is given below.
         for (String name : List.of("keys and values", "a file of secrets as an include")) {

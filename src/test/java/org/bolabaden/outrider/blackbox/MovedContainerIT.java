@@ -45,7 +45,7 @@ class MovedContainerIT {
                 "mount --bind " + directory.resolve("hosts") + " /etc/hosts && exec \"$@\"",
                 "sh");
         sidecar.start();
-        await().atMost(Sidecar.PATIENCE).until(() -> isServedAt("127.0.78.1"));
+        await().atMost(Sidecar.TIMEOUT).until(() -> isServedAt("127.0.78.1"));
 
         container.kill();
         called("127.0.78.2");

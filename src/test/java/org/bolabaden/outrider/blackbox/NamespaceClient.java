@@ -10,9 +10,12 @@ import java.util.Map;
 import org.bolabaden.outrider.endtoend.rig.HttpMessage;
 import org.bolabaden.outrider.endtoend.rig.NamespaceSockets;
 
-/** Asks by plain HTTP from within a network namespace. It starts no program, since a test that waits asks many times a second. */
+/**
+ * Asks by plain HTTP from within a network namespace. It starts no program, since a test that waits asks many times a
+ * second.
+ */
 final class NamespaceClient implements AutoCloseable {
-    private static final int PATIENCE_MILLIS = 10_000;
+    private static final int TIMEOUT_MILLIS = 10_000;
 
     private final NamespaceSockets sockets;
 
@@ -29,12 +32,12 @@ final class NamespaceClient implements AutoCloseable {
         String target = uri.getRawPath() + (uri.getRawQuery() == null ? "" : "?" + uri.getRawQuery());
         Map<String, String> headers = Map.of("Host", uri.getRawAuthority(), "Accept", accept, "Connection", "close");
         try (Socket socket = sockets.client().socket()) {
-            socket.setSoTimeout(PATIENCE_MILLIS);
-            socket.connect(new InetSocketAddress(uri.getHost(), uri.getPort()), PATIENCE_MILLIS);
+            socket.setSoTimeout(TIMEOUT_MILLIS);
+            socket.connect(new InetSocketAddress(uri.getHost(), uri.getPort()), TIMEOUT_MILLIS);
             new HttpMessage(method + " " + target + " HTTP/1.1", headers, body).writeTo(socket.getOutputStream());
-            HttpMessage answer = HttpMessage.readFrom(new BufferedInputStream(socket.getInputStream()), false);
-            int status = Integer.parseInt(answer.firstLine().split(" ", 3)[1]);
-            return new Sidecar.Answer(status, answer.header("Content-Type"), answer.body());
+            HttpMessage response = HttpMessage.readFrom(new BufferedInputStream(socket.getInputStream()), false);
+            int status = Integer.parseInt(response.firstLine().split(" ", 3)[1]);
+            return new Sidecar.Answer(status, response.header("Content-Type"), response.body());
         } catch (IOException failed) {
             throw new AssertionError(method + " " + url + ": " + failed, failed);
         }

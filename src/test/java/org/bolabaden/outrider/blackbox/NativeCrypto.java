@@ -7,9 +7,9 @@ import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * Lets the visitors of black-box tests verify signatures by native code. The JDK takes 4 ms for one of P-256, which is most of a
- * handshake. Unit tests keep the JDK's providers, because Outrider's own code runs in their process. Where the library
- * cannot be loaded, the JDK does the work.
+ * Lets the clients of black-box tests verify signatures by native code. The JDK takes 4 ms for one of P-256, which is
+ * most of a handshake. Unit tests keep the JDK's providers, because Outrider's own code runs in their process. Where
+ * the library cannot be loaded, the JDK does the work.
  */
 public final class NativeCrypto implements BeforeAllCallback {
     @Override
@@ -19,7 +19,7 @@ public final class NativeCrypto implements BeforeAllCallback {
         }
     }
 
-    /** The library, for the class path of a visitor that is a program of its own. */
+    /** The library, for the class path of a client that is a program of its own. */
     public static Path jar() {
         try {
             return Path.of(AmazonCorrettoCryptoProvider.class

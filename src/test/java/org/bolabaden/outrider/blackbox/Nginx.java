@@ -56,7 +56,7 @@ final class Nginx implements AutoCloseable {
         return this;
     }
 
-    /** From the next start on it closes each connection after its answer. */
+    /** From the next start on it closes each connection after its response. */
     Nginx withoutKeepAlive() {
         keepAliveSeconds = 0;
         return this;
@@ -72,7 +72,7 @@ final class Nginx implements AutoCloseable {
         } catch (IOException failed) {
             throw new AssertionError(failed);
         }
-        await().atMost(Sidecar.PATIENCE).until(this::accepts);
+        await().atMost(Sidecar.TIMEOUT).until(this::accepts);
         return this;
     }
 

@@ -107,7 +107,7 @@ class NoDescriptorsIT {
     @Test
     void withoutDescriptorsNobodyIsJudgedAndAfterwardsEverybodyIs() throws Exception {
         sidecar.start();
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .until(() -> sidecar.backend(two.endpoint()).has("last_check"));
         for (String service : List.of("named", "command")) {
             sidecar.awaitEvent(
@@ -119,7 +119,7 @@ class NoDescriptorsIT {
         sidecar.awaitEvent("probe_limited", event -> true);
         // Longer than a name is believed without another look at it.
         long since = System.nanoTime();
-        await().atMost(Sidecar.PATIENCE).until(() -> System.nanoTime() - since > 15_000_000_000L);
+        await().atMost(Sidecar.TIMEOUT).until(() -> System.nanoTime() - since > 15_000_000_000L);
         assertThat(told("backend_down")).isEmpty();
         assertThat(told("isolated")).isEmpty();
         // A failed attempt to start a process must not close unrelated descriptors.
@@ -133,7 +133,7 @@ class NoDescriptorsIT {
         sidecar.awaitEvent("probe_unlimited", event -> true);
         assertThat(told("backend_down")).hasSize(1);
         assertThat(told("probe_limited")).hasSize(1);
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .until(() -> new Client(haproxy.port("edge")).answerers(8).equals(Set.of("one")));
         assertThat(sidecar.get("/metrics", "text/plain").body())
                 .containsPattern("(?m)^outrider_probes_postponed_total [1-9]");
@@ -159,7 +159,7 @@ class NoDescriptorsIT {
             sidecar.launch();
 
             sidecar.awaitEvent("probe_limited", event -> true);
-            await().atMost(Sidecar.PATIENCE).until(() -> told("backend_up").size() >= 100);
+            await().atMost(Sidecar.TIMEOUT).until(() -> told("backend_up").size() >= 100);
             assertThat(told("backend_down")).isEmpty();
         }
     }

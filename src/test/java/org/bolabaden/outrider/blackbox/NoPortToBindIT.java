@@ -42,11 +42,11 @@ class NoPortToBindIT {
                       own: {port: %d, backends: ["here:%2$d"]}
                     """.formatted(backend.endpoint(), Sidecar.freePort());
             sidecar.services(own);
-            await().atMost(Sidecar.PATIENCE).until(edge::worker, pid -> pid > 0 && pid != first);
+            await().atMost(Sidecar.TIMEOUT).until(edge::worker, pid -> pid > 0 && pid != first);
             assertThat(output).content().contains("frontend outrider:idle");
 
             sidecar.services(own + "  other: {port: %d, backends: [\"%s\"]}\n".formatted(port, backend.endpoint()));
-            await().atMost(Sidecar.PATIENCE).until(() -> new Client(port).ask().equals("backend"));
+            await().atMost(Sidecar.TIMEOUT).until(() -> new Client(port).ask().equals("backend"));
             assertThat(output).content().doesNotContain("outrider:idle");
         }
     }

@@ -59,7 +59,7 @@ class NodeCommandIT {
     }
 
     @Test
-    void aChangeThatWouldBeAMistakeIsNotWritten() throws IOException {
+    void aChangeThatWouldBeAnErrorIsNotWritten() throws IOException {
         String text = "nodes: {alder: {}, birch: {}}\ndiscovery: {}\nhttp: {a.test: {nodes: [birch]}}\n";
         Path file = write("services.yaml", text);
 

@@ -17,14 +17,14 @@ class NodeMistakesIT {
     Path directory;
 
     private static void awaitStatus(Sidecar node, String... words) {
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .until(
                         () -> Artefact.runIn(node.directory(), "status").out(),
                         text -> Stream.of(words).allMatch(text::contains));
     }
 
     @Test
-    void withDiscoveryAnApiThatPeersCannotReachIsAMistake() {
+    void withDiscoveryAnApiThatPeersCannotReachIsAnError() {
         new Sidecar(directory)
                 .services("version: 1\nnodes: {n1: {address: 192.0.2.1}, n2: {address: 192.0.2.2}}\n")
                 .watcher("node: n1\ndiscovery: {}\n");

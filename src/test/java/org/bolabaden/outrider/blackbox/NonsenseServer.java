@@ -30,9 +30,9 @@ final class NonsenseServer implements AutoCloseable {
         ENDLESS_TEXT,
         /** Announces more values than fit into any memory. */
         HUGE_LIST,
-        /** Answers with an error that repeats the question. */
+        /** Answers with an error that repeats the request. */
         REPEATS,
-        /** The same, after an answer that is none. */
+        /** The same, after a response that is none. */
         REPEATS_LATER,
         /** Control characters, and what is no UTF-8. */
         BINARY,

@@ -106,7 +106,7 @@ class NonsenseServersIT {
                         "backends", sidecar.get("/api/v1/backends").body(),
                         "peers", sidecar.get("/api/v1/peers").body())))
                 .isEmpty();
-        await().atMost(Sidecar.PATIENCE).until(sidecar::isAnswering);
+        await().atMost(Sidecar.TIMEOUT).until(sidecar::isAnswering);
         assertThat(List.of(sidecar.get("/health/live").status())).containsExactly(200);
     }
 }

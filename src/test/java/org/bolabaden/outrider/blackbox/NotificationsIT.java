@@ -75,7 +75,7 @@ class NotificationsIT {
 
         one.kill();
         two.kill();
-        await().atMost(Sidecar.PATIENCE).until(() -> !messages().isEmpty());
+        await().atMost(Sidecar.TIMEOUT).until(() -> !messages().isEmpty());
 
         JsonNode down = messages().getFirst();
         assertThat(down.path("node").asText()).isEqualTo("n1");
@@ -86,7 +86,7 @@ class NotificationsIT {
 
         one.start();
         two.start();
-        await().atMost(Sidecar.PATIENCE).until(() -> messages().size() >= 2);
+        await().atMost(Sidecar.TIMEOUT).until(() -> messages().size() >= 2);
 
         assertThat(messages().get(1).path("items"))
                 .extracting(item -> item.path("kind").asText())
@@ -137,7 +137,7 @@ class NotificationsIT {
 
             sidecar.kill();
             sidecar.start();
-            await().atMost(Sidecar.PATIENCE).until(() -> messages().toString().contains("unclean_stop"));
+            await().atMost(Sidecar.TIMEOUT).until(() -> messages().toString().contains("unclean_stop"));
         }
     }
 
@@ -146,7 +146,7 @@ class NotificationsIT {
         Files.writeString(directory.resolve("ping-url"), receiver.url("/ping/sEcReT") + "\n");
         sidecar.watcher("heartbeat: {url_file: ping-url}\n").start();
 
-        await().atMost(Sidecar.PATIENCE).until(() -> !receiver.posted().isEmpty());
+        await().atMost(Sidecar.TIMEOUT).until(() -> !receiver.posted().isEmpty());
 
         assertThat(receiver.posted()).extracting(ReceivingServer.Posted::path).containsExactly("/ping/sEcReT");
         assertThat(sidecar.events().toString()
@@ -156,7 +156,7 @@ class NotificationsIT {
     }
 
     private void awaitTitle(String beginning) {
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .untilAsserted(() -> assertThat(messages())
                         .anyMatch(message -> message.path("title").asText().startsWith(beginning)));
     }
@@ -171,8 +171,8 @@ class NotificationsIT {
         assertThat(refused.exit()).isEqualTo(1);
         assertThat(refused.out()).contains("✘ hook (webhook): HTTP 403: wrong token …");
         assertThat(taken.exit()).isZero();
-        JsonNode answer = new ObjectMapper().readTree(taken.out()).get(0);
-        assertThat(answer.path("answer").asText()).isEqualTo("HTTP 200: thanks");
+        JsonNode response = new ObjectMapper().readTree(taken.out()).get(0);
+        assertThat(response.path("answer").asText()).isEqualTo("HTTP 200: thanks");
         assertThat(messages().getLast().path("test").asBoolean()).isTrue();
         assertThat(Artefact.runIn(directory, "notify", "--test", "nobody").exit())
                 .isEqualTo(2);

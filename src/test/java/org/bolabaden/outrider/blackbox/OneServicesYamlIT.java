@@ -111,6 +111,6 @@ class OneServicesYamlIT {
     }
 
     private static void eventually(ThrowingRunnable assertion) {
-        await().atMost(Sidecar.PATIENCE).untilAsserted(assertion);
+        await().atMost(Sidecar.TIMEOUT).untilAsserted(assertion);
     }
 }

@@ -16,9 +16,15 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
-/** Compares an answer with an OpenAPI document. Unlike a client, it also objects to a field that the document does not name. */
+/**
+ * Compares a response with an OpenAPI document. Unlike a client, it also objects to a field that the document does not
+ * name.
+ */
 final class OpenApiDocument {
-    /** The server refuses a malformed, oversized or unacceptable request before any code of ours can give the answer a body. */
+    /**
+     * The server refuses a malformed, oversized or unacceptable request before any code of ours can give the response a
+     * body.
+     */
     private static final Set<Integer> MAY_BE_EMPTY = Set.of(400, 406, 413, 414, 431);
 
     private static final int MAX_NAMED = 10;
@@ -48,22 +54,25 @@ final class OpenApiDocument {
         }
     }
 
-    /** Returns what the document gets wrong about this answer. The page and the errors of unknown routes are not its subject. */
-    List<String> mismatches(String method, String target, Sidecar.Answer answer) {
+    /**
+     * Returns what the document gets wrong about this answer. The page and the errors of unknown routes are not its
+     * subject.
+     */
+    List<String> mismatches(String method, String target, Sidecar.Answer response) {
         String path = target.replaceFirst("\\?.*", "");
         Optional<JsonNode> operation = routes.stream()
                 .filter(route -> route.path.matcher(path).matches())
                 .findFirst()
                 .map(route -> route.methods.get(method.toLowerCase(Locale.ROOT)));
         if (operation.isPresent()) {
-            return ofOperation(operation.get().path("responses"), answer);
+            return ofOperation(operation.get().path("responses"), response);
         }
-        boolean served = path.startsWith("/api/") && answer.status() < 400 && !method.matches("HEAD|OPTIONS");
+        boolean served = path.startsWith("/api/") && response.status() < 400 && !method.matches("HEAD|OPTIONS");
         return served ? List.of("the route is not listed") : List.of();
     }
 
-    private List<String> ofOperation(JsonNode responses, Sidecar.Answer answer) {
-        String status = String.valueOf(answer.status());
+    private List<String> ofOperation(JsonNode responses, Sidecar.Answer reply) {
+        String status = String.valueOf(reply.status());
         JsonNode response = responses.path(responses.has(status) ? status : status.charAt(0) + "XX");
         if (response.isMissingNode()) {
             return List.of("the status is not listed");
@@ -72,14 +81,14 @@ final class OpenApiDocument {
                         ? document.at(response.path("$ref").asText().substring(1))
                         : response)
                 .path("content");
-        if (answer.body().isEmpty() && (content.isEmpty() || MAY_BE_EMPTY.contains(answer.status()))) {
+        if (reply.body().isEmpty() && (content.isEmpty() || MAY_BE_EMPTY.contains(reply.status()))) {
             return List.of();
         }
-        String type = withoutParameters(Objects.requireNonNullElse(answer.type(), ""));
+        String type = withoutParameters(Objects.requireNonNullElse(reply.type(), ""));
         return content.propertyStream()
                 .filter(listed -> withoutParameters(listed.getKey()).equals(type))
                 .findFirst()
-                .map(listed -> ofBody(listed.getValue().path("schema"), type, answer.body()))
+                .map(listed -> ofBody(listed.getValue().path("schema"), type, reply.body()))
                 .orElse(List.of("the media type '" + type + "' is not listed"));
     }
 

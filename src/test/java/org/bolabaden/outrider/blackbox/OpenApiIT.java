@@ -15,7 +15,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The OpenAPI document is true of each route. {@link Sidecar} compares every answer with it, here as in all other tests. */
+/**
+ * The OpenAPI document is true of each route. {@link Sidecar} compares every response with it, here as in all other
+ * tests.
+ */
 class OpenApiIT {
     private static Sidecar sidecar;
     private static JsonNode document;

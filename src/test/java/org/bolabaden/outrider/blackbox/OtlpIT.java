@@ -2,7 +2,7 @@ package org.bolabaden.outrider.blackbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.bolabaden.outrider.blackbox.Sidecar.PATIENCE;
+import static org.bolabaden.outrider.blackbox.Sidecar.TIMEOUT;
 
 import io.opentelemetry.proto.logs.v1.LogRecord;
 import io.opentelemetry.proto.logs.v1.SeverityNumber;
@@ -68,11 +68,11 @@ class OtlpIT {
     void aVerdictIsOneTraceFromTheCheckToHaproxy() {
         backend.kill();
 
-        Span verdict = await().atMost(PATIENCE)
+        Span verdict = await().atMost(TIMEOUT)
                 .until(
                         () -> span(span -> span.getName().equals("verdict") && to(span).equals("down")),
                         found -> found != null);
-        await().atMost(PATIENCE).until(() -> children(verdict).size() == 3);
+        await().atMost(TIMEOUT).until(() -> children(verdict).size() == 3);
         assertThat(children(verdict)).extracting(Span::getName).containsExactlyInAnyOrder("check", "plan", "apply");
         assertThat(children(verdict)).allSatisfy(child -> {
             assertThat(child.getTraceId()).isEqualTo(verdict.getTraceId());
@@ -89,7 +89,7 @@ class OtlpIT {
     void eventsAndSeriesAreSentAsTheyAreWrittenElsewhere() {
         backend.kill();
 
-        LogRecord down = await().atMost(PATIENCE)
+        LogRecord down = await().atMost(TIMEOUT)
                 .until(
                         () -> receiver.records.stream()
                                 .filter(record -> record.getEventName().equals("backend_down"))
@@ -99,13 +99,13 @@ class OtlpIT {
         assertThat(down.getSeverityNumber()).isEqualTo(SeverityNumber.SEVERITY_NUMBER_WARN);
         assertThat(OtlpReceiver.value(down.getAttributesList(), "backend")).isEqualTo(backend.endpoint());
         assertThat(down.getBody().getStringValue()).contains("refused");
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .until(() -> series("outrider_backend_up")
                         .anyMatch(metric -> metric.getGauge().getDataPoints(0).getAsDouble() == 0));
         assertThat(series("outrider_probes"))
                 .allSatisfy(
                         metric -> assertThat(metric.getSum().getIsMonotonic()).isTrue());
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .until(() -> series("outrider_apply_seconds")
                         .anyMatch(metric -> metric.getUnit().equals("s")
                                 && metric.getHistogram().getDataPoints(0).getCount() > 0));

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.blackbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.bolabaden.outrider.blackbox.Sidecar.PATIENCE;
+import static org.bolabaden.outrider.blackbox.Sidecar.TIMEOUT;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpServer;
@@ -100,10 +100,10 @@ class OutboundIT {
     @Test
     void aRedirectIsFollowedNowhere() {
         for (String path : List.of("/api/v1/local", "/hook", "/v1/metrics", "/check")) {
-            await().atMost(PATIENCE).until(() -> ASKED.contains(path));
+            await().atMost(TIMEOUT).until(() -> ASKED.contains(path));
         }
-        await().atMost(PATIENCE).until(() -> ASKED.stream().anyMatch(path -> path.startsWith("/dns")));
-        // What came back was understood by the time of a second question.
+        await().atMost(TIMEOUT).until(() -> ASKED.stream().anyMatch(path -> path.startsWith("/dns")));
+        // What came back was understood by the time of a second request.
         sidecar.awaitEvent(
                 "backend_down", event -> event.path("reason").asText().contains("elsewhere"));
 
@@ -176,9 +176,9 @@ class OutboundIT {
 
     @Test
     void theTrapCatches() throws IOException {
-        HttpURLConnection visitor =
+        HttpURLConnection client =
                 (HttpURLConnection) URI.create(trapped("/control")).toURL().openConnection();
-        assertThat(visitor.getResponseCode()).isEqualTo(200);
+        assertThat(client.getResponseCode()).isEqualTo(200);
         assertThat(CAUGHT.removeIf(caught -> caught.contains("/control"))).isTrue();
     }
 }

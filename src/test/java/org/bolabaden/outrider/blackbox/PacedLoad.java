@@ -10,34 +10,37 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 
-/** 1,000 requests a second, spread over some ports of proxies. A visitor sends ten requests over a connection, then opens another. */
+/**
+ * 1,000 requests a second, spread over some ports of proxies. A client sends ten requests over a connection, then opens
+ * another.
+ */
 final class PacedLoad implements AutoCloseable {
-    private static final int VISITORS = 100;
+    private static final int CLIENTS = 100;
     private static final long PACE = Duration.ofMillis(100).toNanos();
     private static final int PER_CONNECTION = 10;
 
-    private final ExecutorService visitors = Executors.newVirtualThreadPerTaskExecutor();
+    private final ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor();
     private final Map<String, Integer> failures = new ConcurrentHashMap<>();
     private final LongAdder answered = new LongAdder();
     private final long began = System.nanoTime();
     private volatile boolean stopped;
 
     PacedLoad(List<Visitor.Target> targets) {
-        for (int number = 0; number < VISITORS; number++) {
+        for (int number = 0; number < CLIENTS; number++) {
             Visitor.Target target = targets.get(number % targets.size());
-            long first = began + number * PACE / VISITORS;
-            visitors.execute(() -> visit(target, first));
+            long first = began + number * PACE / CLIENTS;
+            clients.execute(() -> visit(target, first));
         }
     }
 
-    /** A visitor that is late catches up, so that a stall does not lower the rate. */
+    /** A client that is late catches up, so that a stall does not lower the rate. */
     private void visit(Visitor.Target target, long first) {
         long due = first;
         while (!stopped) {
-            try (Visitor visitor = new Visitor(target)) {
-                for (int sent = 0; sent < PER_CONNECTION && visitor.isOpen(); sent++, due += PACE) {
+            try (Visitor client = new Visitor(target)) {
+                for (int sent = 0; sent < PER_CONNECTION && client.isOpen(); sent++, due += PACE) {
                     LockSupport.parkNanos(due - System.nanoTime());
-                    visitor.ask();
+                    client.ask();
                     answered.increment();
                 }
             } catch (IOException failed) {
@@ -63,6 +66,6 @@ final class PacedLoad implements AutoCloseable {
     @Override
     public void close() {
         stopped = true;
-        visitors.close();
+        clients.close();
     }
 }

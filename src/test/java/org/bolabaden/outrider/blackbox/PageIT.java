@@ -2,7 +2,7 @@ package org.bolabaden.outrider.blackbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.bolabaden.outrider.blackbox.Sidecar.PATIENCE;
+import static org.bolabaden.outrider.blackbox.Sidecar.TIMEOUT;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.deque.html.axecore.playwright.AxeBuilder;
@@ -123,13 +123,12 @@ class PageIT {
 
     private static void shows(Locator place, String text) {
         PlaywrightAssertions.assertThat(place)
-                .containsText(
-                        text, new LocatorAssertions.ContainsTextOptions().setTimeout(Sidecar.PATIENCE.toMillis()));
+                .containsText(text, new LocatorAssertions.ContainsTextOptions().setTimeout(Sidecar.TIMEOUT.toMillis()));
     }
 
     private static void gone(Locator place) {
         PlaywrightAssertions.assertThat(place)
-                .isHidden(new LocatorAssertions.IsHiddenOptions().setTimeout(Sidecar.PATIENCE.toMillis()));
+                .isHidden(new LocatorAssertions.IsHiddenOptions().setTimeout(Sidecar.TIMEOUT.toMillis()));
     }
 
     private static Locator press(Locator within, String name) {
@@ -250,7 +249,7 @@ class PageIT {
 
         assertThat(run).isEqualTo("no");
         // The other tests ask for no complaint: this is what one would look like.
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .until(() -> window.complaints().stream()
                                 .filter(complaint -> complaint.contains("Content Security Policy"))
                                 .count()
@@ -308,7 +307,7 @@ class PageIT {
     }
 
     @Test
-    void theDetailsOfASiteListTheStepsOfAVisitor() {
+    void theDetailsOfASiteListTheStepsOfAClient() {
         Chromium.Window window = open(sidecar);
         Page page = window.page();
 

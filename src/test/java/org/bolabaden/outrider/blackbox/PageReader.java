@@ -24,14 +24,13 @@ record PageReader(Page page) {
 
     PageReader reads(String place, String text) {
         PlaywrightAssertions.assertThat(page.locator(place))
-                .containsText(
-                        text, new LocatorAssertions.ContainsTextOptions().setTimeout(Sidecar.PATIENCE.toMillis()));
+                .containsText(text, new LocatorAssertions.ContainsTextOptions().setTimeout(Sidecar.TIMEOUT.toMillis()));
         return this;
     }
 
     PageReader awaits(String headline) {
         PlaywrightAssertions.assertThat(page.locator("#headline"))
-                .hasText(headline, new LocatorAssertions.HasTextOptions().setTimeout(Sidecar.PATIENCE.toMillis()));
+                .hasText(headline, new LocatorAssertions.HasTextOptions().setTimeout(Sidecar.TIMEOUT.toMillis()));
         return this;
     }
 

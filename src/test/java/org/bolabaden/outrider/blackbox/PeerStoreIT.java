@@ -22,7 +22,10 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Ten nodes that tell each other through a Redis or an etcd, and share out who checks what: docs/reference/configuration.md#larger-fleets. */
+/**
+ * Ten nodes that tell each other through a Redis or an etcd, and share out who checks what:
+ * docs/reference/configuration.md#larger-fleets.
+ */
 @Execution(ExecutionMode.CONCURRENT)
 @Tag("long")
 class PeerStoreIT {
@@ -226,8 +229,8 @@ class PeerStoreIT {
         sidecar(5).awaitEvent("peer_store_back", any -> true);
         awaitDrained(number -> true, 3, true);
         awaitDrained(number -> true, 2, true);
-        // On a busy machine, one late answer of the store sets it to 0 for a moment.
-        await().atMost(Sidecar.PATIENCE).until(() -> metric(5, "outrider_peer_store_up") == 1);
+        // On a busy machine, one late response of the store sets it to 0 for a moment.
+        await().atMost(Sidecar.TIMEOUT).until(() -> metric(5, "outrider_peer_store_up") == 1);
     }
 
     @ParameterizedTest

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.blackbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.bolabaden.outrider.blackbox.Sidecar.PATIENCE;
+import static org.bolabaden.outrider.blackbox.Sidecar.TIMEOUT;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -78,8 +78,7 @@ class PeersTlsIT {
                             backends: [{host: one, port: 7001}, {host: two, port: 7001}]
                         """)
                 .launch();
-        await().atMost(PATIENCE)
-                .until(() -> command(sidecar, "status", "--live").exit() == 0);
+        await().atMost(TIMEOUT).until(() -> command(sidecar, "status", "--live").exit() == 0);
     }
 
     private static Artefact.Ended command(Sidecar of, String... words) {
@@ -93,7 +92,7 @@ class PeersTlsIT {
         start(two, "two", one, "one", pki, shown);
 
         assertThat(command(one, "drain", "one", "--force").err()).isEmpty();
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .until(() -> command(two, "drains", "--json").out().contains("\"one\""));
 
         Pki.Issued next = pki.issue("next");
@@ -102,7 +101,7 @@ class PeersTlsIT {
         two.awaitEvent(
                 "certificate_renewed", event -> event.path("reason").asText().contains("peers"));
         assertThat(command(one, "undrain", "one").err()).isEmpty();
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .until(() -> !command(two, "drains", "--json").out().contains("\"one\""));
         assertThat(two.events()).noneMatch(event -> event.path("event").asText().equals("peer_down"));
     }
@@ -116,7 +115,7 @@ class PeersTlsIT {
 
         assertThat(command(one, "drain", "one", "--force").err()).isEmpty();
 
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(command(two, "peers", "--json").out())
                         .contains("https://127.0.0.1:" + one.port() + ": "));
         assertThat(command(two, "drains", "--json").out()).doesNotContain("\"one\"");

@@ -99,15 +99,15 @@ class PoolIT {
         Nginx stays = node(1);
         Nginx recovers = node(2);
         run("slow_start: 5s", SITE);
-        await().atMost(Sidecar.PATIENCE).until(() -> answerers().equals(Set.of("n1", "n2")));
+        await().atMost(Sidecar.TIMEOUT).until(() -> answerers().equals(Set.of("n1", "n2")));
         assertThat(server(recovers).weight()).isEqualTo(100);
         recovers.hang();
-        await().atMost(Sidecar.PATIENCE).until(() -> server(recovers).admin() == Admin.MAINT);
+        await().atMost(Sidecar.TIMEOUT).until(() -> server(recovers).admin() == Admin.MAINT);
 
         recovers.wake();
 
         Set<Integer> weights = new TreeSet<>();
-        await().atMost(Sidecar.PATIENCE).pollInterval(Duration.ofMillis(20)).until(() -> {
+        await().atMost(Sidecar.TIMEOUT).pollInterval(Duration.ofMillis(20)).until(() -> {
             ServerState now = server(recovers);
             if (now.admin() == Admin.READY) {
                 weights.add(now.weight());
@@ -127,17 +127,17 @@ class PoolIT {
         Nginx two = node(2);
         Nginx three = node(3);
         run("panic: 50%", SITE);
-        await().atMost(Sidecar.PATIENCE).until(() -> answerers().equals(Set.of("n1", "n2", "n3")));
+        await().atMost(Sidecar.TIMEOUT).until(() -> answerers().equals(Set.of("n1", "n2", "n3")));
 
         two.hang();
         sidecar.awaitStatus(two.endpoint(), "down");
-        await().atMost(Sidecar.PATIENCE).until(() -> server(two).admin() == Admin.MAINT);
+        await().atMost(Sidecar.TIMEOUT).until(() -> server(two).admin() == Admin.MAINT);
         three.hang();
         JsonNode panic = sidecar.awaitEvent("panic", event -> true);
 
         assertThat(panic.path("level").asText()).isEqualTo("warn");
         assertThat(panic.path("reason").asText()).startsWith("1 of 3 backends are up, fewer than 50%");
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .until(() -> server(two).admin() == Admin.READY && server(three).admin() == Admin.READY);
         assertThat(metrics()).contains("outrider_service_panic{service=\"site\"} 1.0");
         assertThat(sidecar.get("/api/v1/status").json().path("status").asText()).isEqualTo("degraded");
@@ -148,7 +148,7 @@ class PoolIT {
         two.wake();
         three.wake();
         sidecar.awaitEvent("panic_ended", event -> true);
-        await().atMost(Sidecar.PATIENCE).until(() -> answerers().equals(Set.of("n1", "n2", "n3")));
+        await().atMost(Sidecar.TIMEOUT).until(() -> answerers().equals(Set.of("n1", "n2", "n3")));
         assertThat(metrics()).contains("outrider_service_panic{service=\"site\"} 0.0");
         assertThat(sidecar.events().stream()
                         .map(event -> event.path("event").asText())
@@ -193,7 +193,7 @@ class PoolIT {
                 .isEqualTo("warn");
         assertThat(metrics()).contains("outrider_service_muted{service=\"site\"} 1.0");
         assertThat(explain().out()).contains("events muted: depends on database, which is down");
-        await().atMost(Sidecar.PATIENCE).until(() -> server(child).admin() == Admin.MAINT);
+        await().atMost(Sidecar.TIMEOUT).until(() -> server(child).admin() == Admin.MAINT);
 
         database.start();
         JsonNode reported = sidecar.awaitEvent(
@@ -229,12 +229,12 @@ class PoolIT {
                 %%s
                 """.formatted(from, until));
 
-        await().atMost(Sidecar.PATIENCE).until(() -> server(one).admin() == Admin.DRAIN);
+        await().atMost(Sidecar.TIMEOUT).until(() -> server(one).admin() == Admin.DRAIN);
         assertThat(server(two).serving()).isTrue();
         assertThat(sidecar.backend(one.endpoint()).path("plan_reason").asText())
                 .contains("maintenance until", "new disk");
 
-        await().atMost(Sidecar.PATIENCE.multipliedBy(2)).until(() -> answerers().equals(Set.of("n1", "n2")));
+        await().atMost(Sidecar.TIMEOUT.multipliedBy(2)).until(() -> answerers().equals(Set.of("n1", "n2")));
         assertThat(Instant.now()).isAfterOrEqualTo(until);
     }
 

@@ -76,7 +76,7 @@ final class Prometheus implements AutoCloseable {
         } catch (IOException failed) {
             throw new AssertionError(failed);
         }
-        await().atMost(Sidecar.PATIENCE).until(() -> {
+        await().atMost(Sidecar.TIMEOUT).until(() -> {
             if (!process.isAlive()) {
                 throw new AssertionError("Prometheus did not start: " + Files.readString(directory.resolve("log")));
             }
@@ -112,10 +112,10 @@ final class Prometheus implements AutoCloseable {
     }
 
     /** Waits until such an alert has fired, if only for a moment; {@code matchers} such as {@code service="web"}. */
-    void awaitFired(String alert, String matchers, Duration patience) {
+    void awaitFired(String alert, String matchers, Duration timeout) {
         String series = "ALERTS{alertname=\"%s\",alertstate=\"firing\",%s}".formatted(alert, matchers);
         await(alert + " {" + matchers + "}")
-                .atMost(patience)
+                .atMost(timeout)
                 .pollInterval(Duration.ofMillis(300))
                 .until(() -> !query("max_over_time(" + series + "[1h])").isEmpty());
     }
@@ -130,13 +130,13 @@ final class Prometheus implements AutoCloseable {
     }
 
     /** Waits until no alert fires. Ignores OutriderProbesLate, which a busy test machine can cause. */
-    void awaitQuiet(Duration patience) {
-        awaitNone("ALERTS{alertstate=\"firing\",alertname!=\"OutriderProbesLate\"}", patience);
+    void awaitQuiet(Duration timeout) {
+        awaitNone("ALERTS{alertstate=\"firing\",alertname!=\"OutriderProbesLate\"}", timeout);
     }
 
     /** Waits until a query yields nothing. */
-    void awaitNone(String expression, Duration patience) {
-        await().atMost(patience)
+    void awaitNone(String expression, Duration timeout) {
+        await().atMost(timeout)
                 .pollInterval(Duration.ofMillis(300))
                 .untilAsserted(() -> assertThat(query(expression).findValues("metric"))
                         .as(expression)

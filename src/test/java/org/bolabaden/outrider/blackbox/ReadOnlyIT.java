@@ -17,7 +17,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** Every command works where only Outrider's own directories can be written, as in a read-only container without a /tmp. */
+/**
+ * Every command works where only Outrider's own directories can be written, as in a read-only container without a /tmp.
+ */
 class ReadOnlyIT {
     // "bind" confines each change to the mount in this namespace, and leaves the file system itself writable.
     private static final String READ_ONLY = """
@@ -29,7 +31,10 @@ class ReadOnlyIT {
             exec env -u TMPDIR "$@"
             """;
 
-    /** The words, the exit code, and a part of the output. A command that this node gives nothing to do must say just that. */
+    /**
+     * The words, the exit code, and a part of the output. A command that this node gives nothing to do must say just
+     * that.
+     */
     private static final List<String[]> USES =
             """
             status                                 | [01] | backends 2/2
@@ -122,7 +127,7 @@ class ReadOnlyIT {
                     .awaitStatus("127.0.0.2:" + two.port(), "up");
             // A second registry gives the rollback something to go back to.
             sidecar.services(services);
-            await().atMost(Sidecar.PATIENCE)
+            await().atMost(Sidecar.TIMEOUT)
                     .until(() -> sidecar.get("/api/v1/services/shop").body().contains("roundrobin"));
 
             SoftAssertions softly = new SoftAssertions();

@@ -84,7 +84,7 @@ class ReadTokenIT {
 
     private static String askFrom(String address, String line, String... headers) throws IOException {
         try (Socket socket = connect(address)) {
-            socket.setSoTimeout((int) Sidecar.PATIENCE.toMillis());
+            socket.setSoTimeout((int) Sidecar.TIMEOUT.toMillis());
             String more = String.join(
                     "", List.of(headers).stream().map(one -> one + "\r\n").toList());
             socket.getOutputStream()
@@ -148,7 +148,7 @@ class ReadTokenIT {
         for (int i = 0; i < 60; i++) {
             askFrom(GUESSER, "GET /metrics", login("guess-" + i));
         }
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .until(() ->
                         askFrom(GUESSER, "GET /metrics", bearer("one-more")).startsWith("HTTP/1.1 429"));
         for (int i = 0; i < 5; i++) {
@@ -186,7 +186,7 @@ class ReadTokenIT {
         try {
             Files.writeString(file, "another-one-to-read-with");
             assertThat(ask("GET /metrics", bearer("another-one-to-read-with"))).startsWith("HTTP/1.1 200");
-            await().atMost(Sidecar.PATIENCE)
+            await().atMost(Sidecar.TIMEOUT)
                     .until(() -> ask("GET /metrics", bearer(READS)).startsWith("HTTP/1.1 401"));
         } finally {
             Files.writeString(file, READS);
@@ -225,7 +225,6 @@ class ReadTokenIT {
 
     private static void shows(Locator place, String text) {
         PlaywrightAssertions.assertThat(place)
-                .containsText(
-                        text, new LocatorAssertions.ContainsTextOptions().setTimeout(Sidecar.PATIENCE.toMillis()));
+                .containsText(text, new LocatorAssertions.ContainsTextOptions().setTimeout(Sidecar.TIMEOUT.toMillis()));
     }
 }

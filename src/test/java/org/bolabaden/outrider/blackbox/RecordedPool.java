@@ -8,7 +8,10 @@ import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.health.probe.TestingHttpServer;
 
-/** The followed HAProxy of {@link FollowedRecorder} and {@link ReleasedFollowedIT}. It is 2.6, which undoes nothing when Outrider is killed. */
+/**
+ * The followed HAProxy of {@link FollowedRecorder} and {@link ReleasedFollowedIT}. It is 2.6, which undoes nothing when
+ * Outrider is killed.
+ */
 final class RecordedPool implements AutoCloseable {
     static final TestingHttpServer.Script HEALTHY = TestingHttpServer.raw("HTTP/1.0 200 OK\r\n\r\nok");
 

@@ -27,7 +27,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** After every kind of error, whatever the program says, answers, sends and keeps is searched for the secrets that it has. */
+/**
+ * After every kind of error, whatever the program says, answers, sends and keeps is searched for the secrets that it
+ * has.
+ */
 class RedactionIT {
     private static final Pattern LINKED =
             Pattern.compile("(?:src|href|from|import)\\s*=?\\s*[\"'](?:\\./|/?page/)?([a-z-]+\\.[a-z]+)");
@@ -129,34 +132,34 @@ class RedactionIT {
 
     @Test
     void noneIsInAnyRoute() throws IOException {
-        Map<String, String> answers = new TreeMap<>();
+        Map<String, String> responses = new TreeMap<>();
         JsonNode described = all.sidecar.get("/openapi?format=json", "*/*").json();
         for (Map.Entry<String, JsonNode> path : described.path("paths").properties()) {
             for (String method : names(path.getValue())) {
                 String route = path.getKey().replace("{name}", all.service).replaceAll("\\{[^}]*}", "n2");
                 // With the right to change things, and then without.
                 if (!method.equals("GET")) {
-                    answers.put("forbidden " + method + " " + route, ask(method, route, ""));
+                    responses.put("forbidden " + method + " " + route, ask(method, route, ""));
                 }
-                answers.put(method + " " + route, ask(method, route, all.secrets.plant(SecretsEverywhere.API_TOKEN)));
+                responses.put(method + " " + route, ask(method, route, all.secrets.plant(SecretsEverywhere.API_TOKEN)));
             }
         }
         Set<String> files = new TreeSet<>(linked(ask("GET", "/", "")));
         files.addAll(linked(ask("GET", "/page/app.js", "")));
-        files.forEach(file -> answers.put("page " + file, ask("GET", "/page/" + file, "")));
-        answers.put("page", ask("GET", "/", ""));
-        answers.put("openapi", described.toString());
-        answers.put("metrics", ask("GET", "/metrics", ""));
-        answers.put("latency", ask("GET", "/api/v1/page?latency=true", ""));
+        files.forEach(file -> responses.put("page " + file, ask("GET", "/page/" + file, "")));
+        responses.put("page", ask("GET", "/", ""));
+        responses.put("openapi", described.toString());
+        responses.put("metrics", ask("GET", "/metrics", ""));
+        responses.put("latency", ask("GET", "/api/v1/page?latency=true", ""));
         for (String health :
                 List.of("/health", "/health/live", "/health/ready", "/health/started", "/metrics/meters")) {
-            answers.put(health, ask("GET", health, ""));
+            responses.put(health, ask("GET", health, ""));
         }
 
         assertThat(files).contains("app.js").hasSizeGreaterThan(8);
-        assertThat(answers).hasSizeGreaterThan(35);
+        assertThat(responses).hasSizeGreaterThan(35);
         assertHarmless(
-                answers,
+                responses,
                 "service in GET /api/v1/status",
                 "service in GET /api/v1/services/" + all.service,
                 "service in GET /api/v1/backends",

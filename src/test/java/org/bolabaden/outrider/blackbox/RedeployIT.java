@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code outrider redeploy}: a service is replaced on a node while visitors come. */
+/** {@code outrider redeploy}: a service is replaced on a node while clients come. */
 @Tag("long")
 class RedeployIT {
     @TempDir
@@ -73,7 +73,7 @@ class RedeployIT {
         if (!drains().isEmpty()) {
             Artefact.runIn(directory, "undrain", "site/node1:" + here.port());
         }
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .until(() -> Stream.of(here, there)
                         .allMatch(node -> sidecar.backend((node == here ? "node1:" : "node2:") + node.port())
                                 .path("up")
@@ -93,7 +93,7 @@ class RedeployIT {
     }
 
     @Test
-    void visitorsDoNotNoticeThatAServiceIsReplaced() {
+    void clientsDoNotNoticeThatAServiceIsReplaced() {
         Path begun = directory.resolve("begun");
         Path done = directory.resolve("done");
         try (Client.Load load = new Client(haproxy.port("edge")).every(5)) {
@@ -102,7 +102,7 @@ class RedeployIT {
                     "sh",
                     "-c",
                     "echo replaced; touch " + begun + "; until [ -e " + done + " ]; do sleep 0.05; done"));
-            await().atMost(Sidecar.PATIENCE).until(() -> Files.exists(begun));
+            await().atMost(Sidecar.TIMEOUT).until(() -> Files.exists(begun));
             assertThat(drains()).contains("redeploy");
             here.kill();
             here.start();
@@ -120,7 +120,7 @@ class RedeployIT {
     }
 
     @Test
-    void itPrintsWhatTheUserTypedAndFailsIfVisitorsDid() {
+    void itPrintsWhatTheUserTypedAndFailsIfClientsDid() {
         Path begun = directory.resolve("hurting");
         Path done = directory.resolve("hurt");
         List<String> words = new ArrayList<>(List.of("env", "BOLABADEN_COMMAND=docker compose up -d"));
@@ -134,11 +134,11 @@ class RedeployIT {
                 "-c",
                 "touch " + begun + "; until [ -e " + done + " ]; do sleep 0.05; done"));
         CompletableFuture<Artefact.Ended> command = CompletableFuture.supplyAsync(() -> Artefact.ended(words));
-        await().atMost(Sidecar.PATIENCE).until(() -> Files.exists(begun));
+        await().atMost(Sidecar.TIMEOUT).until(() -> Files.exists(begun));
         here.kill();
         there.kill();
         try (Client.Load load = new Client(haproxy.port("edge")).every(5)) {
-            await().atMost(Sidecar.PATIENCE).until(() -> load.requests() > 5);
+            await().atMost(Sidecar.TIMEOUT).until(() -> load.requests() > 5);
         } finally {
             here.start();
             there.start();
@@ -197,7 +197,7 @@ class RedeployIT {
         try (StandInDocker docker = new StandInDocker(directory).runs(listed("health: starting"))) {
             CompletableFuture<Artefact.Ended> command = redeployBeside(docker);
             // Twelve rounds, in which Outrider's own check passes several times.
-            await().atMost(Sidecar.PATIENCE).until(() -> docker.asked().size() >= 24 || command.isDone());
+            await().atMost(Sidecar.TIMEOUT).until(() -> docker.asked().size() >= 24 || command.isDone());
             assertThat(drains()).contains("redeploy");
 
             docker.runs(listed("healthy"));
@@ -253,7 +253,7 @@ class RedeployIT {
                         "touch " + begun + "; exec sleep 2")))
                 .redirectError(said.toFile())
                 .start();
-        await().atMost(Sidecar.PATIENCE).until(() -> Files.exists(begun));
+        await().atMost(Sidecar.TIMEOUT).until(() -> Files.exists(begun));
 
         process.toHandle().destroy();
         process.waitFor();

@@ -29,7 +29,7 @@ class RedeployLabelledIT {
     }
 
     @Test
-    void visitorsDoNotNoticeThatAContainerIsReplaced() throws IOException {
+    void clientsDoNotNoticeThatAContainerIsReplaced() throws IOException {
         Pki pki = new Pki(directory.resolve("authority"));
         Path begun = directory.resolve("begun");
         Path done = directory.resolve("done");
@@ -42,11 +42,11 @@ class RedeployLabelledIT {
             run(two, "127.0.0.42");
             both.forEach(node -> node.awaitHealthy(HOST, 2));
             AtomicBoolean over = new AtomicBoolean();
-            Set<String> answers = ConcurrentHashMap.newKeySet();
-            List<Thread> visitors = both.stream()
+            Set<String> responses = ConcurrentHashMap.newKeySet();
+            List<Thread> clients = both.stream()
                     .map(node -> Thread.ofPlatform().start(() -> {
                         while (!over.get()) {
-                            answers.add(node.visit(HOST, "/"));
+                            responses.add(node.visit(HOST, "/"));
                         }
                     }))
                     .toList();
@@ -60,16 +60,16 @@ class RedeployLabelledIT {
                     "sh",
                     "-c",
                     "touch " + begun + "; until [ -e " + done + " ]; do sleep 0.05; done"));
-            await().atMost(Sidecar.PATIENCE).until(() -> Files.exists(begun) || command.isDone());
+            await().atMost(Sidecar.TIMEOUT).until(() -> Files.exists(begun) || command.isDone());
             one.stop("shop");
             run(one, "127.0.0.41");
             Files.createFile(done);
 
             assertThat(command.join().err()).contains(HOST + " answers, and is back");
-            await().atMost(Sidecar.PATIENCE).until(() -> one.visit(HOST, "/"), "shop on node1"::equals);
+            await().atMost(Sidecar.TIMEOUT).until(() -> one.visit(HOST, "/"), "shop on node1"::equals);
             over.set(true);
-            visitors.forEach(RedeployLabelledIT::join);
-            assertThat(answers).containsExactlyInAnyOrder("shop on node1", "shop on node2");
+            clients.forEach(RedeployLabelledIT::join);
+            assertThat(responses).containsExactlyInAnyOrder("shop on node1", "shop on node2");
         }
     }
 

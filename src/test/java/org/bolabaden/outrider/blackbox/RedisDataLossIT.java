@@ -49,7 +49,7 @@ class RedisDataLossIT {
             site.sidecar.stop();
             long warnings = warnings(site);
             site.sidecar.start();
-            await().atMost(Sidecar.PATIENCE).until(() -> warnings(site) > warnings);
+            await().atMost(Sidecar.TIMEOUT).until(() -> warnings(site) > warnings);
             // The restart has to be quicker than the Sentinels, on a slow machine too.
             site.fleet
                     .sentinels()

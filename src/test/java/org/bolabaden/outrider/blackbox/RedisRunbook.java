@@ -4,7 +4,10 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import org.bolabaden.outrider.deployment.ManualSection;
 
-/** The commands of docs/troubleshooting.md#redis-takes-no-writes, run by bash as they stand. Only the nodes' addresses lead to the servers of a test. */
+/**
+ * The commands of docs/troubleshooting.md#redis-takes-no-writes, run by bash as they stand. Only the nodes' addresses
+ * lead to the servers of a test.
+ */
 final class RedisRunbook {
     private static final String TRANSLATION = """
             sudo() { echo %s; }

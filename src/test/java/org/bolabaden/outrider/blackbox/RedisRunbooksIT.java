@@ -29,7 +29,7 @@ class RedisRunbooksIT {
     private static void loseFirstNode(RedisSite site) {
         site.sentinel(1).kill();
         site.redis(1).kill();
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .until(() -> site.fleet.sentinels().get(1).master().get("flags").contains("o_down"));
     }
 
@@ -56,7 +56,7 @@ class RedisRunbooksIT {
                     .forEach(one -> one.ask("SENTINEL", "SET", "redis-main", "down-after-milliseconds", "1000"));
             chosen.ask("CONFIG", "SET", "masterauth", "wrong");
             chosen.ask("CLIENT", "KILL", "TYPE", "master");
-            await().atMost(Sidecar.PATIENCE)
+            await().atMost(Sidecar.TIMEOUT)
                     .until(() ->
                             Integer.parseInt(chosen.info("replication").get("master_link_down_since_seconds")) > 11);
             loseFirstNode(site);
@@ -89,7 +89,7 @@ class RedisRunbooksIT {
             site.sentinel(1).kill();
             site.sentinel(3).kill();
             first.kill();
-            await().atMost(Sidecar.PATIENCE)
+            await().atMost(Sidecar.TIMEOUT)
                     .until(() ->
                             RedisRunbook.run(ManualSection.NO_MAJORITY, site).contains("NOQUORUM"));
             site.sentinel(1).start();
@@ -125,7 +125,7 @@ class RedisRunbooksIT {
         try (RedisSite site = new RedisSite(directory)) {
             String replicas = "redis-main/%s,redis-main/%s"
                     .formatted(site.redis(2).endpoint(), site.redis(3).endpoint());
-            await().atMost(Sidecar.PATIENCE)
+            await().atMost(Sidecar.TIMEOUT)
                     .untilAsserted(() -> assertThat(Artefact.runIn(directory, "simulate", "--down", replicas))
                             .returns(1, Artefact.Ended::exit)
                             .extracting(Artefact.Ended::out)
@@ -134,7 +134,7 @@ class RedisRunbooksIT {
             site.redis(2).kill();
             site.redis(3).kill();
             site.awaitWrite("NOREPLICAS");
-            await().atMost(Sidecar.PATIENCE)
+            await().atMost(Sidecar.TIMEOUT)
                     .until(() -> site.sidecar
                             .get("/api/v1/overview")
                             .json()

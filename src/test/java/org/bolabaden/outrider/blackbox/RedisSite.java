@@ -14,7 +14,10 @@ import org.bolabaden.outrider.health.sentinel.RedisSecurity;
 import org.bolabaden.outrider.health.sentinel.RespClient;
 import org.bolabaden.outrider.health.sentinel.ServerProcess;
 
-/** Three Redis servers with a password and three Sentinels without, as in the bundle, behind one Outrider and its HAProxy. */
+/**
+ * Three Redis servers with a password and three Sentinels without, as in the bundle, behind one Outrider and its
+ * HAProxy.
+ */
 final class RedisSite implements AutoCloseable {
     static final String PASSWORD = "plum-tree-41";
     private static final RedisSecurity SECURITY = RedisSecurity.redisPassword(PASSWORD);
@@ -90,7 +93,7 @@ final class RedisSite implements AutoCloseable {
     }
 
     void awaitWrite(String outcome) {
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .pollInterval(Duration.ofMillis(100))
                 .until(this::write, said -> said.startsWith(outcome));
     }

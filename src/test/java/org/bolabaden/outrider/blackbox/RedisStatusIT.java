@@ -41,7 +41,7 @@ class RedisStatusIT {
     }
 
     private static String awaitStatus(RedisSite site, String words) {
-        return await().atMost(Sidecar.PATIENCE)
+        return await().atMost(Sidecar.TIMEOUT)
                 .pollInterval(Duration.ofMillis(500))
                 .until(() -> site.sidecar.get("/api/v1/overview").body(), text -> text.contains(words));
     }

@@ -17,11 +17,17 @@ import org.bolabaden.outrider.endtoend.rig.WebServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A slow server beside one with a concurrency limit, behind a real HAProxy. The control is the same pool without Outrider. */
+/**
+ * A slow server beside one with a concurrency limit, behind a real HAProxy. The control is the same pool without
+ * Outrider.
+ */
 class RefusedShiftIT {
     private static final int CLIENTS = 12;
 
-    /** While the slow server has its share, most clients wait there. The other server refuses those beyond eight with 429. */
+    /**
+     * While the slow server has its share, most clients wait there. The other server refuses those beyond eight with
+     * 429.
+     */
     private static WrittenPool pool() throws IOException {
         Semaphore places = new Semaphore(8);
         QueuedApplication fast = new QueuedApplication("fast", CLIENTS, Duration.ofMillis(80));
@@ -44,17 +50,17 @@ class RefusedShiftIT {
 
     @Test
     void aSlowServerGetsItsLoadBackWhenTheOtherAnswersItWith429(@TempDir Path directory) throws IOException {
-        try (WrittenPool steered = pool();
+        try (WrittenPool managed = pool();
                 WrittenPool control = pool()) {
-            Sidecar sidecar = steered.steer(directory, "elsewhere", "timeout: 5s");
-            try (Regulars clients = new Regulars(CLIENTS, () -> steered.visit("/"));
+            Sidecar sidecar = managed.steer(directory, "elsewhere", "timeout: 5s");
+            try (Regulars clients = new Regulars(CLIENTS, () -> managed.visit("/"));
                     Regulars controlClients = new Regulars(CLIENTS, () -> control.visit("/"))) {
                 await().atMost(Duration.ofMinutes(1))
                         .pollInterval(Duration.ofMillis(500))
                         .untilAsserted(() -> assertThat(
-                                        sidecar.backend(steered.first()).toString())
+                                        sidecar.backend(managed.first()).toString())
                                 .containsPattern("it keeps its load .* with 4xx or 5xx"));
-                await().atMost(Sidecar.PATIENCE).until(steered::weights, List.of(1, 1)::equals);
+                await().atMost(Sidecar.TIMEOUT).until(managed::weights, List.of(1, 1)::equals);
                 int before = clients.all().size();
 
                 List<String> afterwards =

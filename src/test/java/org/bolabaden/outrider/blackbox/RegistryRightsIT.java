@@ -57,7 +57,7 @@ class RegistryRightsIT {
         assertThat(trace).doesNotExist();
 
         sidecar.services(good + "tcp: {a: {port: 1, backends: ['b.test:1']}}\n");
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .until(() -> sidecar.get("/api/v1/backends").json().size() == 2);
     }
 
@@ -96,7 +96,7 @@ class RegistryRightsIT {
         sidecar.awaitStatus("sly:" + alone.port(), "down");
         assertThat(sidecar.backend("sly:" + alone.port()).toString())
                 .contains("its name resolves to this node's own loopback");
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .untilAsserted(() -> assertThat(traefik)
                         .exists()
                         .content()

@@ -19,8 +19,8 @@ import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
 /**
- * A node is upgraded from 151b60d while neither its Traefik nor a peer answers. All that it knows is what that release stored
- * in discovered.json, and from that it routes as the release did.
+ * A node is upgraded from 151b60d while neither its Traefik nor a peer answers. All that it knows is what that release
+ * stored in discovered.json, and from that it routes as the release did.
  */
 class ReleasedDiscoveryIT {
     private static final Path RECORDED = Released.release("151b60d").resolve("discovery");
@@ -71,13 +71,15 @@ class ReleasedDiscoveryIT {
         SortedSet<String> before = routing(RECORDED.resolve("outrider.yaml"));
 
         assertThat(before).contains("router site.x.test priority 18", "service site.x.test");
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .ignoreExceptions()
                 .untilAsserted(() ->
                         assertThat(routing(directory.resolve("outrider.yaml"))).containsAll(before));
     }
 
-    /** What other files of Traefik's can name or must rank against. Routers for requests of other nodes are internal. */
+    /**
+     * What other files of Traefik's can name or must rank against. Routers for requests of other nodes are internal.
+     */
     private static SortedSet<String> routing(Path file) throws IOException {
         Object yaml = new Load(LoadSettings.builder().build()).loadFromString(Files.readString(file));
         JsonNode http = new ObjectMapper().valueToTree(yaml).path("http");
@@ -97,7 +99,7 @@ class ReleasedDiscoveryIT {
 
     @Test
     void theListOfWhatWasDiscoveredHasItsFieldsAndRoutes() throws IOException {
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .untilAsserted(
                         () -> assertThat(sidecar.get("/api/v1/discovered").body())
                                 .contains("site.x.test", "new.x.test", "dozzle.x.test", "\"fault\""));
@@ -112,7 +114,7 @@ class ReleasedDiscoveryIT {
 
     @Test
     void theSeriesOfDiscoveryHaveTheirNamesAndLabels() throws IOException {
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .untilAsserted(() -> assertThat(ReleasedSidecarIT.series(sidecar))
                         .anyMatch(series -> series.startsWith("outrider_discovered_routes")));
         SortedSet<String> today = ReleasedSidecarIT.series(sidecar);

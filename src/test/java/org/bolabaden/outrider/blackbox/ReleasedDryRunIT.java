@@ -16,7 +16,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** This build goes on with the dry run of a release that was killed, and reports every observation as that release did. */
+/**
+ * This build goes on with the dry run of a release that was killed, and reports every observation as that release did.
+ */
 class ReleasedDryRunIT {
     // These are sentences for people, which a later release may word better.
     private static final Set<String> REWORDED = Set.of("title", "summary");
@@ -44,7 +46,10 @@ class ReleasedDryRunIT {
         }
     }
 
-    /** Returns each value by its path. An observation is known by its server and time, since two may have begun together. */
+    /**
+     * Returns each value by its path. An observation is known by its server and time, since two may have begun
+     * together.
+     */
     private static Map<String, String> values(String path, JsonNode json) {
         Map<String, String> values = new TreeMap<>();
         if (json.isValueNode()) {

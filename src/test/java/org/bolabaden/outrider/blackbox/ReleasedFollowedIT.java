@@ -12,7 +12,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** This build takes over a followed HAProxy from a release that was killed in an incident. All servers have recovered since. */
+/**
+ * This build takes over a followed HAProxy from a release that was killed in an incident. All servers have recovered
+ * since.
+ */
 class ReleasedFollowedIT {
     static List<Path> releases() {
         return Released.releasesWith("followed");

@@ -85,13 +85,13 @@ class ReleasedPeersIT {
     }
 
     private void change(int by, String method, int node) {
-        Sidecar.Answer answer = nodes.network()
+        Sidecar.Answer response = nodes.network()
                 .send(
                         name(by),
                         method,
                         "http://127.0.0.1:" + nodes.sidecar(by).port() + "/api/v1/drains/" + name(node),
                         method.equals("PUT") ? "{\"force\": true}" : "");
-        assertThat(answer.status()).as(answer.body()).isBetween(200, 204);
+        assertThat(response.status()).as(response.body()).isBetween(200, 204);
     }
 
     private boolean isDrained(int by, int node) {

@@ -129,14 +129,14 @@ class ReleasedSidecarIT {
                     method.getValue()
                             .path("responses")
                             .properties()
-                            .forEach(answer ->
-                                    add(today, described, route + " " + answer.getKey() + " ", answer.getValue()));
+                            .forEach(response ->
+                                    add(today, described, route + " " + response.getKey() + " ", response.getValue()));
                 }));
         for (String path :
                 List.of("/health/live", "/health/ready", "/health/started", "/api/v1/local", "/api/v1/events")) {
             add(today, "GET " + path + " 200", sidecar.get(path).json());
         }
-        // A client cannot depend on a field of an answer being null or absent.
+        // A client cannot depend on a field of a response being null or absent.
         today.removeIf(line -> line.endsWith(": null")
                 || (line.endsWith(SchemaLines.LEFT_OUT) && !line.contains(" takes ") && !line.contains(" ?")));
         return today;
@@ -149,17 +149,17 @@ class ReleasedSidecarIT {
         });
     }
 
-    /** What an answer has that is not described, or whose parts have names of their own. */
-    static void add(SortedSet<String> today, String path, JsonNode answer) {
-        today.add(path + ": " + answer.getNodeType().name().toLowerCase(Locale.ROOT));
-        if (answer.path("name").isTextual() && answer.has("status")) {
-            today.add(path + " " + answer.path("name").asText());
+    /** What a response has that is not described, or whose parts have names of their own. */
+    static void add(SortedSet<String> today, String path, JsonNode response) {
+        today.add(path + ": " + response.getNodeType().name().toLowerCase(Locale.ROOT));
+        if (response.path("name").isTextual() && response.has("status")) {
+            today.add(path + " " + response.path("name").asText());
         }
-        answer.properties().stream()
+        response.properties().stream()
                 .filter(field -> !field.getKey().startsWith("/"))
                 .forEach(field -> add(today, path + "." + field.getKey(), field.getValue()));
-        if (answer.isArray()) {
-            answer.forEach(item -> add(today, path + "[]", item));
+        if (response.isArray()) {
+            response.forEach(item -> add(today, path + "[]", item));
         }
     }
 
@@ -175,7 +175,7 @@ class ReleasedSidecarIT {
             before.addAll(Files.readAllLines(earlier.resolve(file)));
         }
         try {
-            await().atMost(Sidecar.PATIENCE).until(() -> today.get().containsAll(before));
+            await().atMost(Sidecar.TIMEOUT).until(() -> today.get().containsAll(before));
         } catch (ConditionTimeoutException missing) {
             // The assertion below names what is missing.
         }

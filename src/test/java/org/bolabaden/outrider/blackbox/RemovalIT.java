@@ -101,7 +101,7 @@ class RemovalIT {
                     .isEmpty();
         }
         assertThat(load.failures()).isEmpty();
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .untilAsserted(() -> assertThat(edge.ask("show servers state").lines())
                         .filteredOn(line -> line.contains(" 127.0.0.1:"))
                         .isNotEmpty()
@@ -113,7 +113,7 @@ class RemovalIT {
         holdSessions(service, listed.remove(service).getFirst());
         sidecar.services(services());
         for (Target target : targets(service)) {
-            await().atMost(Sidecar.PATIENCE).until(() -> isGone(target));
+            await().atMost(Sidecar.TIMEOUT).until(() -> isGone(target));
         }
     }
 
@@ -127,12 +127,12 @@ class RemovalIT {
     /** Opens one lasting session to that server through each proxy. */
     private void holdSessions(String service, HoldingServer server) {
         for (Target target : targets(service)) {
-            await().atMost(Sidecar.PATIENCE).pollInterval(Duration.ofMillis(1)).until(() -> {
-                Visitor visitor = new Visitor(target);
-                if (visitor.hold().equals(server.name())) {
-                    return lasting.put(server.name() + " by " + target.proxy(), visitor) == null;
+            await().atMost(Sidecar.TIMEOUT).pollInterval(Duration.ofMillis(1)).until(() -> {
+                Visitor client = new Visitor(target);
+                if (client.hold().equals(server.name())) {
+                    return lasting.put(server.name() + " by " + target.proxy(), client) == null;
                 }
-                visitor.close();
+                client.close();
                 return false;
             });
         }
@@ -142,7 +142,7 @@ class RemovalIT {
         Set<String> names =
                 listed.get(service).stream().map(HoldingServer::name).collect(Collectors.toSet());
         for (Target target : targets(service)) {
-            await().atMost(Sidecar.PATIENCE)
+            await().atMost(Sidecar.TIMEOUT)
                     .ignoreExceptions()
                     .untilAsserted(() ->
                             assertThat(answerers(target)).as(target.proxy()).isSubsetOf(names));
@@ -152,16 +152,16 @@ class RemovalIT {
     private static Set<String> answerers(Target target) throws IOException {
         Set<String> names = new HashSet<>();
         for (int request = 0; request < 30; request++) {
-            try (Visitor visitor = new Visitor(target)) {
-                names.add(visitor.ask());
+            try (Visitor client = new Visitor(target)) {
+                names.add(client.ask());
             }
         }
         return names;
     }
 
     private static boolean isGone(Target target) {
-        try (Visitor visitor = new Visitor(target)) {
-            visitor.ask();
+        try (Visitor client = new Visitor(target)) {
+            client.ask();
             return false;
         } catch (IOException refused) {
             return true;

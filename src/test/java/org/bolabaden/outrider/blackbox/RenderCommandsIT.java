@@ -75,7 +75,7 @@ class RenderCommandsIT {
     }
 
     @Test
-    void lintWarnsOfWhatIsNoMistake() {
+    void lintWarnsOfWhatIsNoError() {
         new Sidecar(directory)
                 .services(
                         "version: 1\ntcp:\n  redis: {port: 6379, sentinel: {master: m, sentinels: [\"127.0.0.1:1\"]}, "
@@ -140,11 +140,11 @@ class RenderCommandsIT {
                 .write("t.tmpl", "one")
                 .watcher("node: n1\ntemplates: [{input: t.tmpl, output: " + output + "}]\n")
                 .start();
-        await().atMost(Sidecar.PATIENCE).until(() -> Files.exists(output));
+        await().atMost(Sidecar.TIMEOUT).until(() -> Files.exists(output));
 
         sidecar.write("t.tmpl", "two");
 
-        await().atMost(Sidecar.PATIENCE).until(() -> Files.readString(output).equals("two"));
+        await().atMost(Sidecar.TIMEOUT).until(() -> Files.readString(output).equals("two"));
     }
 
     @Test
@@ -181,19 +181,19 @@ class RenderCommandsIT {
                 .write("good.tmpl", "one")
                 .watcher(BAD_AND_GOOD.formatted(directory, directory))
                 .start();
-        await().atMost(Sidecar.PATIENCE).until(() -> Files.exists(directory.resolve("good.txt")));
+        await().atMost(Sidecar.TIMEOUT).until(() -> Files.exists(directory.resolve("good.txt")));
 
         sidecar.write("bad.tmpl", RUNAWAY);
         sidecar.awaitEvent(
                 "output_rejected", event -> event.path("reason").asText().contains("bad.tmpl:1:"));
         sidecar.write("good.tmpl", "two");
 
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .until(() -> Files.readString(directory.resolve("good.txt")).equals("two"));
         assertThat(directory.resolve("bad.txt")).hasContent("one");
         assertThat(sidecar.get("/health/live").status()).isEqualTo(200);
         sidecar.write("bad.tmpl", "two");
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .until(() -> Files.readString(directory.resolve("bad.txt")).equals("two"));
     }
 
@@ -206,11 +206,11 @@ class RenderCommandsIT {
                 .write("part.tmpl", "one {node}")
                 .watcher("node: n1\ntemplates: [{input: t.tmpl, output: " + output + "}]\n")
                 .start();
-        await().atMost(Sidecar.PATIENCE).until(() -> Files.exists(output));
+        await().atMost(Sidecar.TIMEOUT).until(() -> Files.exists(output));
         assertThat(output).hasContent("one n1");
 
         sidecar.write("part.tmpl", "two {node}");
 
-        await().atMost(Sidecar.PATIENCE).until(() -> Files.readString(output).equals("two n1"));
+        await().atMost(Sidecar.TIMEOUT).until(() -> Files.readString(output).equals("two n1"));
     }
 }

@@ -79,13 +79,13 @@ class RenderedHaproxyIT {
     private void start() {
         sidecar.start();
         // A file that was there before has no socket to ask, and HAProxy would start with it.
-        await().atMost(Sidecar.PATIENCE).until(() -> Files.exists(output) && text().contains("backend site"));
+        await().atMost(Sidecar.TIMEOUT).until(() -> Files.exists(output) && text().contains("backend site"));
         edge.start();
         awaitAnswerers(port, "one", "two");
     }
 
     private static void awaitAnswerers(int port, String... names) {
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .until(() -> new Client(port).answerers(6).equals(Set.of(names)));
     }
 
@@ -98,7 +98,7 @@ class RenderedHaproxyIT {
     }
 
     private void awaitOutput(String state) {
-        await().atMost(Sidecar.PATIENCE).until(() -> outputState().equals(state));
+        await().atMost(Sidecar.TIMEOUT).until(() -> outputState().equals(state));
     }
 
     private String outputState() {
@@ -152,10 +152,10 @@ class RenderedHaproxyIT {
 
         sidecar.services(services(port, ""));
         awaitAnswerers(port, "one", "two");
-        await().atMost(Sidecar.PATIENCE).until(() -> text().contains("server " + two.endpoint()));
+        await().atMost(Sidecar.TIMEOUT).until(() -> text().contains("server " + two.endpoint()));
 
         two.kill();
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .until(() -> text().lines()
                         .anyMatch(line -> line.contains("server " + two.endpoint()) && line.contains("disabled")));
         assertThat(edge.worker()).isEqualTo(worker);
@@ -175,7 +175,7 @@ class RenderedHaproxyIT {
             for (int i = 0; i < 5; i++) {
                 long worker = edge.worker();
                 sidecar.services(services(port, another(Sidecar.freePort())));
-                await().atMost(Sidecar.PATIENCE).until(() -> edge.worker() != worker && edge.worker() != 0);
+                await().atMost(Sidecar.TIMEOUT).until(() -> edge.worker() != worker && edge.worker() != 0);
             }
             load.stop();
             assertThat(load.requests()).isGreaterThan(500);
@@ -192,7 +192,7 @@ class RenderedHaproxyIT {
 
             sidecar.awaitEvent(
                     "port_not_bound", event -> event.path("reason").asText().contains(Integer.toString(taken)));
-            await().atMost(Sidecar.PATIENCE).until(() -> text().contains("another"));
+            await().atMost(Sidecar.TIMEOUT).until(() -> text().contains("another"));
             awaitAnswerers(port, "one", "two");
         }
         sidecar.services(services(port, another(Sidecar.freePort())));
@@ -270,9 +270,9 @@ class RenderedHaproxyIT {
 
         Files.writeString(output, text().replace("maxconn 77", "maxconn 78"));
 
-        await().atMost(Sidecar.PATIENCE).until(() -> edge.ask("show info").contains("Maxconn: 78\n"));
+        await().atMost(Sidecar.TIMEOUT).until(() -> edge.ask("show info").contains("Maxconn: 78\n"));
         sidecar.services(services(port, another(Sidecar.freePort())));
-        await().atMost(Sidecar.PATIENCE).until(() -> text().contains("another"));
+        await().atMost(Sidecar.TIMEOUT).until(() -> text().contains("another"));
         assertThat(text()).contains("maxconn 78");
         awaitOutput("live");
     }
@@ -284,7 +284,7 @@ class RenderedHaproxyIT {
         sidecar.start();
 
         sidecar.awaitEvent("output_adopted", event -> true);
-        await().atMost(Sidecar.PATIENCE).until(() -> text().contains("backend site"));
+        await().atMost(Sidecar.TIMEOUT).until(() -> text().contains("backend site"));
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(output)))
                 .isEqualTo("rw-r-----");
     }
@@ -309,11 +309,11 @@ class RenderedHaproxyIT {
     }
 
     @Test
-    void aUsersTemplateIsReadFromDiskAndItsMistakesHaveTheirPlace() {
+    void aUsersTemplateIsReadFromDiskAndItsErrorsHaveTheirPlace() {
         sidecar.write("mine.tmpl", "node {node}\n{#for s in tcp}{s.name}:{s.port}\n{/for}")
                 .watcher(watcher("") + "  - {input: mine.tmpl, output: %s}%n".formatted(directory.resolve("mine.txt")));
         start();
-        await().atMost(Sidecar.PATIENCE).until(() -> Files.exists(directory.resolve("mine.txt")));
+        await().atMost(Sidecar.TIMEOUT).until(() -> Files.exists(directory.resolve("mine.txt")));
         assertThat(directory.resolve("mine.txt")).hasContent("node elsewhere\nsite:" + port + "\n");
 
         sidecar.write("mine.tmpl", "node {node}\n{#for s in tcp}{s.nmae}{/for}");
@@ -362,9 +362,9 @@ class RenderedHaproxyIT {
                 Files.delete(sick);
             }
 
-            await().atMost(Sidecar.PATIENCE).until(() -> edge.worker() != worker && edge.worker() != 0);
-            await().atMost(Sidecar.PATIENCE).until(() -> serves(two) != falls);
-            await().during(Duration.ofMillis(300)).atMost(Sidecar.PATIENCE).until(() -> serves(two) != falls);
+            await().atMost(Sidecar.TIMEOUT).until(() -> edge.worker() != worker && edge.worker() != 0);
+            await().atMost(Sidecar.TIMEOUT).until(() -> serves(two) != falls);
+            await().during(Duration.ofMillis(300)).atMost(Sidecar.TIMEOUT).until(() -> serves(two) != falls);
         }
     }
 

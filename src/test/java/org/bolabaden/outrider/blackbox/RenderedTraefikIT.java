@@ -67,12 +67,12 @@ class RenderedTraefikIT {
                 """.formatted(local.port(), peer.port()) + more;
     }
 
-    private Client visitors(String host) {
+    private Client clients(String host) {
         return new Client(traefik.port("web"), host);
     }
 
     private void awaitAnswerers(String host, String... names) {
-        await().atMost(Sidecar.PATIENCE).until(() -> visitors(host).answerers(6).equals(Set.of(names)));
+        await().atMost(Sidecar.TIMEOUT).until(() -> clients(host).answerers(6).equals(Set.of(names)));
     }
 
     @Test
@@ -88,7 +88,7 @@ class RenderedTraefikIT {
 
     @Test
     void whatTraefikCountsIsInTheMetricsAndPromtoolHasNothingToSay() {
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .untilAsserted(() -> assertThat(metrics())
                         .contains("outrider_traefik_up 1.0")
                         .containsPattern(
@@ -133,7 +133,7 @@ class RenderedTraefikIT {
         awaitAnswerers("site.example.org", "peer");
 
         // The peer answered alone before, too: Traefik has the file with the held one a moment later.
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .until(() -> traefik.live("services", "site.example.org:peers")
                         .filter(pool -> pool.path("loadBalancer").has("passiveHealthCheck"))
                         .isPresent());
@@ -141,7 +141,7 @@ class RenderedTraefikIT {
 
         peer.kill();
 
-        assertThat(visitors("site.example.org").answerers(30)).containsExactly("local");
+        assertThat(clients("site.example.org").answerers(30)).containsExactly("local");
     }
 
     @Test
@@ -150,7 +150,7 @@ class RenderedTraefikIT {
         local.health("return 503").start();
 
         awaitAnswerers("site.example.org", "peer");
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .until(() ->
                         Files.readString(output).contains("service: \"site.example.org:peers\"\n        fallback:"));
     }
@@ -166,20 +166,20 @@ class RenderedTraefikIT {
                 """);
 
         sidecar.awaitEvent("router_held", event -> event.path("reason").asText().contains("middlewares: [auth@file]"));
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .until(() -> traefik.live("routers", "site.example.org").isEmpty());
         assertThat(sidecar.get("/api/v1/status").body()).contains("is reserved for your router 'theirs@file'");
 
         sidecar.services(services("").replace("aliases:", "middlewares: [auth@file]\n    aliases:"));
         sidecar.awaitEvent("router_released", event -> true);
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .until(() -> traefik.live("routers", "site.example.org").isPresent());
     }
 
     @Test
     void aFileThatWouldDropTheProviderIsNeverWritten() throws IOException {
         // The catch-all gets this rule once Outrider has heard from Traefik.
-        String before = await().atMost(Sidecar.PATIENCE)
+        String before = await().atMost(Sidecar.TIMEOUT)
                 .until(() -> Files.readString(output), file -> file.contains("|| HostRegexp(`^(.+)$`)"));
         sidecar.write("bad.tmpl", "http:\n  routers:\n    r: {rule: \"Host(`x.example.org`)\", service: nowhere}\n")
                 .watcher("node: 127.0.0.11%ntraefik: {metrics: \"%s\"}%n".formatted(traefik.metrics())

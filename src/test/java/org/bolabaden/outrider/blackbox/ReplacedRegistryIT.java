@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ReplacedRegistryIT {
     private static final int SERVICES = 100;
     private static final int BACKENDS = 20;
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
     // A JVM may fill its heap of 64 MiB before it looks.
     private static final long ROOM_KIB = 72 * 1024;
 
@@ -101,9 +101,9 @@ class ReplacedRegistryIT {
                 .count();
     }
 
-    /** An answer about two thousand backends costs more than the usual pause between two questions. */
+    /** A response about two thousand backends costs more than the usual pause between two requests. */
     private static ConditionFactory seldom() {
-        return await().atMost(PATIENCE).pollInterval(Duration.ofSeconds(1));
+        return await().atMost(TIMEOUT).pollInterval(Duration.ofSeconds(1));
     }
 
     @Test
@@ -111,7 +111,7 @@ class ReplacedRegistryIT {
         int all = SERVICES * BACKENDS;
         sidecar.services(services("first", 1, false)).start();
         // The first rendering waits up to 30 s for the first checks of all backends.
-        await().atMost(PATIENCE).until(() -> Files.exists(directory.resolve("haproxy.cfg")));
+        await().atMost(TIMEOUT).until(() -> Files.exists(directory.resolve("haproxy.cfg")));
         edge.start();
         seldom().until(() -> statuses("first", rows()).getOrDefault("UP", 0) == all);
         seldom().until(() -> count("1") == all || count("1.0") == all);
@@ -119,7 +119,7 @@ class ReplacedRegistryIT {
         AtomicBoolean early = new AtomicBoolean();
 
         sidecar.services(services("second", 2, true));
-        await().atMost(PATIENCE).pollInterval(Duration.ofMillis(20)).until(() -> {
+        await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(20)).until(() -> {
             List<List<String>> rows = rows();
             early.compareAndSet(false, isAnyDeadOneReady(rows));
             Map<String, Integer> now = statuses("second", rows);
@@ -131,7 +131,7 @@ class ReplacedRegistryIT {
         assertThat(sidecar.events())
                 .extracting(event -> event.path("event").asText())
                 .doesNotContain("registry_held", "reload_failed", "output_rejected", "probe_limited", "thread_stuck");
-        await().atMost(PATIENCE).until(() -> Footprint.of(sidecar).isLike(before));
+        await().atMost(TIMEOUT).until(() -> Footprint.of(sidecar).isLike(before));
         assertThat(Footprint.of(sidecar).residentKib() - before.residentKib()).isLessThan(ROOM_KIB);
         assertThat(sidecar.get("/api/v1/backends").json()).hasSize(all);
     }

@@ -52,12 +52,12 @@ class ResilienceIT {
         awaitOnlyGood();
     }
 
-    private Client visitors() {
+    private Client clients() {
         return new Client(haproxy.port("edge"));
     }
 
     private void awaitOnlyGood() {
-        await().atMost(Sidecar.PATIENCE).until(() -> visitors().answerers(8).equals(Set.of("good")));
+        await().atMost(Sidecar.TIMEOUT).until(() -> clients().answerers(8).equals(Set.of("good")));
     }
 
     @AfterEach
@@ -73,14 +73,12 @@ class ResilienceIT {
         run(false);
         haproxy.kill();
         sidecar.awaitEvent("haproxy_down", event -> true);
-        await().atMost(Sidecar.PATIENCE)
-                .until(() -> sidecar.get("/health/ready").status() == 503);
+        await().atMost(Sidecar.TIMEOUT).until(() -> sidecar.get("/health/ready").status() == 503);
 
         haproxy.restart();
 
         awaitOnlyGood();
-        await().atMost(Sidecar.PATIENCE)
-                .until(() -> sidecar.get("/health/ready").status() == 200);
+        await().atMost(Sidecar.TIMEOUT).until(() -> sidecar.get("/health/ready").status() == 200);
     }
 
     @Test
@@ -90,23 +88,23 @@ class ResilienceIT {
 
         haproxy.reload();
 
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .until(() -> haproxy.read().worker().pid() != worker
-                        && visitors().answerers(8).equals(Set.of("good")));
+                        && clients().answerers(8).equals(Set.of("good")));
     }
 
     @Test
     void aDrainThatIsEndedOnTheSocketIsSetAgainAndCounted() throws Exception {
         run(false);
         sidecar.drain("site/" + dead.endpoint());
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .until(() -> haproxy.server("site", "dead").draining());
 
         haproxy.byHand("set server site/dead state ready");
 
         sidecar.awaitEvent(
                 "haproxy_drift", event -> event.path("backend").asText().equals(dead.endpoint()));
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .until(() -> haproxy.server("site", "dead").draining());
         assertThat(sidecar.get("/metrics", "text/plain").body())
                 .containsPattern("(?m)^outrider_haproxy_drift_total [1-9]");
@@ -115,7 +113,7 @@ class ResilienceIT {
     @Test
     void killingAndRestartingTheSidecarUnderLoadCostsNoRequest() {
         run(false);
-        try (Client.Load load = visitors().load()) {
+        try (Client.Load load = clients().load()) {
             await().until(() -> load.requests() > 200);
             sidecar.kill();
             long before = load.requests();
@@ -139,7 +137,7 @@ class ResilienceIT {
 
         sidecar.start();
 
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .until(() -> sidecar.backend(good.endpoint())
                         .path("reason")
                         .asText()
@@ -154,10 +152,10 @@ class ResilienceIT {
 
         good.kill();
 
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .until(() -> !haproxy.server("site", "good").serving()
                         && haproxy.server("site", "dead").serving());
-        assertThat(visitors().answerers(8)).containsExactly("dead");
+        assertThat(clients().answerers(8)).containsExactly("dead");
     }
 
     @Test
@@ -166,7 +164,7 @@ class ResilienceIT {
 
         assertThat(sidecar.stop()).isZero();
 
-        assertThat(visitors().answerers(10)).containsExactly("dead", "good");
+        assertThat(clients().answerers(10)).containsExactly("dead", "good");
         sidecar.awaitEvent("stopping", event -> true);
     }
 }

@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.blackbox;
 
 import static org.awaitility.Awaitility.await;
-import static org.bolabaden.outrider.blackbox.Sidecar.PATIENCE;
+import static org.bolabaden.outrider.blackbox.Sidecar.TIMEOUT;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,8 +9,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A sidecar with a secret of its own in every place that takes one. All are in use and most of them in vain, and every server
- * that is sent one says it back: what gets out does so by what went wrong.
+ * A sidecar with a secret of its own in every place that takes one. All are in use and most of them in vain, and every
+ * server that is sent one says it back: what gets out does so by what went wrong.
  */
 final class SecretsEverywhere implements AutoCloseable {
     static final String API_TOKEN = "api-token";
@@ -201,7 +201,7 @@ final class SecretsEverywhere implements AutoCloseable {
                     "notification_failed",
                     event -> event.path("backend").asText().equals(receiver));
         }
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .until(() -> server.requests()
                         .keySet()
                         .containsAll(List.of("/v1", "/dns", "/api", "/ok", "/no", "/check", "/redirect")));

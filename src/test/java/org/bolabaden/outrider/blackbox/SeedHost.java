@@ -10,9 +10,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The files of one of the first user's hosts. Its programs see a host name and an /etc of their own, so that his files need no edit. The two
- * templates, which he leaves to be filled in, are copies of the built-in ones. {@code systemctl} is a script that signals HAProxy, and
- * that cannot reload Traefik, as the real one cannot.
+ * The files of one of the first user's hosts. Its programs see a host name and an /etc of their own, so that his files
+ * need no edit. The two templates, which he leaves to be filled in, are copies of the built-in ones. {@code systemctl}
+ * is a script that signals HAProxy, and that cannot reload Traefik, as the real one cannot.
  */
 public final class SeedHost {
     public static final Path RESOURCES = Path.of("src/test/resources").toAbsolutePath();

@@ -175,7 +175,7 @@ class SeedIT {
         eventually(() -> assertThat(node.redis()).isEqualTo("node2"));
         assertThat(node.output("redis-cli", "set", "key", "value")).isEqualTo("OK");
         await("the end of the session to the silent primary")
-                .atMost(Sidecar.PATIENCE)
+                .atMost(Sidecar.TIMEOUT)
                 .until(() -> !session.isAlive());
     }
 
@@ -256,6 +256,6 @@ class SeedIT {
     }
 
     private static void eventually(ThrowingRunnable assertion) {
-        await().atMost(Sidecar.PATIENCE).untilAsserted(assertion);
+        await().atMost(Sidecar.TIMEOUT).untilAsserted(assertion);
     }
 }

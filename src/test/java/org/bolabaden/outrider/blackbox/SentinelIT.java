@@ -32,7 +32,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** One primary at the most, with real sentinels, a real HAProxy that is reloaded, and clients that keep their connections. */
+/**
+ * One primary at the most, with real sentinels, a real HAProxy that is reloaded, and clients that keep their
+ * connections.
+ */
 @Execution(ExecutionMode.CONCURRENT)
 @GuardsOrWrites
 class SentinelIT {
@@ -108,7 +111,7 @@ class SentinelIT {
     }
 
     private void awaitServing(RedisProcess one) {
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .pollInterval(Duration.ofMillis(20))
                 .until(() -> serving().equals(Set.of(one.endpoint())));
     }
@@ -123,7 +126,7 @@ class SentinelIT {
         }
     }
 
-    /** The answer, an error's text, or {@code cut}. */
+    /** The response, an error's text, or {@code cut}. */
     private static String answer(RespClient client, String... words) {
         try {
             return "" + client.ask(words);
@@ -166,13 +169,16 @@ class SentinelIT {
         } catch (IOException | InterruptedException failed) {
             throw new AssertionError(failed);
         }
-        await().atMost(Sidecar.PATIENCE).until(() -> edge.worker() != before && edge.worker() > 0);
+        await().atMost(Sidecar.TIMEOUT).until(() -> edge.worker() != before && edge.worker() > 0);
         awaitServing(fleet.primary());
     }
 
-    /** Waits until the old one is a replica, which takes Sentinel ten seconds; nothing but the new one may serve meanwhile. */
+    /**
+     * Waits until the old one is a replica, which takes Sentinel ten seconds; nothing but the new one may serve
+     * meanwhile.
+     */
     private void neverServedUntilItFollows(RedisProcess old, RedisProcess next) {
-        await().atMost(Sidecar.PATIENCE).pollInterval(Duration.ofMillis(10)).until(() -> {
+        await().atMost(Sidecar.TIMEOUT).pollInterval(Duration.ofMillis(10)).until(() -> {
             assertThat(serving()).isSubsetOf(next.endpoint());
             try {
                 return old.role().equals("slave");
@@ -265,7 +271,7 @@ class SentinelIT {
         List<Publications> events = fleet.events();
 
         old.kill();
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .pollInterval(Duration.ofMillis(5))
                 .until(() -> events.stream()
                         .flatMap(one -> one.all().stream())
@@ -292,7 +298,7 @@ class SentinelIT {
                 .collect(Collectors.toSet());
 
         // Until the first checks are through the primary may answer, as it does when no replica can.
-        await().atMost(Sidecar.PATIENCE).until(() -> readers(8).equals(others));
+        await().atMost(Sidecar.TIMEOUT).until(() -> readers(8).equals(others));
 
         assertThat(answer(connect(readPort), "SET", "key", "x")).startsWith("READONLY");
         assertThat(serving()).containsExactly(primary.endpoint());
@@ -302,7 +308,7 @@ class SentinelIT {
                         && event.path("backend").asText().equals(primary.endpoint()))
                 .isNotEmpty()
                 .allSatisfy(event -> assertThat(event.path("level").asText()).isEqualTo("info"));
-        await().atMost(Sidecar.PATIENCE).until(this::readPoolsCondition, "well"::equals);
+        await().atMost(Sidecar.TIMEOUT).until(this::readPoolsCondition, "well"::equals);
         assertThat(sidecar.get("/api/v1/status").json().path("unhealthy")).isEmpty();
         assertThat(sidecar.get("/metrics", "text/plain").body().lines())
                 .filteredOn(line -> line.startsWith("outrider_backend_up{"))
@@ -316,12 +322,12 @@ class SentinelIT {
 
         fleet.redis().stream().filter(one -> one != primary).forEach(RedisProcess::kill);
 
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .until(() -> sidecar.get("/metrics", "text/plain")
                                 .body()
                                 .contains("outrider_service_healthy_backends{service=\"redis-main-ro\"} 1")
                         && readers(4).equals(Set.of(primary.endpoint())));
-        await().atMost(Sidecar.PATIENCE).until(() -> readPoolsCondition().equals("trouble"));
+        await().atMost(Sidecar.TIMEOUT).until(() -> readPoolsCondition().equals("trouble"));
     }
 
     private String readPoolsCondition() {
@@ -346,7 +352,7 @@ class SentinelIT {
                 .start();
         RedisProcess old = fleet.primary();
         awaitServing(old);
-        await().atMost(Sidecar.PATIENCE).ignoreExceptions().until(() -> savedPrimary() == old.port());
+        await().atMost(Sidecar.TIMEOUT).ignoreExceptions().until(() -> savedPrimary() == old.port());
 
         Files.createFile(hanging);
         old.kill();
@@ -356,7 +362,7 @@ class SentinelIT {
         assertThat(written("after")).isEqualTo("OK");
         assertThat(savedPrimary()).isEqualTo(old.port());
         Files.delete(hanging);
-        await().atMost(Sidecar.PATIENCE).until(() -> savedPrimary() == next.port());
+        await().atMost(Sidecar.TIMEOUT).until(() -> savedPrimary() == next.port());
     }
 
     private int savedPrimary() throws IOException {
@@ -379,7 +385,7 @@ class SentinelIT {
 
         assertThat(Artefact.runIn(directory, "drain", primary, "--force").exit())
                 .isZero();
-        await().atMost(Sidecar.PATIENCE).until(() -> serving().isEmpty());
+        await().atMost(Sidecar.TIMEOUT).until(() -> serving().isEmpty());
         assertThat(answer(guest, "PING")).isEqualTo("PONG");
         assertThat(written("drained")).isEqualTo("cut");
 
@@ -418,7 +424,7 @@ class SentinelIT {
         RedisProcess primary = fleet.primary();
         fleet.redis().stream().filter(one -> one != primary).forEach(RedisProcess::kill);
 
-        Artefact.Ended refused = await().atMost(Sidecar.PATIENCE)
+        Artefact.Ended refused = await().atMost(Sidecar.TIMEOUT)
                 .until(
                         () -> Artefact.runIn(directory, "drain", "redis-main/" + primary.endpoint(), "--move-primary"),
                         ended -> ended.err().contains("NOGOODSLAVE"));

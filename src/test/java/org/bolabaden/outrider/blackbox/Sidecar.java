@@ -31,7 +31,7 @@ import org.bolabaden.outrider.support.process.FreePorts;
 
 /** A running sidecar with a configuration directory of its own, on a free port. */
 public final class Sidecar implements AutoCloseable {
-    public static final Duration PATIENCE = Duration.ofSeconds(60);
+    public static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Path directory;
@@ -46,7 +46,7 @@ public final class Sidecar implements AutoCloseable {
     private Namespaces network;
     private String host;
 
-    /** An answer of the HTTP interface. */
+    /** A response of the HTTP interface. */
     public record Answer(int status, String type, String body) {
         public JsonNode json() {
             try {
@@ -120,7 +120,10 @@ public final class Sidecar implements AutoCloseable {
         return this;
     }
 
-    /** Says that the test provokes the internal errors in which that regular expression is found. Any other still fails it. */
+    /**
+     * Says that the test provokes the internal errors in which that regular expression is found. Any other still fails
+     * it.
+     */
     public Sidecar provoking(String error) {
         provoked = Pattern.compile(error).asPredicate();
         return this;
@@ -133,10 +136,13 @@ public final class Sidecar implements AutoCloseable {
         return this;
     }
 
-    /** Waits until its HTTP interface answers. A JVM needs seconds of CPU to start, which can take minutes on a busy machine. */
+    /**
+     * Waits until its HTTP interface answers. A JVM needs seconds of CPU to start, which can take minutes on a busy
+     * machine.
+     */
     public void awaitAnswer() {
         try {
-            await().atMost(PATIENCE.multipliedBy(4)).until(() -> {
+            await().atMost(TIMEOUT.multipliedBy(4)).until(() -> {
                 if (!process.isAlive()) {
                     throw new AssertionError("ended with " + process.exitValue() + ": " + errors);
                 }
@@ -212,10 +218,10 @@ public final class Sidecar implements AutoCloseable {
         return get(path, "application/json");
     }
 
-    /** Fails if the OpenAPI document does not describe the answer, unless another release runs. */
+    /** Fails if the OpenAPI document does not describe the response, unless another release runs. */
     public Answer get(String path, String accept) {
-        Answer answer = fetch(path, accept);
-        return release.isEmpty() ? DescribedAnswers.checked("GET", path, answer) : answer;
+        Answer response = fetch(path, accept);
+        return release.isEmpty() ? DescribedAnswers.checked("GET", path, response) : response;
     }
 
     private Answer fetch(String path, String accept) {
@@ -237,36 +243,36 @@ public final class Sidecar implements AutoCloseable {
         }
     }
 
-    /** Long-polls as a peer does: waits up to {@code patience} for an answer whose ETag differs from {@code tag}. */
-    HttpResponse<String> askAsPeer(String tag, Duration patience) throws IOException, InterruptedException {
+    /** Long-polls as a peer does: waits up to {@code timeout} for a response whose ETag differs from {@code tag}. */
+    HttpResponse<String> askAsPeer(String tag, Duration timeout) throws IOException, InterruptedException {
         return send(
                 "/api/v1/local",
                 request -> request.header("If-None-Match", tag)
-                        .header("X-Outrider-Wait", Long.toString(patience.toMillis())));
+                        .header("X-Outrider-Wait", Long.toString(timeout.toMillis())));
     }
 
     HttpResponse<String> send(String path, UnaryOperator<HttpRequest.Builder> request)
             throws IOException, InterruptedException {
         try (HttpClient client = HttpClient.newHttpClient()) {
-            HttpResponse<String> answer = client.send(
+            HttpResponse<String> response = client.send(
                     request.apply(HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path)))
                             .build(),
                     HttpResponse.BodyHandlers.ofString());
-            return release.isEmpty() ? DescribedAnswers.checked(answer) : answer;
+            return release.isEmpty() ? DescribedAnswers.checked(response) : response;
         }
     }
 
     /** Drains the target through the API. */
     void drain(String target) throws IOException, InterruptedException {
-        HttpResponse<String> answer =
+        HttpResponse<String> response =
                 send("/api/v1/drains/" + target, request -> request.PUT(HttpRequest.BodyPublishers.noBody()));
-        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
     }
 
     /** Ends the target's drain through the API. */
     void undrain(String target) throws IOException, InterruptedException {
-        HttpResponse<String> answer = send("/api/v1/drains/" + target, HttpRequest.Builder::DELETE);
-        assertThat(answer.statusCode()).as(answer.body()).isBetween(200, 204);
+        HttpResponse<String> response = send("/api/v1/drains/" + target, HttpRequest.Builder::DELETE);
+        assertThat(response.statusCode()).as(response.body()).isBetween(200, 204);
     }
 
     /** The backend of that name in {@code /api/v1/backends}. */
@@ -282,7 +288,7 @@ public final class Sidecar implements AutoCloseable {
     /** Waits until the sidecar reports this status ({@code up}, {@code down}) for the backend. */
     public void awaitStatus(String backend, String status) {
         // A discovered backend may not be listed yet.
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() ->
                         assertThat(backend(backend).path("status").asText()).isEqualTo(status));
     }
@@ -294,7 +300,7 @@ public final class Sidecar implements AutoCloseable {
     /** Waits for an event of that name that matches the predicate, and returns it. */
     public JsonNode awaitEvent(String name, Predicate<JsonNode> fits) {
         try {
-            await().atMost(PATIENCE).until(() -> find(name, fits) != null);
+            await().atMost(TIMEOUT).until(() -> find(name, fits) != null);
         } catch (ConditionTimeoutException never) {
             throw new AssertionError(
                     "no fitting " + name + " among " + events + ", on standard error " + errors, never);
@@ -338,7 +344,7 @@ public final class Sidecar implements AutoCloseable {
     /** Waits for the process to exit, and returns the exit code. */
     public int ended() {
         try {
-            if (!process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
+            if (!process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
                 process.destroyForcibly();
                 throw new AssertionError("did not end");
             }

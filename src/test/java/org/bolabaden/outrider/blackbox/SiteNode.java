@@ -74,14 +74,14 @@ final class SiteNode implements AutoCloseable {
         Artefact.Ended lint = Artefact.runIn(directory, "lint");
         assertThat(lint.exit()).as(lint.err()).isZero();
         sidecar.start();
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .untilAsserted(() -> assertThat(sidecar.get("/api/v1/backends").json())
                         .isNotEmpty()
                         .allMatch(backend ->
                                 backend.path("last_check").path("passed").asBoolean()));
         if (haproxy != null) {
             haproxy.start();
-            await().atMost(Sidecar.PATIENCE)
+            await().atMost(Sidecar.TIMEOUT)
                     .untilAsserted(
                             () -> assertThat(sidecar.get("/api/v1/backends").json())
                                     .allMatch(backend -> backend.path("up").asBoolean()));

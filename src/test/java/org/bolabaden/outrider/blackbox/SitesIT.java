@@ -95,7 +95,7 @@ class SitesIT {
         node.sidecar.write("users", "\uFEFF# As Windows saves it\r\nann:" + SECRET + "\r\nbob:in the clear\r\n");
         node.sidecar.write("504.html", "<p>100% sorry");
         warnings = node.start(services);
-        await().atMost(Sidecar.PATIENCE).until(() -> node.get("www.example.org/"), "a / 200"::equals);
+        await().atMost(Sidecar.TIMEOUT).until(() -> node.get("www.example.org/"), "a / 200"::equals);
     }
 
     @AfterParameterizedClassInvocation
@@ -132,7 +132,7 @@ class SitesIT {
                         "b /",
                         "example.com/.well-known/x",
                         "b /.well-known/x")
-                .forEach((url, answer) -> assertThat(node.get(url)).as(url).isEqualTo(answer + " 200"));
+                .forEach((url, response) -> assertThat(node.get(url)).as(url).isEqualTo(response + " 200"));
         assertThat(node.get("two.labels.example.org/")).matches("(?s).* (404|418)");
         assertThat(node.sidecar
                         .get("/api/v1/services/www.example.org%2Fapi%2Fold%2Fx")
@@ -154,7 +154,7 @@ class SitesIT {
     }
 
     @Test
-    void haproxyLetsVisitorsWaitForABusyBackendAndAnswersWithOurPage() {
+    void haproxyLetsClientsWaitForABusyBackendAndAnswersWithOurPage() {
         if (isTraefik()) {
             assertThat(warnings).contains("max_sessions: works only in HAProxy", "error_pages: work only in HAProxy");
             return;
@@ -209,7 +209,7 @@ class SitesIT {
     }
 
     @Test
-    void anotherServerDecidesAndNoVisitorCanSayWhoHeIs() {
+    void anotherServerDecidesAndNoClientCanSayWhoHeIs() {
         assertThat(node.get("sso.example.org/cart?id=1", "-i", "-H", "X-Forwarded-Uri: /public"))
                 .contains("https://login.example.org/?back=sso.example.org/cart?id=1")
                 .endsWith("log in 302");
@@ -256,7 +256,7 @@ class SitesIT {
     }
 
     @Test
-    void onlyATrustedProxyNamesTheVisitorsAddress() {
+    void onlyATrustedProxyNamesTheClientsAddress() {
         Function<String, String> sentFrom = address -> node.get(
                 "www.example.org/headers",
                 "--interface",
@@ -304,7 +304,7 @@ class SitesIT {
     }
 
     @Test
-    void visitorsAreSentOnWithPathAndQuery() {
+    void clientsAreSentOnWithPathAndQuery() {
         assertThat(sent("old.example.net/cart?id=1", "GET")).isEqualTo("301 https://shop.example.org/cart?id=1");
         assertThat(sent("shop.example.org/start", "POST")).isEqualTo("308 https://shop.example.org/start/here");
         assertThat(sent("shop.example.org/start/here", "GET")).isEqualTo("200 ");
@@ -351,7 +351,7 @@ class SitesIT {
                         .as(name)
                         .isEqualTo("h2 200"));
         assertThat(node.get("checked.example.org/")).isEqualTo("tls / 200");
-        Path question = Files.write(directory.resolve("question"), new byte[5]);
+        Path request = Files.write(directory.resolve("question"), new byte[5]);
         assertThat(node.get(
                         "grpc.example.org/grpc.health.v1.Health/Check",
                         "-i",
@@ -360,7 +360,7 @@ class SitesIT {
                         "-H",
                         "TE: trailers",
                         "--data-binary",
-                        "@" + question))
+                        "@" + request))
                 .contains("grpc-status: 0");
     }
 
@@ -430,7 +430,7 @@ class SitesIT {
     /** The last one: it changes the files. */
     @Test
     @Order(Integer.MAX_VALUE)
-    void sessionsStreamsAndWebSocketsOutliveAReloadAndAVisitorHisServer() throws Exception {
+    void sessionsStreamsAndWebSocketsOutliveAReloadAndAClientHisServer() throws Exception {
         String first = chat();
         String server = first.split(" ")[0];
         assertThat(Stream.generate(SitesIT::chat).limit(6)).containsOnly(first);
@@ -461,26 +461,26 @@ class SitesIT {
             Iterator<String> events = client.send(
                             HttpRequest.newBuilder(URI.create("http://localhost:" + node.plain + "/events"))
                                     .header("Accept-Encoding", "gzip")
-                                    .timeout(Sidecar.PATIENCE)
+                                    .timeout(Sidecar.TIMEOUT)
                                     .build(),
                             HttpResponse.BodyHandlers.ofLines())
                     .body()
                     .iterator();
-            await().atMost(Sidecar.PATIENCE).until(events::next, "first"::equals);
+            await().atMost(Sidecar.TIMEOUT).until(events::next, "first"::equals);
 
             node.sidecar
                     .write("missing", "ann:" + SECRET)
                     .services(services + "      - node1:" + backends.start("local") + "\n");
-            await().atMost(Sidecar.PATIENCE)
+            await().atMost(Sidecar.TIMEOUT)
                     .until(() -> node.get("locked.example.org/", "-u", "ann:secret"), "a / 200"::equals);
-            await().atMost(Sidecar.PATIENCE)
+            await().atMost(Sidecar.TIMEOUT)
                     .until(() -> node.get("chat.example.org/{,,}"), "local / 200".repeat(3)::equals);
 
             assertThat(Stream.generate(SitesIT::chat).limit(6)).containsOnly(first);
             socket.sendText("still here", true);
             assertThat(echo.get(20, TimeUnit.SECONDS)).isEqualTo("still here");
             backends.publish("second");
-            await().atMost(Sidecar.PATIENCE).until(events::next, "second"::equals);
+            await().atMost(Sidecar.TIMEOUT).until(events::next, "second"::equals);
         } finally {
             client.shutdownNow();
         }
@@ -490,6 +490,6 @@ class SitesIT {
                         .matches(".*(rejected|refused|fault|not_added|router_shared|unknown.*)"));
 
         backends.stop(server);
-        await().atMost(Sidecar.PATIENCE).until(SitesIT::chat, "local / 200"::equals);
+        await().atMost(Sidecar.TIMEOUT).until(SitesIT::chat, "local / 200"::equals);
     }
 }

@@ -142,7 +142,7 @@ class SituationsIT {
         hosts(3);
         PageReader reader = start(site("www", 1, 2) + site("shop", 3), "")
                 .findsOnTop("unknown", "All checks pass; 2 sites are not verified");
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .until(() -> api("uptime").at("/services/shop.example.org").has("day"));
 
         hosts.get(2).kill();
@@ -158,7 +158,7 @@ class SituationsIT {
         new PageReader(chromium.withoutScripts(reader.page().url()).page())
                 .awaits("1 site is down: shop.example.org (no healthy backend)")
                 .reads("#summary li:first-child", "shop.example.org is down");
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .until(() -> !api("incidents?about=shop.example.org").isEmpty());
         JsonNode began = api("incidents").at("/0/began");
         JsonNode since = api("services/shop.example.org").at("/backends/0/since");
@@ -180,7 +180,7 @@ class SituationsIT {
         reader.awaits("All checks pass; 2 sites are not verified")
                 .reads("#incidents", "shop.example.org was down")
                 .reads("#incidents", "Ended after");
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .untilAsserted(() -> assertThat(
                                 outrider("incidents", "shop.example.org").out())
                         .containsOnlyOnce("ended: shop.example.org is down")
@@ -240,7 +240,7 @@ class SituationsIT {
         HaproxyProcess haproxy = kept(proxy.start());
         PageReader reader = start(sites.toString(), "haproxy: {socket: %s}%n".formatted(haproxy.socket()))
                 .awaits("All is well");
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .until(() -> api("services/www.example.org").has("traffic"));
         for (int i = 0; i < places.length; i++) {
             new Client(haproxy.port(SITES.get(i))).ask(48 / (i + 1));
@@ -263,10 +263,10 @@ class SituationsIT {
         HaproxyProcess haproxy = haproxy();
         PageReader reader = start(site("www", 1, 2), "haproxy: {socket: %s}%n".formatted(haproxy.socket()))
                 .awaits("All is well");
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .until(() -> api("services/www.example.org").has("traffic"));
         new Client(haproxy.port("edge")).ask(7);
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .until(() -> outrider("status", "--all").out().contains("7 requests and 0 errors in the last minute"));
 
         haproxy.kill();
@@ -390,7 +390,7 @@ class SituationsIT {
 
         hosts.get(2).kill();
 
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .ignoreExceptions()
                 .until(() -> get(port, "/").body().contains("1 service is down"));
         PageReader.at(chromium, port, "")
@@ -399,7 +399,7 @@ class SituationsIT {
                 .picture("page-public", ColorScheme.LIGHT, Chromium.PHONE);
         assertThat(get(port, "/badge/shop.example.org.svg").body()).contains("shop.example.org: down");
         assertThat(get(port, "/badge/www.example.org.svg").body()).contains("www.example.org: up");
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .until(() -> get(port, "/uptime/www.example.org.svg").body().contains("100 %"));
         assertThat(get(port, "/").body() + get(port, "/status.json").body())
                 .contains("\"state\":\"down\"")

@@ -25,7 +25,7 @@ class SlowClockIT {
     }
 
     private static Instant end(Sidecar node) {
-        JsonNode drains = await().atMost(Sidecar.PATIENCE)
+        JsonNode drains = await().atMost(Sidecar.TIMEOUT)
                 .until(() -> node.get("/api/v1/drains").json(), all -> !all.isEmpty());
         return Instant.parse(drains.at("/0/until").asText());
     }

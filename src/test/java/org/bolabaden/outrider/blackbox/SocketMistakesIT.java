@@ -54,7 +54,7 @@ class SocketMistakesIT {
             restartWith("stats socket " + socket + " mode 600 level " + level);
             String next = awaitCause("below level admin", "has level " + level);
             assertThat(next).contains("mode 600");
-            await().atMost(Sidecar.PATIENCE).untilAsserted(() -> {
+            await().atMost(Sidecar.TIMEOUT).untilAsserted(() -> {
                 JsonNode status = sidecar.get("/api/v1/status").json();
                 assertThat(status.at("/unverified/0").asText()).isEqualTo("shop");
                 assertThat(status.at("/haproxy/steered")).isEmpty();
@@ -151,13 +151,13 @@ class SocketMistakesIT {
     }
 
     private void awaitHeadline(String headline) {
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .until(this::overview, now -> now.path("headline").asText().equals(headline));
     }
 
     /** Waits until this is the only cause, and returns its remedy. */
     private String awaitCause(String state, String why) {
-        JsonNode overview = await().atMost(Sidecar.PATIENCE)
+        JsonNode overview = await().atMost(Sidecar.TIMEOUT)
                 .until(
                         this::overview,
                         now -> now.path("causes").size() == 1

@@ -38,7 +38,7 @@ class StalledHaproxyIT {
     }
 
     private static void awaitEvents(Sidecar sidecar, String name, int count) {
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .until(() -> sidecar.events().stream()
                                 .filter(event -> event.path("event").asText().equals(name))
                                 .count()

@@ -92,12 +92,12 @@ class StartIT {
         return "haproxy: {socket: %s}%n".formatted(haproxy.socket());
     }
 
-    private Client visitors() {
+    private Client clients() {
         return new Client(haproxy.port("edge"));
     }
 
     private void awaitChecked(Nginx backend) {
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .until(() -> sidecar.backend(backend.endpoint()).hasNonNull("last_check"));
     }
 
@@ -105,7 +105,7 @@ class StartIT {
     void idleServersGoOnServingWhileTheSidecarStartsForTheFirstTimeAndAgain() {
         handWrittenHaproxy();
         sidecar = sidecar(socket(), "");
-        try (Client.Load load = visitors().every(10)) {
+        try (Client.Load load = clients().every(10)) {
             sidecar.start();
             awaitChecked(one);
             awaitChecked(two);
@@ -132,10 +132,10 @@ class StartIT {
                 "check_never_passed", event -> event.path("backend").asText().equals(one.endpoint()));
         sidecar.awaitEvent(
                 "check_never_passed", event -> event.path("backend").asText().equals(two.endpoint()));
-        assertThat(visitors().answerers(6)).containsExactlyInAnyOrder("one", "two");
+        assertThat(clients().answerers(6)).containsExactlyInAnyOrder("one", "two");
 
         Files.delete(slow);
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .until(() ->
                         sidecar.backend(one.endpoint()).path("rule").asText().equals("first_check"));
         Files.createFile(slow);
@@ -153,9 +153,9 @@ class StartIT {
         sidecar.awaitStatus(two.endpoint(), "down");
 
         assertThat(sidecar.backend(two.endpoint()).path("reason").asText()).startsWith("3 checks in a row failed");
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .until(() -> !haproxy.server("site", "second").serving());
-        assertThat(visitors().answerers(10)).containsExactly("one");
+        assertThat(clients().answerers(10)).containsExactly("one");
     }
 
     @Test
@@ -168,7 +168,7 @@ class StartIT {
 
         assertThat(sidecar.backend(two.endpoint()).path("reason").asText()).startsWith("its first check failed");
         assertThat(sidecar.backend(one.endpoint()).path("status").asText()).isEqualTo("up");
-        assertThat(visitors().answerers(6)).containsExactly("one");
+        assertThat(clients().answerers(6)).containsExactly("one");
     }
 
     @Test
@@ -187,10 +187,10 @@ class StartIT {
         haproxy.restart();
 
         sidecar.awaitStatus(one.endpoint(), "up");
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .until(() -> !haproxy.server("site", "second").serving());
         assertThat(haproxy.server("site", "first").serving()).isTrue();
-        assertThat(visitors().answerers(6)).containsExactly("one");
+        assertThat(clients().answerers(6)).containsExactly("one");
         assertThat(sidecar.backend(one.endpoint()).path("reason").asText()).contains("serving");
     }
 
@@ -202,7 +202,7 @@ class StartIT {
         sidecar = sidecar(watcher, "").start();
         edge.start();
         Client client = new Client(port);
-        await().atMost(Sidecar.PATIENCE).until(() -> client.answerers(6).equals(Set.of("one", "two")));
+        await().atMost(Sidecar.TIMEOUT).until(() -> client.answerers(6).equals(Set.of("one", "two")));
         sidecar.kill();
         edge.close();
         edge.start();
@@ -216,7 +216,7 @@ class StartIT {
                 """.formatted(Sidecar.freePort(), one.port()));
 
         sidecar.start();
-        await().atMost(Sidecar.PATIENCE).until(() -> edge.worker() != worker && edge.worker() != 0);
+        await().atMost(Sidecar.TIMEOUT).until(() -> edge.worker() != worker && edge.worker() != 0);
 
         assertThat(Files.readString(output).substring(Files.readString(output).indexOf("backend another")))
                 .contains("disabled");

@@ -8,7 +8,10 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A server on loopback that answers each request with a status of the test's choice, and counts the connections that ask nothing. */
+/**
+ * A server on loopback that answers each request with a status of the test's choice, and counts the connections that
+ * ask nothing.
+ */
 final class StatusServer implements Closeable {
     private final InetSocketAddress address;
     private final AtomicInteger bare = new AtomicInteger();

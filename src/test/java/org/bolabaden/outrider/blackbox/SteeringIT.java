@@ -15,7 +15,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Beside a hand-written haproxy.cfg, the status and a drain tell what Outrider can do there, and a restart forgets nothing. */
+/**
+ * Beside a hand-written haproxy.cfg, the status and a drain tell what Outrider can do there, and a restart forgets
+ * nothing.
+ */
 class SteeringIT {
     @TempDir
     Path directory;
@@ -59,7 +62,7 @@ class SteeringIT {
     }
 
     private void awaitAnswerers(String... names) {
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .until(() -> new Client(haproxy.port("web")).answerers(6), Set.of(names)::equals);
     }
 
@@ -67,12 +70,12 @@ class SteeringIT {
     void itSaysWhatItSteersAndUndoesItsOwnWeightAfterARestart() throws Exception {
         services(0).start();
         awaitAnswerers("one");
-        await().atMost(Sidecar.PATIENCE).until(() -> Files.exists(directory.resolve("state/haproxy-changes.json")));
+        await().atMost(Sidecar.TIMEOUT).until(() -> Files.exists(directory.resolve("state/haproxy-changes.json")));
         sidecar.kill();
         services(100).start();
         awaitAnswerers("one", "two");
 
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .until(() -> sidecar.get("/api/v1/status").body().contains("not_steered"));
         assertThat(Artefact.runIn(directory, "status").out())
                 .contains(
@@ -87,7 +90,7 @@ class SteeringIT {
         sidecar.undrain("shop/" + one.endpoint());
         haproxy.byHand("set server webfarm/two state maint");
         awaitAnswerers("one");
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .until(() -> sidecar.backend(two.endpoint()).has("out"));
         assertThatThrownBy(() -> sidecar.drain("shop/" + one.endpoint()))
                 .hasMessageContaining("no other backend is healthy");

@@ -17,7 +17,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** One thread stands still while all others work: systemd's watchdog, liveness and the events say which, and that it goes on. */
+/**
+ * One thread stands still while all others work: systemd's watchdog, liveness and the events say which, and that it
+ * goes on.
+ */
 @Execution(ExecutionMode.CONCURRENT)
 @Tag("long")
 class StoppedThreadIT {
@@ -45,7 +48,7 @@ class StoppedThreadIT {
                         .formatted(nginx.port()));
         systemd.environment().forEach(sidecar::environment);
         sidecar.environment("WATCHDOG_USEC", "1000000").start();
-        await().atMost(Sidecar.PATIENCE).until(() -> systemd.count("WATCHDOG=1") >= 2);
+        await().atMost(Sidecar.TIMEOUT).until(() -> systemd.count("WATCHDOG=1") >= 2);
     }
 
     @AfterEach
@@ -69,7 +72,7 @@ class StoppedThreadIT {
     private void starves() {
         // One may be on its way when the event is told.
         AtomicLong words = new AtomicLong();
-        await().during(Duration.ofSeconds(2)).atMost(Sidecar.PATIENCE).until(() -> {
+        await().during(Duration.ofSeconds(2)).atMost(Sidecar.TIMEOUT).until(() -> {
             long now = systemd.count("WATCHDOG=1");
             return words.getAndSet(now) == now;
         });
@@ -77,7 +80,7 @@ class StoppedThreadIT {
 
     private void isFedAgain() {
         long words = systemd.count("WATCHDOG=1");
-        await().atMost(Sidecar.PATIENCE).until(() -> systemd.count("WATCHDOG=1") > words + 2);
+        await().atMost(Sidecar.TIMEOUT).until(() -> systemd.count("WATCHDOG=1") > words + 2);
     }
 
     @Test
@@ -118,7 +121,7 @@ class StoppedThreadIT {
     void allOfThemAtOnceAsASuspendedMachineDoesIsNoFault() throws Exception {
         signal("STOP");
         long since = System.nanoTime();
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .until(() -> System.nanoTime() - since > Duration.ofSeconds(13).toNanos());
         signal("CONT");
 

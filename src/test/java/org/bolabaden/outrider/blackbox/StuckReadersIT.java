@@ -26,8 +26,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Readers who ask for much and then stop reading, on every route, and outsiders who take a connection and say nothing, while a
- * backend dies.
+ * Readers who ask for much and then stop reading, on every route, and outsiders who take a connection and say nothing,
+ * while a backend dies.
  */
 @Tag("long")
 class StuckReadersIT {
@@ -116,7 +116,7 @@ class StuckReadersIT {
     }
 
     private void awaitAnswerers(String... names) {
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .until(() -> new Client(haproxy.port("edge")).answerers(6).equals(Set.of(names)));
     }
 

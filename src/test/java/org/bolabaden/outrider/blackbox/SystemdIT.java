@@ -37,7 +37,7 @@ class SystemdIT {
             sidecar.environment("WATCHDOG_USEC", "1000000").start();
 
             systemd.awaitMessage("READY=1|STATUS=1 of 2 backends up"::equals);
-            await().atMost(Sidecar.PATIENCE).until(() -> systemd.count("WATCHDOG=1") >= 3);
+            await().atMost(Sidecar.TIMEOUT).until(() -> systemd.count("WATCHDOG=1") >= 3);
             nginx.kill();
             systemd.awaitMessage("WATCHDOG=1|STATUS=0 of 2 backends up"::equals);
 
@@ -53,14 +53,14 @@ class SystemdIT {
                 Sidecar sidecar = sidecar(nginx.port(), Sidecar.freePort())) {
             systemd.environment().forEach(sidecar::environment);
             sidecar.environment("WATCHDOG_USEC", "1000000").start();
-            await().atMost(Sidecar.PATIENCE).until(() -> systemd.count("WATCHDOG=1") >= 1);
+            await().atMost(Sidecar.TIMEOUT).until(() -> systemd.count("WATCHDOG=1") >= 1);
 
             signal(sidecar, "STOP");
             long words = systemd.count("WATCHDOG=1");
             await().during(Duration.ofSeconds(2)).until(() -> systemd.count("WATCHDOG=1") <= words + 1);
             signal(sidecar, "CONT");
 
-            await().atMost(Sidecar.PATIENCE).until(() -> systemd.count("WATCHDOG=1") >= words + 3);
+            await().atMost(Sidecar.TIMEOUT).until(() -> systemd.count("WATCHDOG=1") >= words + 3);
         }
     }
 

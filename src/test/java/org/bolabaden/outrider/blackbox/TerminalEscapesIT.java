@@ -39,7 +39,7 @@ class TerminalEscapesIT {
 
     private static HttpServer hostile;
     private static Sidecar sidecar;
-    /** Commands with this configuration ask a server that gives the sidecar's answers a hostile twist. */
+    /** Commands with this configuration ask a server that gives the sidecar's responses a hostile twist. */
     private static Path deceived;
 
     @BeforeAll

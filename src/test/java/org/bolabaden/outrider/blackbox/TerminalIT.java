@@ -62,7 +62,7 @@ class TerminalIT {
     /** Waits for the first check of every backend, because until then its site counts as down. */
     private void run() {
         sidecar.start();
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .untilAsserted(
                         () -> assertThat(Artefact.runIn(directory, "status").out())
                                 .contains("its first check failed", "31 services are not verified"));
@@ -96,7 +96,7 @@ class TerminalIT {
         }
 
         void awaitShown(String text) {
-            await().atMost(Sidecar.PATIENCE).until(() -> shown.indexOf(text) >= 0);
+            await().atMost(Sidecar.TIMEOUT).until(() -> shown.indexOf(text) >= 0);
         }
 
         /** What is on the window now: since it was last drawn from its top. */
@@ -106,7 +106,7 @@ class TerminalIT {
 
         /** Waits for the command's end, and returns what it printed. */
         List<String> allLines() throws InterruptedException {
-            assertThat(reader.join(Sidecar.PATIENCE)).isTrue();
+            assertThat(reader.join(Sidecar.TIMEOUT)).isTrue();
             return shown.toString().lines().toList();
         }
 

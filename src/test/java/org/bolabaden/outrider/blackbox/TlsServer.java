@@ -62,7 +62,7 @@ final class TlsServer implements AutoCloseable {
         } catch (IOException failed) {
             throw new AssertionError(failed);
         }
-        await().atMost(Sidecar.PATIENCE).until(this::accepts);
+        await().atMost(Sidecar.TIMEOUT).until(this::accepts);
         return this;
     }
 

@@ -39,12 +39,12 @@ class TraefikDrainIT {
                     .start();
             String backend = "site.test/127.0.0.1:" + local.port();
             sidecar.awaitStatus("127.0.0.2:" + spare.port(), "up");
-            await().atMost(Sidecar.PATIENCE).until(() -> visit(traefik, "/"), "local"::equals);
+            await().atMost(Sidecar.TIMEOUT).until(() -> visit(traefik, "/"), "local"::equals);
             CompletableFuture<String> held = local.inBackground(() -> visit(traefik, "/held"));
-            await().atMost(Sidecar.PATIENCE).until(local::isHolding);
+            await().atMost(Sidecar.TIMEOUT).until(local::isHolding);
 
             sidecar.drain(backend);
-            await().atMost(Sidecar.PATIENCE).untilAsserted(() -> {
+            await().atMost(Sidecar.TIMEOUT).untilAsserted(() -> {
                 JsonNode drain = sidecar.get("/api/v1/drains").json().path(0);
                 assertThat(drain.path("serving")).isEmpty();
                 assertThat(drain.path("sessions").asInt()).isOne();
@@ -53,12 +53,12 @@ class TraefikDrainIT {
             Artefact.Ended impatient = Artefact.runIn(directory, "drain", backend, "--wait", "--timeout", "1s");
             assertThat(impatient.exit()).as(impatient.out()).isOne();
 
-            // Traefik keeps the connection after the answer, for longer than the command waits.
+            // Traefik keeps the connection after the response, for longer than the command waits.
             local.release();
             Artefact.Ended patient = Artefact.runIn(directory, "drain", backend, "--wait");
             assertThat(patient.out()).contains("no session is left");
             assertThat(patient.exit()).isZero();
-            assertThat(held).succeedsWithin(Sidecar.PATIENCE).isEqualTo("local");
+            assertThat(held).succeedsWithin(Sidecar.TIMEOUT).isEqualTo("local");
         }
     }
 

@@ -23,7 +23,7 @@ class TrafficIT {
     private Nginx two;
     private Sidecar sidecar;
 
-    private Client visitors() {
+    private Client clients() {
         return new Client(haproxy.port("edge"));
     }
 
@@ -59,7 +59,7 @@ class TrafficIT {
     }
 
     private void awaitAnswerers(String... names) {
-        await().atMost(Sidecar.PATIENCE).until(() -> visitors().answerers(6).equals(Set.of(names)));
+        await().atMost(Sidecar.TIMEOUT).until(() -> clients().answerers(6).equals(Set.of(names)));
     }
 
     @AfterEach
@@ -82,10 +82,10 @@ class TrafficIT {
         sidecar = sidecar("elsewhere").services(services(50, 150)).start();
 
         awaitAnswerers("one", "two");
-        Map<String, Integer> answers = visitors().ask(400);
+        Map<String, Integer> responses = clients().ask(400);
 
-        assertThat(answers.get("one")).isBetween(80, 120);
-        assertThat(answers.get("two")).isBetween(280, 320);
+        assertThat(responses.get("one")).isBetween(80, 120);
+        assertThat(responses.get("two")).isBetween(280, 320);
     }
 
     @Tag(Artefact.EVERYDAY)
@@ -96,7 +96,7 @@ class TrafficIT {
         sidecar = sidecar("127.0.0.11").start();
         awaitAnswerers("one");
         sidecar.awaitStatus(two.endpoint(), "up");
-        assertThat(visitors().answerers(20)).containsExactly("one");
+        assertThat(clients().answerers(20)).containsExactly("one");
 
         one.kill();
         awaitAnswerers("two");
@@ -133,7 +133,7 @@ class TrafficIT {
         sidecar.awaitStatus(two.endpoint(), "down");
         awaitAnswerers("one");
 
-        assertThat(visitors().answerers(50)).containsExactly("one");
+        assertThat(clients().answerers(50)).containsExactly("one");
         assertThat(sidecar.backend(two.endpoint()).path("reason").asText()).contains("status:503");
     }
 
@@ -157,7 +157,7 @@ class TrafficIT {
         sidecar = sidecar("elsewhere").start();
         awaitAnswerers("one", "two");
 
-        try (Client.Load load = visitors().load()) {
+        try (Client.Load load = clients().load()) {
             one.kill();
             sidecar.awaitStatus(one.endpoint(), "down");
             one.start();
@@ -165,7 +165,7 @@ class TrafficIT {
             awaitAnswerers("one", "two");
             load.stop();
 
-            // What was being answered by the process at the moment of kill -9 is lost with it: one for each visitor at
+            // What was being answered by the process at the moment of kill -9 is lost with it: one for each client at
             // most.
             long lost = load.failures(Set.of("one", "two")).values().stream()
                     .mapToLong(Long::longValue)

@@ -12,19 +12,19 @@ import java.nio.file.Path;
 final class UnixHttp {
     private UnixHttp() {}
 
-    /** The whole answer, its head too. */
+    /** The whole response, its head too. */
     static String get(Path socket, String path) throws IOException {
         try (SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
             channel.write(ByteBuffer.wrap(
                     ("GET " + path + " HTTP/1.1\r\nHost: n1\r\nAccept: */*\r\nConnection: close\r\n\r\n")
                             .getBytes(StandardCharsets.US_ASCII)));
-            ByteArrayOutputStream answer = new ByteArrayOutputStream();
+            ByteArrayOutputStream response = new ByteArrayOutputStream();
             ByteBuffer piece = ByteBuffer.allocate(65_536);
             while (channel.read(piece) >= 0) {
-                answer.write(piece.array(), 0, piece.position());
+                response.write(piece.array(), 0, piece.position());
                 piece.clear();
             }
-            return DescribedAnswers.checked("GET " + path, answer.toByteArray());
+            return DescribedAnswers.checked("GET " + path, response.toByteArray());
         }
     }
 }

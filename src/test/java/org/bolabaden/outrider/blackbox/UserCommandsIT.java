@@ -57,13 +57,13 @@ class UserCommandsIT {
     }
 
     private void awaitState(Path file, String state) {
-        await().atMost(Sidecar.PATIENCE).until(() -> state(file).equals(state));
+        await().atMost(Sidecar.TIMEOUT).until(() -> state(file).equals(state));
     }
 
     private void awaitGone() throws IOException {
         for (String pid : Files.readString(pids).split("\\s+", -1)) {
             if (!pid.isEmpty()) {
-                await().atMost(Sidecar.PATIENCE)
+                await().atMost(Sidecar.TIMEOUT)
                         .until(() -> ProcessHandle.of(Long.parseLong(pid)).isEmpty());
             }
         }
@@ -84,7 +84,7 @@ class UserCommandsIT {
         sidecar.services(SERVICES.formatted(port)
                 + "  mail: {port: %d, backends: [{host: 127.0.0.1, port: 2}]}%n".formatted(Sidecar.freePort()));
 
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .until(() -> edge.ask("show stat -1 2 -1").contains("mail,BACKEND"));
         awaitState(output, "live");
         assertThat(state(other)).isEqualTo("checking");
@@ -150,14 +150,14 @@ class UserCommandsIT {
 
         sidecar.services(SERVICES.formatted(port)
                 + "  mail: {port: %d, backends: [{host: 127.0.0.1, port: 2}]}%n".formatted(Sidecar.freePort()));
-        await().atMost(Sidecar.PATIENCE).until(() -> Files.exists(pids) && Files.size(pids) > 0);
+        await().atMost(Sidecar.TIMEOUT).until(() -> Files.exists(pids) && Files.size(pids) > 0);
         sidecar.stop();
 
         awaitGone();
         Files.createFile(ok);
         assertThat(edge.ask("show stat -1 2 -1")).doesNotContain("mail,BACKEND");
         sidecar.start();
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .until(() -> edge.ask("show stat -1 2 -1").contains("mail,BACKEND"));
         awaitState(output, "live");
     }

@@ -24,7 +24,7 @@ final class Visitor implements AutoCloseable {
     Visitor(Target target) throws IOException {
         this.target = target;
         socket = new Socket(InetAddress.getLoopbackAddress(), target.port());
-        socket.setSoTimeout((int) Sidecar.PATIENCE.toMillis());
+        socket.setSoTimeout((int) Sidecar.TIMEOUT.toMillis());
         in = new BufferedReader(new InputStreamReader(socket.getInputStream(), US_ASCII));
     }
 
@@ -33,7 +33,9 @@ final class Visitor implements AutoCloseable {
         return ask("/ HTTP/1.1");
     }
 
-    /** Starts a long-running request, and returns the name of its backend. With HTTP/1.0 the answer is not chunked. */
+    /**
+     * Starts a long-running request, and returns the name of its backend. With HTTP/1.0 the response is not chunked.
+     */
     String hold() throws IOException {
         return ask("/hold HTTP/1.0");
     }
@@ -51,7 +53,7 @@ final class Visitor implements AutoCloseable {
         return in.readLine();
     }
 
-    /** Returns false if the last answer announced the end of the connection. */
+    /** Returns false if the last response announced the end of the connection. */
     boolean isOpen() {
         return open;
     }

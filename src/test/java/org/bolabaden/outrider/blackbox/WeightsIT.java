@@ -21,7 +21,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What visitors get beside a hand-written haproxy.cfg whose servers have HAProxy's default weight of 1. */
+/** What clients get beside a hand-written haproxy.cfg whose servers have HAProxy's default weight of 1. */
 @Execution(ExecutionMode.CONCURRENT)
 class WeightsIT {
     @TempDir
@@ -46,7 +46,7 @@ class WeightsIT {
         return all;
     }
 
-    private Regulars visitors(int count, String path) {
+    private Regulars clients(int count, String path) {
         crowds.add(new Regulars(count, () -> pool.visit(path)));
         return crowds.getLast();
     }
@@ -68,11 +68,11 @@ class WeightsIT {
     void aSlowServerIsSparedWithItsRealWeightAndTimesToldUntilItRecovers(HaproxyVersion version) throws IOException {
         QueuedApplication slow = start(version, 20, 100).getFirst();
         Sidecar sidecar = pool.steer(directory, "elsewhere", "timeout: 5s");
-        Regulars visitors = visitors(5, "/");
+        Regulars clients = clients(5, "/");
         slow.takes(Duration.ofMillis(800));
 
         eventually(
-                () -> assertThat(visitors.latest(60)).filteredOn("one"::equals).hasSizeBetween(1, 8));
+                () -> assertThat(clients.latest(60)).filteredOn("one"::equals).hasSizeBetween(1, 8));
 
         sidecar.awaitEvent(
                 "weight_changed",
@@ -93,11 +93,11 @@ class WeightsIT {
     void anOverloadedPoolStaysWholeAndIsCalledOverloaded() throws IOException {
         start(HaproxyVersion.V2_6, 2, 200);
         Sidecar sidecar = pool.steer(directory, "elsewhere", "");
-        Regulars visitors = visitors(45, "/");
+        Regulars clients = clients(45, "/");
 
         eventually(() -> assertThat(command("status")).contains("shop is overloaded"));
 
-        assertThat(visitors.latest(400)).containsOnly("one", "two", "three");
+        assertThat(clients.latest(400)).containsOnly("one", "two", "three");
         assertThat(sidecar.events())
                 .extracting(event -> event.path("event").asText())
                 .doesNotContain("backend_down", "backend_ejected", "site_failing");
@@ -107,23 +107,23 @@ class WeightsIT {
     void aServerThatSuddenlyAnswersAtOnceGainsNoClients() throws IOException {
         QueuedApplication broken = start(HaproxyVersion.V2_6, 20, 300).getFirst();
         pool.steer(directory, "elsewhere", "timeout: 5s");
-        Regulars visitors = visitors(9, "/");
-        visitors.latest(90);
+        Regulars clients = clients(9, "/");
+        clients.latest(90);
 
         broken.takes(Duration.ZERO);
-        visitors.latest(visitors.all().size() + 450);
+        clients.latest(clients.all().size() + 450);
 
-        assertThat(visitors.latest(90)).filteredOn("one"::equals).hasSizeLessThan(40);
+        assertThat(clients.latest(90)).filteredOn("one"::equals).hasSizeLessThan(40);
     }
 
     @Test
     void longPollsMoveNoWeight() throws IOException {
         start(HaproxyVersion.V2_6, 20, 200);
         Sidecar sidecar = pool.steer(directory, "elsewhere", "timeout: 5s");
-        Regulars visitors = visitors(6, "/");
+        Regulars clients = clients(6, "/");
 
-        visitors(7, "/poll").latest(7);
-        visitors.latest(visitors.all().size() + 60);
+        clients(7, "/poll").latest(7);
+        clients.latest(clients.all().size() + 60);
 
         assertThat(sidecar.events())
                 .extracting(event -> event.path("event").asText())
@@ -135,9 +135,9 @@ class WeightsIT {
         start(HaproxyVersion.V2_6, 2, 100);
         pool.steer(directory, "127.0.0.11", "");
         eventually(() -> assertThat(pool.weights()).containsExactly(100, 1, 1));
-        visitors(1, "/").latest(40);
+        clients(1, "/").latest(40);
 
-        Regulars peak = visitors(16, "/");
+        Regulars peak = clients(16, "/");
 
         eventually(() -> assertThat(peak.latest(60)).filteredOn("one"::equals).hasSizeBetween(10, 30));
         eventually(() -> assertThat(command("explain", "shop")).contains("the local backend could not keep up"));

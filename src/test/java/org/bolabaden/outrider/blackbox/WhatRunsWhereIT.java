@@ -235,7 +235,7 @@ class WhatRunsWhereIT {
 
     private static void visit(FleetNode node, String... sites) {
         for (String site : sites) {
-            fleet.visitor(Source.STRANGER).ask(node, Sites.url(site));
+            fleet.client(Source.STRANGER).ask(node, Sites.url(site));
         }
     }
 

@@ -23,7 +23,10 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 
-/** Three servers behind a HAProxy, with its log and a client's records. The backend {@code plain} has no retries, and {@code retrying} has. */
+/**
+ * Three servers behind a HAProxy, with its log and a client's records. The backend {@code plain} has no retries, and
+ * {@code retrying} has.
+ */
 final class WitnessedFarm implements AutoCloseable {
     final Map<String, Integer> delays = new ConcurrentHashMap<>();
     final Queue<Request> ofClient = new ConcurrentLinkedQueue<>();

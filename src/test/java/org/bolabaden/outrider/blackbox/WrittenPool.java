@@ -51,7 +51,7 @@ final class WrittenPool implements AutoCloseable {
                         .formatted(String.join("', '", endpoints)));
         sidecar = Optional.of(started);
         started.start();
-        await().atMost(Sidecar.PATIENCE)
+        await().atMost(Sidecar.TIMEOUT)
                 .ignoreExceptions()
                 .until(() -> endpoints.stream()
                         .allMatch(one ->
@@ -76,8 +76,8 @@ final class WrittenPool implements AutoCloseable {
                 .build();
         // sendAsync would complete in the common pool, whose only thread may be reading a command's output.
         try {
-            HttpResponse<String> answer = client.send(request, HttpResponse.BodyHandlers.ofString());
-            return answer.statusCode() == 200 ? answer.body() : "failed with " + answer.statusCode();
+            HttpResponse<String> response = client.send(request, HttpResponse.BodyHandlers.ofString());
+            return response.statusCode() == 200 ? response.body() : "failed with " + response.statusCode();
         } catch (IOException | InterruptedException failure) {
             return "failed with " + failure;
         }

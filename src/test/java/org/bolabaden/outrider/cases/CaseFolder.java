@@ -44,10 +44,10 @@ record CaseFolder(Path directory) {
         Disk disk = new Disk(new Random(0));
         disk.put("/etc/bolabaden/watcher.yaml", text("watcher.yaml").replace("node: node1", "node: " + node));
         disk.put("/etc/bolabaden/services.yaml", text("services.yaml"));
-        ConfigurationDirectory files = new ConfigurationDirectory(
+        ConfigurationDirectory directory = new ConfigurationDirectory(
                 new DiskSystem(disk, () -> true, () -> {}).getPath("/etc/bolabaden"), Map.of());
-        NodeSettings settings = files.settings();
-        return new Configuration(settings, files.registry(settings), now);
+        NodeSettings settings = directory.settings();
+        return new Configuration(settings, directory.registry(settings), now);
     }
 
     Map<String, String> expected() throws IOException {

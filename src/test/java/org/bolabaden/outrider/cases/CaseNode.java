@@ -28,12 +28,12 @@ import org.bolabaden.outrider.fleet.discovery.passthrough.OrphanedRouterStatus;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughObservedState;
 import org.bolabaden.outrider.fleet.docker.SimulatedDocker;
 import org.bolabaden.outrider.fleet.holders.TurnEligibility;
-import org.bolabaden.outrider.fleet.routing.TurnEligibilityEvaluator;
 import org.bolabaden.outrider.fleet.routing.FleetRoutingCalculator;
 import org.bolabaden.outrider.fleet.routing.FleetRoutingInput;
 import org.bolabaden.outrider.fleet.routing.PreviousRoutingState;
 import org.bolabaden.outrider.fleet.routing.RoutingDecision;
 import org.bolabaden.outrider.fleet.routing.SimulatedDecisions;
+import org.bolabaden.outrider.fleet.routing.TurnEligibilityEvaluator;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.fleet.traefik.OutriderOwnedRouterFile;
 import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
@@ -95,10 +95,10 @@ final class CaseNode {
                         now,
                         false,
                         checked),
-                routing.memory());
+                routing.previous());
         health = check(now);
         Map<BackendId, BackendVerdict> verdicts = new HashMap<>();
-        health.forEach((id, known) -> verdicts.put(id, known.verdict()));
+        health.forEach((id, health) -> verdicts.put(id, health.verdict()));
         PlanInput input = PlanInput.judged(
                 routing.running().registry(),
                 files.settings().healthChecks().pool(),
@@ -107,7 +107,7 @@ final class CaseNode {
                 facts.drains,
                 now);
         Plan pools = Planner.plan(0, input).plan();
-        plan = new Plan(0, pools.services(), pools.forwarding(), routing.planned(), pools.closed());
+        plan = new Plan(0, pools.services(), pools.hopConfig(), routing.planned(), pools.closed());
     }
 
     private FleetRoutingInput.OwnNode own() throws IOException {
@@ -127,7 +127,7 @@ final class CaseNode {
     private PassthroughObservedState passing(CasePeers peers) {
         return new PassthroughObservedState(
                 routing.discovered()
-                        .map(last -> last.passed().toStore())
+                        .map(last -> last.passthrough().toStore())
                         .orElse(PassthroughObservedState.NONE.stored()),
                 passedRouters().stream().mapToLong(PassthroughRouters::mark).findFirst(),
                 OrphanedRouterStatus.NONE,

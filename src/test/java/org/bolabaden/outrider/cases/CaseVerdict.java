@@ -25,10 +25,10 @@ import org.bolabaden.outrider.report.frontdoor.SimulatedWays;
 import org.bolabaden.outrider.report.overview.DiagnosedCauses;
 import org.bolabaden.outrider.report.overview.LocalProxyObservations;
 import org.bolabaden.outrider.report.overview.NodeState;
-import org.bolabaden.outrider.report.overview.PathObservation;
-import org.bolabaden.outrider.report.overview.ServiceHostNameIndex;
 import org.bolabaden.outrider.report.overview.Overview;
 import org.bolabaden.outrider.report.overview.OverviewInput;
+import org.bolabaden.outrider.report.overview.PathObservation;
+import org.bolabaden.outrider.report.overview.ServiceHostNameIndex;
 import org.bolabaden.outrider.support.cause.Cause;
 
 /** Gathers a node's state at the end of a case, and prints the product's verdict on it. */
@@ -36,14 +36,14 @@ record CaseVerdict(CaseNode node, Collection<CaseNode> fleet, CaseFacts facts, I
     /** Returns the headline, the causes, and the condition of each service with the plan for its backends. */
     String text(TraefikConfig written) {
         NodeState state = state(written);
-        Overview verdict = Overview.of(state, Set.of());
-        List<String> lines = new ArrayList<>(List.of(verdict.condition().symbol() + " " + verdict.headline()));
-        for (Cause cause : verdict.causes()) {
+        Overview overview = Overview.of(state, Set.of());
+        List<String> lines = new ArrayList<>(List.of(overview.condition().symbol() + " " + overview.headline()));
+        for (Cause cause : overview.causes()) {
             lines.addAll(List.of("", cause.condition().symbol() + " " + cause.sentence()));
             cause.why().lines().forEach(line -> lines.add("    " + line));
             lines.add("    → " + cause.next());
         }
-        new TreeMap<>(verdict.services()).forEach((name, condition) -> {
+        new TreeMap<>(overview.services()).forEach((name, condition) -> {
             lines.addAll(List.of("", name + ": " + condition.word()));
             servers(state.plan(), new ServiceName(name))
                     .forEach(server -> lines.add("    %s %s: %s"

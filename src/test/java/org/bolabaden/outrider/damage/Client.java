@@ -14,7 +14,7 @@ import org.bolabaden.outrider.endtoend.rig.ReturningVisitor;
 import org.bolabaden.outrider.endtoend.rig.Visit;
 
 /**
- * A visitor or a writing client at one node.
+ * A client or a writing client at one node.
  *
  * @param service Outrider's name for what the client uses
  * @param asksFor the host or port by which the client asks
@@ -26,20 +26,20 @@ record Client(FleetNode node, String service, String asksFor, Callable<String> a
     /** How the page of each application begins. */
     static final String PAGE = "served by";
 
-    static Client visitor(Fleet fleet, FleetNode node, String host) {
-        ReturningVisitor visitor = new ReturningVisitor(
+    static Client client(Fleet fleet, FleetNode node, String host) {
+        ReturningVisitor client = new ReturningVisitor(
                 fleet, node, Visit.of("https://" + host + "/").loggedIn());
         return new Client(node, host, host, () -> {
-            Answer answer = visitor.ask();
-            return answer.status() == 200 && answer.body().startsWith(PAGE) ? SERVED : start(answer.toString());
+            Answer response = client.ask();
+            return response.status() == 200 && response.body().startsWith(PAGE) ? SERVED : start(response.toString());
         });
     }
 
-    static Client plainVisitor(Rig rig, FleetNode node, String service, InetSocketAddress address) {
+    static Client plainClient(Rig rig, FleetNode node, String service, InetSocketAddress address) {
         return onTheNode(rig, node, service, address, "GET / HTTP/1.0\r\n\r\n", PAGE);
     }
 
-    static Client visitorOf(Rig rig, FleetNode node, String host, InetSocketAddress address) {
+    static Client clientOf(Rig rig, FleetNode node, String host, InetSocketAddress address) {
         String request = "GET / HTTP/1.0\r\nHost: " + host + "\r\n\r\n";
         return new Client(
                 node,
@@ -59,15 +59,15 @@ record Client(FleetNode node, String service, String asksFor, Callable<String> a
             try (Socket socket = sockets.client().socket()) {
                 socket.connect(address);
                 socket.getOutputStream().write(request.getBytes(UTF_8));
-                String answer = new String(socket.getInputStream().readAllBytes(), UTF_8);
-                return answer.contains(expected) ? SERVED : start(answer);
+                String response = new String(socket.getInputStream().readAllBytes(), UTF_8);
+                return response.contains(expected) ? SERVED : start(response);
             } catch (IOException failed) {
                 return failed.toString();
             }
         });
     }
 
-    private static String start(String answer) {
-        return "%.70s".formatted(answer.lines().findFirst().orElse("closed without an answer"));
+    private static String start(String response) {
+        return "%.70s".formatted(response.lines().findFirst().orElse("closed without an answer"));
     }
 }

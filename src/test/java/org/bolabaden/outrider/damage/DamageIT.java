@@ -13,7 +13,10 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A few changes of {@link LongDamage} by which clients fail. They get twice the time, since other tests share the machine. */
+/**
+ * A few changes of {@link LongDamage} by which clients fail. They get twice the time, since other tests share the
+ * machine.
+ */
 @Execution(ExecutionMode.CONCURRENT)
 @Tag("long")
 class DamageIT {

@@ -54,8 +54,8 @@ final class Damages {
     }
 
     /**
-     * Like {@link #ofFile}, for a program that refuses most slips and then goes on as before. All refused slips are one part. Of the others,
-     * each section's are a part.
+     * Like {@link #ofFile}, for a program that refuses most slips and then goes on as before. All refused slips are one
+     * part. Of the others, each section's are a part.
      */
     void ofSections(FleetNode node, Path path, Runnable load, Predicate<String> accepts) {
         YamlFile file = new YamlFile(path);
@@ -140,7 +140,10 @@ final class Damages {
                 () -> Owner.signalAll(program, "CONT")));
     }
 
-    /** The kinds take turns. Within a kind each part is as likely as any other, however long its text is. No change comes twice. */
+    /**
+     * The kinds take turns. Within a kind each part is as likely as any other, however long its text is. No change
+     * comes twice.
+     */
     List<Damage> draw(long seed, int count) {
         SplittableRandom random = new SplittableRandom(seed);
         List<Damage> left = new ArrayList<>(all);

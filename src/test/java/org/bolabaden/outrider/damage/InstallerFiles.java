@@ -13,7 +13,10 @@ import org.bolabaden.outrider.endtoend.rig.InstalledNode;
 import org.bolabaden.outrider.endtoend.rig.Installer;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
-/** Two installed nodes with what the how-to pages put on them: a site behind a login server, twins, a written site and a database. */
+/**
+ * Two installed nodes with what the how-to pages put on them: a site behind an auth server, copies, a written site and
+ * a database.
+ */
 final class InstallerFiles {
     private static final String WIKI = """
             traefik.enable=true
@@ -56,7 +59,7 @@ final class InstallerFiles {
         fleet.start();
         for (FleetNode node : fleet.nodes()) {
             Stream.of("wiki", "shop", "docs")
-                    .forEach(site -> rig.add(Client.visitor(fleet, node, site + ".example.org")));
+                    .forEach(site -> rig.add(Client.client(fleet, node, site + ".example.org")));
             rig.add(Client.writer(rig, node, "db", new InetSocketAddress(node.privateAddress(), 6379)));
         }
         rig.requireWhole();

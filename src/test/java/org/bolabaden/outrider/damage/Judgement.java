@@ -12,7 +12,8 @@ import java.util.stream.Stream;
  * The rules, applied to what was seen between a change and now.
  *
  * @param damage the change, from which the {@link Limit}s follow
- * @param unasked the clients whose host or port the change has taken out of the set-up; they are not among {@code clients}
+ * @param unasked the clients whose host or port the change has taken out of the set-up; they are not among
+ *     {@code clients}
  * @param mayBeBlind true if the set-up gives Outrider no socket or API, so that "not verified" excuses a silent phone
  */
 record Judgement(
@@ -22,10 +23,10 @@ record Judgement(
         long now,
         List<Timeline> clients,
         List<Timeline> unasked,
-        Optional<Sample<String>> alarm,
+        Optional<Sample<String>> alert,
         boolean mayBeBlind) {
     // Long enough for a verdict after the bound to have a failed attempt on each side.
-    private static final Duration BEYOND = Sampler.PATIENCE.plusSeconds(2);
+    private static final Duration BEYOND = Sampler.TIMEOUT.plusSeconds(2);
 
     /** How long after a change the verdict may be wrong, and the phone silent. */
     record Bounds(Duration verdict, Duration message) {
@@ -57,7 +58,7 @@ record Judgement(
     boolean isDecided() {
         return clients.stream().allMatch(client -> isPast(verdictBound(client).plus(BEYOND)))
                 && isPast(bounds.verdict().plus(BEYOND))
-                && (alarm.isPresent() || visiblyFailing().isEmpty() || isPast(bounds.message()));
+                && (alert.isPresent() || visiblyFailing().isEmpty() || isPast(bounds.message()));
     }
 
     Effect effect() {
@@ -83,7 +84,7 @@ record Judgement(
             last(Rule.CALLED_DOWN, client, client.amidSuccesses(bounds.verdict()), Said::callsDown)
                     .ifPresent(found::add);
         }
-        boolean told = alarm.filter(
+        boolean told = alert.filter(
                         first -> first.asked() - began <= bounds.message().toNanos())
                 .isPresent();
         if (isPast(bounds.message()) && !told) {

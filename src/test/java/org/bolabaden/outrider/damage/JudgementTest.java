@@ -93,13 +93,13 @@ class JudgementTest {
         return "LINE_DROPPED sidecar:etc/haproxy.cfg " + new Typo(Damage.Kind.LINE_DROPPED, 40, line, "");
     }
 
-    private static List<Judgement.Rule> broken(IntPredicate fails, IntFunction<String> verdict, int alarm) {
-        return broken("PROGRAM_STOPPED alder:web", "web", fails, verdict, alarm);
+    private static List<Judgement.Rule> broken(IntPredicate fails, IntFunction<String> verdict, int alert) {
+        return broken("PROGRAM_STOPPED alder:web", "web", fails, verdict, alert);
     }
 
     /** Judges a client at the node alder. */
     private static List<Judgement.Rule> broken(
-            String damage, String service, IntPredicate fails, IntFunction<String> verdict, int alarm) {
+            String damage, String service, IntPredicate fails, IntFunction<String> verdict, int alert) {
         Timeline client = new Timeline(
                 "alder",
                 service,
@@ -114,7 +114,7 @@ class JudgementTest {
                         nanos(50),
                         List.of(client),
                         List.of(),
-                        Optional.of(eachSecond(_ -> "web is down").get(alarm)),
+                        Optional.of(eachSecond(_ -> "web is down").get(alert)),
                         false)
                 .violations().stream().map(Judgement.Violation::rule).toList();
     }

@@ -4,15 +4,24 @@ import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A limit of docs/limits.md or docs/status.md. It follows from the change and the client alone, and {@link Judgement} allows only what it says. */
+/**
+ * A limit of docs/limits.md or docs/status.md. It follows from the change and the client alone, and {@link Judgement}
+ * allows only what it says.
+ */
 enum Limit {
     /** Other nodes than the container's own may call its site well for {@link #FROZEN_CONTAINER_SHOWN}. */
     FROZEN_CONTAINER,
-    /** The cache's server joins the backend above it, where services.yaml does not list it. That site may be well while it still serves. */
+    /**
+     * The cache's server joins the backend above it, where services.yaml does not list it. That site may be well while
+     * it still serves.
+     */
     UNLISTED_SERVER,
     /** The same change leaves the cache without a backend. It may then be "not verified", without an alert. */
     SERVICE_WITHOUT_BACKEND,
-    /** The frontend's {@code mode http} joins the Redis section above it. That service may be "not verified", without an alert. */
+    /**
+     * The frontend's {@code mode http} joins the Redis section above it. That service may be "not verified", without an
+     * alert.
+     */
     TCP_SERVICE_IN_MODE_HTTP;
 
     static final Duration FROZEN_CONTAINER_SHOWN = Duration.ofSeconds(25);

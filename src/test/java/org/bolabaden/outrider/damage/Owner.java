@@ -38,7 +38,7 @@ final class Owner {
         if (Wait.until(NOTICED, () -> !outrider.isRunning() || outrider.log().indexOf("restart_needed", logged) >= 0)) {
             outrider.restart();
             Wait.until(
-                    Rig.PATIENCE,
+                    Rig.TIMEOUT,
                     () -> !outrider.isRunning() || outrider.get("/health/live").status() != 0);
         }
     }

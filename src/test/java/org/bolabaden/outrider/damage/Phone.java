@@ -13,14 +13,14 @@ import org.bolabaden.outrider.endtoend.rig.HttpMessage;
 
 /** The first receiver of docs/status.md#alerting, with an ntfy server on each node's loopback. */
 final class Phone {
-    // The limit would hold back the end of an alarm, for which the next round waits.
+    // The limit would hold back the end of an alert, for which the next round waits.
     static final String SETTING =
             "notify: [{name: phone, ntfy: {url: 'http://127.0.0.1:8099/topic'}, min_level: error, alert_after: 0s, most_per_hour: 1000}]";
 
     private static final int PORT = 8099;
     private static final int HIGH_PRIORITY = 4;
 
-    private final List<Sample<String>> alarms = new CopyOnWriteArrayList<>();
+    private final List<Sample<String>> alerts = new CopyOnWriteArrayList<>();
     private final Map<FleetNode, Instant> alarmed = new ConcurrentHashMap<>();
 
     void listenAt(FleetNode node) {
@@ -31,7 +31,7 @@ final class Phone {
                 alarmed.remove(node);
             } else if (message.path("priority").asInt() >= HIGH_PRIORITY) {
                 long now = System.nanoTime();
-                alarms.add(new Sample<>(now, now, message.path("title").asText()));
+                alerts.add(new Sample<>(now, now, message.path("title").asText()));
                 alarmed.put(node, Instant.now());
             } else {
                 alarmed.remove(node);
@@ -40,12 +40,12 @@ final class Phone {
         });
     }
 
-    /** A message that only says that something is over is no alarm. */
-    Optional<Sample<String>> firstAlarmSince(long nanos) {
-        return alarms.stream().filter(alarm -> alarm.asked() >= nanos).findFirst();
+    /** A message that only says that something is over is no alert. */
+    Optional<Sample<String>> firstAlertSince(long nanos) {
+        return alerts.stream().filter(alert -> alert.asked() >= nanos).findFirst();
     }
 
-    /** Returns true if each running Outrider has ended its alarms. */
+    /** Returns true if each running Outrider has ended its alerts. */
     boolean isQuiet() {
         return alarmed.entrySet().stream()
                 .allMatch(last ->

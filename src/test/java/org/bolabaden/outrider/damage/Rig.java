@@ -25,7 +25,7 @@ import org.bolabaden.outrider.endtoend.rig.YamlFile;
 
 /** A running set-up with its clients, its phone and the changes that can damage it. */
 final class Rig implements AutoCloseable {
-    static final Duration PATIENCE = Duration.ofMinutes(2);
+    static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private static final Duration BETWEEN_ATTEMPTS = Duration.ofMillis(500);
     private static final Duration BETWEEN_VERDICTS = Duration.ofSeconds(1);
@@ -40,7 +40,9 @@ final class Rig implements AutoCloseable {
 
     private final boolean finders;
 
-    /** @param finders false to switch off Outrider's finders of causes, so that its evidence alone must show a failure */
+    /**
+     * @param finders false to switch off Outrider's finders of causes, so that its evidence alone must show a failure
+     */
     Rig(Path directory, List<String> nodes, boolean finders) throws IOException {
         this.finders = finders;
         fleet = new Fleet(Files.createDirectories(directory), nodes);
@@ -54,7 +56,10 @@ final class Rig implements AutoCloseable {
         return command;
     }
 
-    /** The same for a root whom the modes of files bind. It runs a copy, since the build may lie in a closed home directory. */
+    /**
+     * The same for a root whom the modes of files bind. It runs a copy, since the build may lie in a closed home
+     * directory.
+     */
     List<String> outriderBoundByModes() {
         Path build = Path.of(Artefact.command().getLast());
         Path original = Artefact.isNative() ? build : build.getParent();
@@ -135,10 +140,13 @@ final class Rig implements AutoCloseable {
         return seen;
     }
 
-    /** Waits until all clients are served, all nodes are calm and the phone is quiet. Returns what is still wrong if that never happens. */
+    /**
+     * Waits until all clients are served, all nodes are calm and the phone is quiet. Returns what is still wrong if
+     * that never happens.
+     */
     Optional<String> awaitWhole() {
         long began = System.nanoTime();
-        return Wait.until(PATIENCE, () -> wrong(began).isEmpty()) ? Optional.empty() : wrong(began);
+        return Wait.until(TIMEOUT, () -> wrong(began).isEmpty()) ? Optional.empty() : wrong(began);
     }
 
     void requireWhole() {

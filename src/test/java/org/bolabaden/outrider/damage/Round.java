@@ -13,7 +13,7 @@ record Round(
     static Round run(Way way, Rig rig, int number, Damage damage, Judgement.Bounds bounds) {
         damage.begin().run();
         long began = System.nanoTime();
-        Judgement judgement = await().atMost(bounds.message().plus(Rig.PATIENCE))
+        Judgement judgement = await().atMost(bounds.message().plus(Rig.TIMEOUT))
                 .pollDelay(bounds.verdict())
                 .pollInterval(Duration.ofMillis(500))
                 .pollInSameThread()
@@ -26,7 +26,10 @@ record Round(
                 way, number, damage.toString(), judgement, violations, Duration.ofNanos(System.nanoTime() - began));
     }
 
-    /** Outrider cannot tell a name that is misspelt in its only place from one that was renamed. A name that it still lists is judged. */
+    /**
+     * Outrider cannot tell a name that is misspelt in its only place from one that was renamed. A name that it still
+     * lists is judged.
+     */
     private static Judgement judge(Way way, Rig rig, Damage damage, Judgement.Bounds bounds, long began) {
         List<Timeline> clients = new ArrayList<>();
         List<Timeline> unasked = new ArrayList<>();
@@ -42,7 +45,7 @@ record Round(
                 System.nanoTime(),
                 clients,
                 unasked,
-                rig.phone.firstAlarmSince(began),
+                rig.phone.firstAlertSince(began),
                 way == Way.SEED);
     }
 
@@ -60,9 +63,9 @@ record Round(
                         judgement.effect(),
                         took.toSeconds(),
                         judgement
-                                .alarm()
-                                .map(alarm -> "; the phone had «%s» after %d s"
-                                        .formatted(alarm.value(), judgement.secondsUntil(alarm)))
+                                .alert()
+                                .map(alert -> "; the phone had «%s» after %d s"
+                                        .formatted(alert.value(), judgement.secondsUntil(alert)))
                                 .orElse(""),
                         violations.stream()
                                 .map(violation -> "\n    " + violation)

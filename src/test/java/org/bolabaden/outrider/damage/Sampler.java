@@ -10,21 +10,21 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Asks one question again and again, and keeps the answers. */
+/** Asks one request again and again, and keeps the responses. */
 final class Sampler<T> implements AutoCloseable {
-    static final Duration PATIENCE = Duration.ofSeconds(3);
+    static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     private final Deque<Sample<T>> samples = new ConcurrentLinkedDeque<>();
     private final Thread thread;
 
-    /** The question is interrupted after {@link #PATIENCE}, and the answer is then {@code silence}. */
-    Sampler(Duration pause, Callable<T> question, T silence) {
+    /** The request is interrupted after {@link #TIMEOUT}, and the response is then {@code silence}. */
+    Sampler(Duration pause, Callable<T> request, T silence) {
         thread = Thread.startVirtualThread(() -> {
             try {
                 while (true) {
                     long asked = System.nanoTime();
-                    T answer = ask(question, silence);
-                    samples.add(new Sample<>(asked, System.nanoTime(), answer));
+                    T response = ask(request, silence);
+                    samples.add(new Sample<>(asked, System.nanoTime(), response));
                     Thread.sleep(pause);
                 }
             } catch (InterruptedException closed) {
@@ -33,11 +33,11 @@ final class Sampler<T> implements AutoCloseable {
         });
     }
 
-    private static <T> T ask(Callable<T> question, T silence) throws InterruptedException {
-        FutureTask<T> task = new FutureTask<>(question);
+    private static <T> T ask(Callable<T> request, T silence) throws InterruptedException {
+        FutureTask<T> task = new FutureTask<>(request);
         Thread asker = Thread.startVirtualThread(task);
         try {
-            return task.get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+            return task.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException | ExecutionException unanswered) {
             return silence;
         } finally {

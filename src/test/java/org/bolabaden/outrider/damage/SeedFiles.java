@@ -8,7 +8,10 @@ import org.bolabaden.outrider.acceptance.SeedFleet;
 import org.bolabaden.outrider.blackbox.Pki;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
 
-/** The first user's three nodes: a reload command, no socket, and a Traefik without an API. Their certificate is in a file. */
+/**
+ * The first user's three nodes: a reload command, no socket, and a Traefik without an API. Their certificate is in a
+ * file.
+ */
 final class SeedFiles {
     private SeedFiles() {}
 
@@ -25,8 +28,8 @@ final class SeedFiles {
         }
         seed.start();
         for (FleetNode node : rig.fleet.nodes()) {
-            rig.add(Client.visitor(rig.fleet, node, "bolabaden.org"));
-            rig.add(Client.visitor(rig.fleet, node, "dozzle.bolabaden.org"));
+            rig.add(Client.client(rig.fleet, node, "bolabaden.org"));
+            rig.add(Client.client(rig.fleet, node, "dozzle.bolabaden.org"));
             rig.add(Client.writer(rig, node, "redis-main", new InetSocketAddress(node.privateAddress(), 6379)));
         }
         rig.requireWhole();

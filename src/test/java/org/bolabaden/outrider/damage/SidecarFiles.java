@@ -18,9 +18,10 @@ import org.bolabaden.outrider.endtoend.rig.NodeOutrider;
 import org.bolabaden.outrider.endtoend.rig.YamlFile;
 
 /**
- * The sidecar beside a hand-written haproxy.cfg: the files of helm-free-deploy/sidecar, with the servers of its example. Those all have
- * twins, so that hardly a single change hurts. The owner has therefore added sites and databases with one server each. The host has a
- * network of its own, so that a misspelt port leads to no program of the machine.
+ * The sidecar beside a hand-written haproxy.cfg: the files of helm-free-deploy/sidecar, with the servers of its
+ * example. Those all have copies, so that hardly a single change hurts. The owner has therefore added sites and
+ * databases with one server each. The host has a network of its own, so that a misspelt port leads to no program of the
+ * machine.
  */
 final class SidecarFiles {
     private static final Path SHIPPED = Path.of("helm-free-deploy/sidecar/config");
@@ -63,7 +64,7 @@ final class SidecarFiles {
             program.start();
             rig.damages.ofProgram(node, name, program);
         });
-        rig.add(Client.plainVisitor(rig, node, "web", new InetSocketAddress("127.0.0.1", 8090)));
+        rig.add(Client.plainClient(rig, node, "web", new InetSocketAddress("127.0.0.1", 8090)));
         rig.add(Client.writer(rig, node, "redis-main", new InetSocketAddress("127.0.0.1", 6390)));
         SingleServers.clients(rig, node).forEach(rig::add);
         rig.requireWhole();

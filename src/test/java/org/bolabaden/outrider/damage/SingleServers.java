@@ -44,7 +44,7 @@ final class SingleServers {
     static Stream<Client> clients(Rig rig, FleetNode node) {
         return Stream.concat(
                 SITES.keySet().stream()
-                        .map(host -> Client.visitorOf(rig, node, host, new InetSocketAddress("127.0.0.1", FRONTEND))),
+                        .map(host -> Client.clientOf(rig, node, host, new InetSocketAddress("127.0.0.1", FRONTEND))),
                 DATABASES.entrySet().stream()
                         .map(one -> Client.writer(
                                 rig, node, one.getKey(), new InetSocketAddress("127.0.0.1", one.getValue()))));

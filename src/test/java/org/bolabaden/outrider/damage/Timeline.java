@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 /** What one client got since a change, and what its node said meanwhile. Times are those of the nano clock. */
 record Timeline(String node, String service, List<Sample<String>> attempts, List<Sample<Said>> verdicts) {
     // One attempt may take the client's whole patience.
-    private static final long NEAR = Sampler.PATIENCE.plusSeconds(1).toNanos();
+    private static final long NEAR = Sampler.TIMEOUT.plusSeconds(1).toNanos();
 
     List<Sample<String>> failures() {
         return attempts.stream()

@@ -11,7 +11,9 @@ enum Way {
     SIDECAR,
     INSTALLER;
 
-    /** Returns a rig whose clients are served. The rigs of a way start in turn, since a start takes a whole processor. */
+    /**
+     * Returns a rig whose clients are served. The rigs of a way start in turn, since a start takes a whole processor.
+     */
     synchronized Rig start(Path directory, boolean finders) throws IOException {
         Rig rig = new Rig(
                 directory,

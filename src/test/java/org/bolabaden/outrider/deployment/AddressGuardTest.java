@@ -7,7 +7,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The source address that a node sees with the installer's firewall rules, after the owner has saved and loaded them. The networks are those of {@code guarded-hosts.sh}. */
+/**
+ * The source address that a node sees with the installer's firewall rules, after the owner has saved and loaded them.
+ * The networks are those of {@code guarded-hosts.sh}.
+ */
 @Tag("slow")
 class AddressGuardTest {
     @ParameterizedTest

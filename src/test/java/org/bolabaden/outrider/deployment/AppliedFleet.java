@@ -13,8 +13,9 @@ import org.bolabaden.outrider.deployment.InstallerHosts.Host;
 import org.bolabaden.outrider.endtoend.rig.NodeTraefik;
 
 /**
- * Three installed nodes on which {@code outrider apply} takes seconds, and can be cut off at any step. The scripts, ssh and Traefik are
- * real, but no sidecar runs: see {@code traefik-docker.sh} in the resources. {@code ABadEdit} and {@code ConfiguredOnce} have whole nodes.
+ * Three installed nodes on which {@code outrider apply} takes seconds, and can be cut off at any step. The scripts, ssh
+ * and Traefik are real, but no sidecar runs: see {@code traefik-docker.sh} in the resources. {@code ABadEdit} and
+ * {@code ConfiguredOnce} have whole nodes.
  */
 final class AppliedFleet implements AutoCloseable {
     static final List<Integer> NODES = List.of(1, 2, 3);
@@ -149,8 +150,8 @@ final class AppliedFleet implements AutoCloseable {
     /**
      * Types the command, and cuts it off at a moment of the victim's.
      *
-     * @param moment {@code restarted} once its Traefik has restarted, {@code judging} once the verdict on that is being made, or a
-     *     number of steps. A step is a rename or a command to a container.
+     * @param moment {@code restarted} once its Traefik has restarted, {@code judging} once the verdict on that is being
+     *     made, or a number of steps. A step is a rename or a command to a container.
      * @return empty if it was cut off, else how it ended
      */
     Optional<Debian.Ended> applyUntil(int node, List<Integer> missed, Cut how, int victim, String moment) {

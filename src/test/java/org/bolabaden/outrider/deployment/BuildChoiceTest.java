@@ -15,7 +15,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The installer takes the best build that the host has room for, and says why; if none fits, it says so before it changes anything. */
+/**
+ * The installer takes the best build that the host has room for, and says why; if none fits, it says so before it
+ * changes anything.
+ */
 @Tag("slow")
 @Tag("long")
 class BuildChoiceTest {

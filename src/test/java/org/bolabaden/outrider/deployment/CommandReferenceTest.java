@@ -16,7 +16,10 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** The reference lists every command and option as the help has them. {@code -Doutrider.update-docs=true} writes that list. */
+/**
+ * The reference lists every command and option as the help has them. {@code -Doutrider.update-docs=true} writes that
+ * list.
+ */
 class CommandReferenceTest {
     private static final TableInPage PAGE = new TableInPage(
             Path.of("docs/reference/commands.md"),

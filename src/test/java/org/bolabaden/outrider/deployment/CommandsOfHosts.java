@@ -15,8 +15,9 @@ import org.bolabaden.outrider.cli.OutriderCommand;
 import org.bolabaden.outrider.config.registry.edit.YamlFlattener;
 
 /**
- * Runs Outrider's commands for the hosts of an {@link AppliedFleet} in this JVM, because a new one for each would take most of a run's
- * time. A request has the command's words on a line, and then its input. The response has the exit code on a line, and then the output.
+ * Runs Outrider's commands for the hosts of an {@link AppliedFleet} in this JVM, because a new one for each would take
+ * most of a run's time. A request has the command's words on a line, and then its input. The response has the exit code
+ * on a line, and then the output.
  */
 final class CommandsOfHosts implements AutoCloseable {
     private final ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);

@@ -171,7 +171,9 @@ class ComposeTest {
                 .forEach(variable -> assertThat(example).containsPattern("\n#?" + variable + "="));
     }
 
-    /** Alloy's image gives /var/lib/alloy to user 473 with mode 770, and root without capabilities is a stranger there. */
+    /**
+     * Alloy's image gives /var/lib/alloy to user 473 with mode 770, and root without capabilities is a stranger there.
+     */
     @Test
     void alloyKeepsItsDataInAMountThatItCanReachAndReportsToNobody() {
         Map<String, Object> alloy = services.get("alloy");

@@ -23,10 +23,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The demo prints what manual/demo.md shows, also after the commands that it suggests. Its addresses are fixed, so one runs at a time. */
+/**
+ * The demo prints what manual/demo.md shows, also after the commands that it suggests. Its addresses are fixed, so one
+ * runs at a time.
+ */
 @Timeout(600)
 class DemoIT {
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     @TempDir
     Path directory;
@@ -61,7 +64,7 @@ class DemoIT {
             }
             demo.destroy();
             demo.waitFor();
-            await().atMost(PATIENCE).until(() -> started.stream().noneMatch(ProcessHandle::isAlive));
+            await().atMost(TIMEOUT).until(() -> started.stream().noneMatch(ProcessHandle::isAlive));
         }
     }
 
@@ -71,7 +74,7 @@ class DemoIT {
 
     /** Waits until the demo has printed these rows of its table, after so many characters. */
     private void awaitRows(int after, String rows) {
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(printed().substring(after)).contains(rows.indent(4)));
     }
 
@@ -90,7 +93,10 @@ class DemoIT {
         awaitRows(before, rows);
     }
 
-    /** Leaves out what differs from run to run: the figures, a weight's reason, which node is elected, and whether a check or Traefik notices a kill first. */
+    /**
+     * Leaves out what differs from run to run: the figures, a weight's reason, which node is elected, and whether a
+     * check or Traefik notices a kill first.
+     */
     private String withoutMeasurements(String text) {
         return text.replace(directory.toString(), "/tmp/demo")
                 .replaceAll("(weight_changed .*?): .*", "$1")
@@ -101,7 +107,7 @@ class DemoIT {
     }
 
     /** A busy machine adds to every time, so only the backends' own 50 and 250 ms are bounds. */
-    private void assertThatTheVisitorsWereTimed() {
+    private void assertThatTheClientsWereTimed() {
         List<MatchResult> spans = Pattern.compile("(\\w+): +(\\d+) ms on average, (\\d+) % served by node1")
                 .matcher(printed())
                 .results()
@@ -123,7 +129,7 @@ class DemoIT {
         started.forEach(ProcessHandle::destroy);
         demo.destroy();
         demo.waitFor();
-        await().atMost(PATIENCE).until(() -> started.stream().noneMatch(ProcessHandle::isAlive));
+        await().atMost(TIMEOUT).until(() -> started.stream().noneMatch(ProcessHandle::isAlive));
     }
 
     @Test
@@ -133,7 +139,7 @@ class DemoIT {
                 TraefikProcess.program(),
                 Programs.need("haproxy", "haproxy"),
                 Programs.need("redis-server", "redis-server")));
-        await().atMost(PATIENCE.multipliedBy(2))
+        await().atMost(TIMEOUT.multipliedBy(2))
                 .untilAsserted(() -> assertThat(printed()).contains("Ctrl-C"));
 
         assertThat(withoutMeasurements(printed()))
@@ -141,7 +147,7 @@ class DemoIT {
         assertThat(printed())
                 .contains("node2 serves all clients", "4 steps passed")
                 .containsPattern(" [1-9]\\d* of \\d+ writes failed");
-        assertThatTheVisitorsWereTimed();
+        assertThatTheClientsWereTimed();
         String elected = printed().replaceFirst("(?s).*node(\\d) takes all writes.*", "$1");
         assertThat(directory.resolve("node" + elected + "/redis.log")).content().contains("MASTER MODE enabled");
         awaitRows(printed().indexOf("Ctrl-C"), shown.get(1));
@@ -150,7 +156,7 @@ class DemoIT {
         assertThat(type("curl")).endsWith("node3\n");
         assertThat(Artefact.runIn(directory.resolve("node1"), "discovered").out())
                 .containsPattern("dozzle.local +from node3");
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(Artefact.runIn(directory.resolve("node1"), "discovered")
                                 .toString())
                         .containsPattern("node3, http +PROXY, with the client's address")
@@ -183,7 +189,7 @@ class DemoIT {
                 .contains("dozzle.local  via node1: node3        via node2: node3        via node3: node3")
                 .contains("Its weight in HAProxy fell", "node2 serves all clients")
                 .doesNotContain("died", "Ctrl-C");
-        assertThatTheVisitorsWereTimed();
+        assertThatTheClientsWereTimed();
         assertThat(withoutMeasurements(printed()))
                 .contains(withoutMeasurements(shown("left-out").getFirst()));
     }

@@ -15,8 +15,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Makes drawn edits on the nodes, and knows what each node's files should then be. No two edits conflict. An interrupted run may or may
- * not have reached a node, so there can be several right states.
+ * Makes drawn edits on the nodes, and knows what each node's files should then be. No two edits conflict. An
+ * interrupted run may or may not have reached a node, so there can be several right states.
  */
 final class DrawnEdits {
     private static final List<String> FILES = List.of("a", "b", "c");

@@ -6,8 +6,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Records the editions of a node that has applied two edits, with the node's shared files, for {@link ReleasedEditionsTest}. It uses the
- * checkout's scripts, so it is run by hand at the release's commit.
+ * Records the editions of a node that has applied two edits, with the node's shared files, for
+ * {@link ReleasedEditionsTest}. It uses the checkout's scripts, so it is run by hand at the release's commit.
  */
 class EditionsRecorder {
     @Test

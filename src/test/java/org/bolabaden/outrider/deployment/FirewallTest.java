@@ -15,7 +15,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** bootstrap.sh names the ports that a firewall closes for visitors, and a stranger's real connections confirm each answer. */
+/**
+ * bootstrap.sh names the ports that a firewall closes for clients, and a stranger's real connections confirm each
+ * response.
+ */
 @Tag("slow")
 class FirewallTest {
     private static final String BOTH = "80 and 443";

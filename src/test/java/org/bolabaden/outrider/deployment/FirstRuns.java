@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.support.files.Sha256;
 
 /**
- * Keeps what the first run of {@code bootstrap.sh --root} makes of each input, for all test processes. A run starts about 800
- * processes, and most tests give the same answers.
+ * Keeps what the first run of {@code bootstrap.sh --root} makes of each input, for all test processes. A run starts
+ * about 800 processes, and most tests give the same answers.
  */
 final class FirstRuns {
     private static final Path KEPT = Path.of(System.getProperty("outrider.build.directory", "target"), "first-runs")
@@ -27,7 +27,10 @@ final class FirstRuns {
 
     private FirstRuns() {}
 
-    /** Copies into the root what the run makes of that input. A root with files that the script may read gets a run of its own. */
+    /**
+     * Copies into the root what the run makes of that input. A root with files that the script may read gets a run of
+     * its own.
+     */
     static void make(Path root, String input, Consumer<Path> run) {
         try {
             if (!isBare(Files.createDirectories(root))) {

@@ -19,8 +19,9 @@ import org.bolabaden.outrider.blackbox.Namespaces;
 import org.bolabaden.outrider.support.process.Programs;
 
 /**
- * Hosts on which the installer's scripts run as root and without {@code --root}. Each has its own network, processes, {@code /etc},
- * {@code /var/lib} and sshd, and a stand-in for Docker: see {@code host.sh} and {@code docker.py} in the resources.
+ * Hosts on which the installer's scripts run as root and without {@code --root}. Each has its own network, processes,
+ * {@code /etc}, {@code /var/lib} and sshd, and a stand-in for Docker: see {@code host.sh} and {@code docker.py} in the
+ * resources.
  */
 final class InstallerHosts implements AutoCloseable {
     /** Makes the first node of a fleet. Its certificate authority is a closed port. */

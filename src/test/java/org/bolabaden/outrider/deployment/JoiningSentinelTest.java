@@ -11,7 +11,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node's Sentinel asks for a password if those of its fleet do. The Sentinels are real, and run on the installer's files. */
+/**
+ * A node's Sentinel asks for a password if those of its fleet do. The Sentinels are real, and run on the installer's
+ * files.
+ */
 @Tag("slow")
 @Tag("long")
 class JoiningSentinelTest {
@@ -50,7 +53,7 @@ class JoiningSentinelTest {
                 """.formatted(PING));
     }
 
-    /** Starts the Sentinel, or starts it again, and returns its answer to a client without a password. */
+    /** Starts the Sentinel, or starts it again, and returns its response to a client without a password. */
     private static String start(Host host) {
         stop(host);
         return host.sh("""

@@ -9,7 +9,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node that is alone outlives its checkout, its address and its host. {@code LongKeptFleet} does the same to a fleet. */
+/**
+ * A node that is alone outlives its checkout, its address and its host. {@code LongKeptFleet} does the same to a fleet.
+ */
 @Tag("long")
 class KeptNodeIT {
     private static final String BUNDLE = "/var/lib/bolabaden/bundle/helm-free-deploy";

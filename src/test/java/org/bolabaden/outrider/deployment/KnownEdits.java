@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Which edits each node should have. An item is a setting, or whether a file exists. Each item's edits are numbered in their order, and
- * a run gives a node the higher number of each item. This knows nothing of merge bases. Immutable.
+ * Which edits each node should have. An item is a setting, or whether a file exists. Each item's edits are numbered in
+ * their order, and a run gives a node the higher number of each item. This knows nothing of merge bases. Immutable.
  */
 record KnownEdits(Map<Integer, Map<String, Integer>> byNode) {
     static final KnownEdits NONE = new KnownEdits(Map.of(1, Map.of(), 2, Map.of(), 3, Map.of()));

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 @Tag("slow")
 class ListenersTest {
-    private static final int VISITORS = 20;
+    private static final int CLIENTS = 20;
 
     @Test
     void newConnectionsGoToTheListenerThatIsPreferredAndToWhoIsLeft() throws IOException {
@@ -86,11 +86,11 @@ class ListenersTest {
 
     private static Set<Integer> whoIsVisited(List<ServerSocketChannel> listeners) throws IOException {
         Set<Integer> visited = new TreeSet<>();
-        for (int i = 0; i < VISITORS; i++) {
-            try (Socket visitor = new Socket(
+        for (int i = 0; i < CLIENTS; i++) {
+            try (Socket client = new Socket(
                     InetAddress.getLoopbackAddress(),
                     listeners.getFirst().socket().getLocalPort())) {
-                assertThat(visitor.isConnected()).isTrue();
+                assertThat(client.isConnected()).isTrue();
                 visited.add(whoAccepts(listeners));
             }
         }

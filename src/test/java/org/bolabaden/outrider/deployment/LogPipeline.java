@@ -17,8 +17,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The stages of a pipeline for Loki, run on a line as Alloy and Promtail run them: of each stage what the shipped files use,
- * and an error for everything else. Regular expressions are RE2's, as theirs are.
+ * The stages of a pipeline for Loki, run on a line as Alloy and Promtail run them: of each stage what the shipped files
+ * use, and an error for everything else. Regular expressions are RE2's, as theirs are.
  */
 public final class LogPipeline {
     /** The labels that may come out; each has few values. */

@@ -104,7 +104,7 @@ class LogPipelinesTest {
                 .isEmpty();
     }
 
-    /** What a visitor asks for is his: it must not pass for the line's own time or code. */
+    /** What a client asks for is his: it must not pass for the line's own time or code. */
     @ParameterizedTest
     @MethodSource("pipelines")
     void aRequestCannotForgeWhatTheLineSays(LogPipeline pipeline) {

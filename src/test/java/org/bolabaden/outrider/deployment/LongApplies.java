@@ -9,8 +9,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Drawn edits, deletions, missed runs and interruptions on three nodes. No edit is lost or undone, and one further run leaves each node
- * with all of a change or with none of it.
+ * Drawn edits, deletions, missed runs and interruptions on three nodes. No edit is lost or undone, and one further run
+ * leaves each node with all of a change or with none of it.
  */
 class LongApplies {
     private static final long SEED = Long.getLong("outrider.applies.seed", 1);

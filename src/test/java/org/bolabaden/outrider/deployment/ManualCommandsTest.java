@@ -27,8 +27,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
 
 /**
- * Every command in the manual runs. Those that want no sidecar do so for real, on the manual's usual services, whose backends are
- * servers of this test. All others are parsed. {@code HowToPagesIT} runs the commands that are shown with their output.
+ * Every command in the manual runs. Those that want no sidecar do so for real, on the manual's usual services, whose
+ * backends are servers of this test. All others are parsed. {@code HowToPagesIT} runs the commands that are shown with
+ * their output.
  */
 @Timeout(60)
 class ManualCommandsTest {
@@ -100,7 +101,10 @@ class ManualCommandsTest {
         }
     }
 
-    /** {@code outrider drain NODE --wait}: with capitals and brackets there is nothing to run, but the words have to be right. */
+    /**
+     * {@code outrider drain NODE --wait}: with capitals and brackets there is nothing to run, but the words have to be
+     * right.
+     */
     @ParameterizedTest
     @MethodSource("pages")
     void everyOptionThatIsMentionedExists(ManualPage page) {

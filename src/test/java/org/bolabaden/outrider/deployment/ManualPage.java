@@ -13,9 +13,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A page of the manual, taken apart. Its fences say what they hold: {@code yaml} a file of Outrider's, {@code yaml traefik} and
- * the like a file of others, {@code sh} commands to type, {@code console} commands with what they print, {@code json}, or text
- * that no test reads.
+ * A page of the manual, taken apart. Its fences say what they hold: {@code yaml} a file of Outrider's, {@code yaml
+ * traefik} and the like a file of others, {@code sh} commands to type, {@code console} commands with what they print,
+ * {@code json}, or text that no test reads.
  *
  * @param file where it is, from the root of the checkout
  * @param anchors what may stand behind a {@code #} in a link to it

@@ -5,8 +5,8 @@ import java.util.List;
 import org.bolabaden.outrider.deployment.ManualPage.Example;
 
 /**
- * The sections whose examples slow tests type. Each ends at the next heading, and lists the languages of its blocks in order, since the
- * tests take blocks by their place. {@code ManualSectionTest} compares that list with the page.
+ * The sections whose examples slow tests type. Each ends at the next heading, and lists the languages of its blocks in
+ * order, since the tests take blocks by their place. {@code ManualSectionTest} compares that list with the page.
  */
 public enum ManualSection {
     SIDECAR_ALONE("README.md", "The sidecar alone", "sh console"),

@@ -88,14 +88,17 @@ class ManualTest {
                     .isNotEmpty();
             switch (example.language()) {
                 case "yaml" ->
-                    assertThat(mistakes(example.text())).as(example.text()).isEmpty();
+                    assertThat(errors(example.text())).as(example.text()).isEmpty();
                 case "json" -> new ObjectMapper().readTree(example.text());
                 default -> {}
             }
         }
     }
 
-    /** A key of watcher.yaml such as {@code peers.token_file}; {@code api.sock} is a file, and some words are Traefik's files and labels. */
+    /**
+     * A key of watcher.yaml such as {@code peers.token_file}; {@code api.sock} is a file, and some words are Traefik's
+     * files and labels.
+     */
     @ParameterizedTest
     @MethodSource("pages")
     void everyKeyExists(ManualPage page) {
@@ -125,8 +128,10 @@ class ManualTest {
                         .anyMatch(form -> form.isObject() && has(form, key));
     }
 
-    /** What Outrider says of a file; a page may leave out the version of services.yaml, and the service around a check. */
-    private List<ConfigurationError> mistakes(String example) throws IOException {
+    /**
+     * What Outrider says of a file; a page may leave out the version of services.yaml, and the service around a check.
+     */
+    private List<ConfigurationError> errors(String example) throws IOException {
         String text = example.startsWith("check:")
                 ? "http: {www.example.org: {backends: [\"node1:80\"], " + example.strip() + "}}\n"
                 : example;

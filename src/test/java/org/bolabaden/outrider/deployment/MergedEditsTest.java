@@ -13,7 +13,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What {@code outrider apply} makes of another node's file. In the tables, a semicolon ends a line, and an empty cell is a missing file. */
+/**
+ * What {@code outrider apply} makes of another node's file. In the tables, a semicolon ends a line, and an empty cell
+ * is a missing file.
+ */
 @Tag("slow")
 class MergedEditsTest {
     private static final String FILE = "traefik/dynamic/a.yaml";

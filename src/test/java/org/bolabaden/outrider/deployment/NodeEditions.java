@@ -6,7 +6,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** Runs the steps of {@code outrider apply} that need no other host, on a node that the installer has written below a directory. */
+/**
+ * Runs the steps of {@code outrider apply} that need no other host, on a node that the installer has written below a
+ * directory.
+ */
 record NodeEditions(Path root) {
     private static final String PRELUDE = """
             HERE=$PWD/helm-free-deploy
@@ -21,7 +24,10 @@ record NodeEditions(Path root) {
         return new NodeEditions(root);
     }
 
-    /** Returns what the script prints. It has {@code $ETC}, {@code $STATE}, a new {@code $WORK}, and the functions of apply.sh. */
+    /**
+     * Returns what the script prints. It has {@code $ETC}, {@code $STATE}, a new {@code $WORK}, and the functions of
+     * apply.sh.
+     */
     String run(String script) {
         Bootstrapped.Ended ended = Bootstrapped.script(
                 List.of("bash", "-euo", "pipefail", "-c", PRELUDE + script), Map.of("NODE_ROOT", root.toString()));

@@ -41,8 +41,11 @@ class OtherHostsTest {
     @TempDir
     Path directory;
 
-    /** @param answers the branches of a shell's {@code case} for the calls that this host's Docker answers in its own way */
-    private Ended on(String answers, String script) {
+    /**
+     * @param responses the branches of a shell's {@code case} for the calls that this host's Docker answers in its own
+     *     way
+     */
+    private Ended on(String responses, String script) {
         Debian.needRoot();
         Path resources = Path.of("src/test/resources/deployment").toAbsolutePath();
         return Bootstrapped.script(
@@ -60,7 +63,7 @@ class OtherHostsTest {
                         "COMPOSE",
                         Debian.cache().resolve("compose/docker-compose").toString(),
                         "DIFFERS",
-                        "case $* in " + answers + " esac",
+                        "case $* in " + responses + " esac",
                         "SCRIPT",
                         script));
     }

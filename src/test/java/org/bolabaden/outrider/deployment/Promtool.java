@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 
 /**
- * The programs of the Debian package {@code prometheus}. Where they are absent their tests are skipped; with {@code CI=true}
- * they fail.
+ * The programs of the Debian package {@code prometheus}. Where they are absent their tests are skipped; with
+ * {@code CI=true} they fail.
  */
 public final class Promtool {
     /** How promtool ended, and what it said. */

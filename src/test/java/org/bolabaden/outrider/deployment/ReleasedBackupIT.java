@@ -15,7 +15,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Today's scripts and build restore a backup that a release has written, on an empty host, while no peer or authority answers. */
+/**
+ * Today's scripts and build restore a backup that a release has written, on an empty host, while no peer or authority
+ * answers.
+ */
 @Tag("long")
 class ReleasedBackupIT {
     static List<Path> releases() {
@@ -51,7 +54,10 @@ class ReleasedBackupIT {
         }
     }
 
-    /** Compares content, owner and mode while Docker holds the start, because the running node changes its state at once. */
+    /**
+     * Compares content, owner and mode while Docker holds the start, because the running node changes its state at
+     * once.
+     */
     private static void restoreAndCompareFiles(Host host, Path backup) {
         host.sh("""
                 mkdir /run/backup

@@ -11,7 +11,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Today's {@code outrider apply} takes the editions of a release as its merge bases. The second has changed a rate limit and a secret. */
+/**
+ * Today's {@code outrider apply} takes the editions of a release as its merge bases. The second has changed a rate
+ * limit and a secret.
+ */
 @Tag("slow")
 class ReleasedEditionsTest {
     @TempDir

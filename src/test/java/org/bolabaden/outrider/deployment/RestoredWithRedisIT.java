@@ -10,7 +10,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A fleet switches Redis on after a node's last backup, and then loses that node. Its hosts have the coreutils of uutils. */
+/**
+ * A fleet switches Redis on after a node's last backup, and then loses that node. Its hosts have the coreutils of
+ * uutils.
+ */
 @Tag("long")
 class RestoredWithRedisIT {
     private static final String REDIS_ON =

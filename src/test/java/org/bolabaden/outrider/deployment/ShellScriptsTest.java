@@ -15,7 +15,10 @@ import org.bolabaden.outrider.blackbox.Debian;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** shellcheck finds nothing in any shell script of the project. A script is known by its name, its first line or its directive. */
+/**
+ * shellcheck finds nothing in any shell script of the project. A script is known by its name, its first line or its
+ * directive.
+ */
 @Tag("slow")
 @Tag("untimed")
 class ShellScriptsTest {

@@ -130,7 +130,10 @@ class UpgradedSettingsTest {
         assertThat(whatTraefikSays()).contains("Static configuration loaded", "198.51.100.0/24");
     }
 
-    /** Traefik runs without a network, until it has read its settings. The tests' Traefik is older than aliasHeadersStrategy. */
+    /**
+     * Traefik runs without a network, until it has read its settings. The tests' Traefik is older than
+     * aliasHeadersStrategy.
+     */
     private String whatTraefikSays() throws IOException {
         Path copy = Files.writeString(
                 root.resolve("traefik.yml"),

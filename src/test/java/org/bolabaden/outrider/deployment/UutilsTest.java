@@ -11,7 +11,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The scripts and the manual's commands on a host whose coreutils are those of uutils. {@code RestoredWithRedisIT} restores a node there. */
+/**
+ * The scripts and the manual's commands on a host whose coreutils are those of uutils. {@code RestoredWithRedisIT}
+ * restores a node there.
+ */
 @Tag("slow")
 class UutilsTest {
     @ParameterizedTest

@@ -12,12 +12,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * A thread to try something on that may never end. What it takes is measured in time of a processor, so that a busy machine
- * makes no hang of a pause; who waits without working is given up after a long while all the same.
+ * A thread to try something on that may never end. What it takes is measured in time of a processor, so that a busy
+ * machine makes no hang of a pause; who waits without working is given up after a long while all the same.
  */
 final class Bench implements AutoCloseable {
     private static final Duration LOOK = Duration.ofMillis(500);
-    private static final int PATIENCE = 12;
+    private static final int TIMEOUT = 12;
 
     private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     private final Duration limit;
@@ -62,7 +62,7 @@ final class Bench implements AutoCloseable {
             } catch (TimeoutException goesOn) {
                 long used = threads.getThreadCpuTime(thread);
                 before = before < 0 ? used : before;
-                if (used - before > limit.toNanos() || look > limit.dividedBy(LOOK) * PATIENCE) {
+                if (used - before > limit.toNanos() || look > limit.dividedBy(LOOK) * TIMEOUT) {
                     return giveUp(used - before);
                 }
             } catch (InterruptedException | ExecutionException impossible) {

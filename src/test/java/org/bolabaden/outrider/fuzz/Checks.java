@@ -26,7 +26,7 @@ public final class Checks {
     private static final Path AUTH_SCRIPT = Path.of("src/main/resources/templates/outrider-auth.lua");
 
     private final Path directory;
-    private final ProcessRunner commands = new ProcessRunner();
+    private final ProcessRunner runner = new ProcessRunner();
 
     /**
      * Makes them.
@@ -63,7 +63,7 @@ public final class Checks {
         Path tcpFile = Files.writeString(directory.resolve("tcp.cfg"), tcp);
         Path httpFile = Files.writeString(directory.resolve("http.cfg"), http);
         Files.copy(AUTH_SCRIPT, directory.resolve(AUTH_SCRIPT.getFileName()), StandardCopyOption.REPLACE_EXISTING);
-        ProcessRunner.Result result = commands.run(
+        ProcessRunner.Result result = runner.run(
                 List.of("haproxy", "-c", "-f", tcpFile.toString(), "-f", httpFile.toString()),
                 Map.of("PATH", Programs.path()),
                 Duration.ofSeconds(30));

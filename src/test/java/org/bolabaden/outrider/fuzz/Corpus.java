@@ -42,8 +42,8 @@ public final class Corpus {
     }
 
     /**
-     * That of a target: the files of its directory, by name, with each text of a {@code cases.json}, and the good files that
-     * the reader of the registry is tested with, if it is their target.
+     * That of a target: the files of its directory, by name, with each text of a {@code cases.json}, and the good files
+     * that the reader of the registry is tested with, if it is their target.
      */
     static Corpus of(String target) {
         TreeMap<String, byte[]> files = new TreeMap<>();

@@ -15,10 +15,10 @@ class EmojiInMessagesTest {
     @ValueSource(strings = {"", "x"})
     void aLongMessageEndsInAWholeCharacter(String shift) {
         String text = shift + Character.toString(0x1F539).repeat(2_000);
-        ErrorCollector mistakes = new ErrorCollector();
-        mistakes.add(SourcePosition.startOf(Path.of("services.yaml")), text);
+        ErrorCollector errors = new ErrorCollector();
+        errors.add(SourcePosition.startOf(Path.of("services.yaml")), text);
 
-        assertThat(mistakes.sorted().getFirst().toString()).endsWith("…").matches(VisibleLine::is);
+        assertThat(errors.sorted().getFirst().toString()).endsWith("…").matches(VisibleLine::is);
         assertThat(ProgramOutputRedactor.ofAny().shown(text)).matches(VisibleLine::is);
     }
 }

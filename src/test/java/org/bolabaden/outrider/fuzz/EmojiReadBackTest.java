@@ -28,7 +28,10 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Each reader of text gives back a run of emoji that is longer than its buffers, at each of the four places that a buffer can end in one. */
+/**
+ * Each reader of text gives back a run of emoji that is longer than its buffers, at each of the four places that a
+ * buffer can end in one.
+ */
 @ParameterizedClass
 @ValueSource(ints = {0, 1, 2, 3})
 class EmojiReadBackTest {

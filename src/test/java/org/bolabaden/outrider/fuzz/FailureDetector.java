@@ -8,9 +8,9 @@ import java.util.Optional;
 import org.bolabaden.outrider.fuzz.Judgement.Kind;
 
 /**
- * Says whether something came of an input that never must, whatever the input: an exception that no documentation names, no
- * end, memory without bounds, a message that is not one visible line of bounded length, one that has the secret in it, or a
- * proxy's file with a line that is none of ours.
+ * Says whether something came of an input that never must, whatever the input: an exception that no documentation
+ * names, no end, memory without bounds, a message that is not one visible line of bounded length, one that has the
+ * secret in it, or a proxy's file with a line that is none of ours.
  */
 final class FailureDetector implements AutoCloseable {
     /** Of a processor; the slowest honest input takes a hundredth. */
@@ -84,7 +84,9 @@ final class FailureDetector implements AutoCloseable {
         return Optional.empty();
     }
 
-    /** The beginning of the secret, where a message was cut, is as bad; unless the input has that beginning by itself. */
+    /**
+     * The beginning of the secret, where a message was cut, is as bad; unless the input has that beginning by itself.
+     */
     private static boolean isCutInSecret(String line, String input) {
         for (int length = MIN_TOLD; length < Hostile.SECRET.length(); length++) {
             String beginning = Hostile.SECRET.substring(0, length);

@@ -5,8 +5,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Many inputs for a target. {@code outrider.fuzz} is the number of inputs for all targets together, {@code outrider.fuzz.seed}
- * another seed; what breaks something is left in {@code target/hostile}, to be put into the corpus.
+ * Many inputs for a target. {@code outrider.fuzz} is the number of inputs for all targets together,
+ * {@code outrider.fuzz.seed} another seed; what breaks something is left in {@code target/hostile}, to be put into the
+ * corpus.
  */
 final class FuzzRun {
     private static final long USUAL_SEED = 1;

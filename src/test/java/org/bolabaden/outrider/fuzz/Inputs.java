@@ -5,8 +5,8 @@ import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
 /**
- * The inputs of a target. The first ones are its corpus as it stands; each later one is made by chance, by a generator that
- * knows the target's name, the seed and the number alone, so that those three are enough to make it again.
+ * The inputs of a target. The first ones are its corpus as it stands; each later one is made by chance, by a generator
+ * that knows the target's name, the seed and the number alone, so that those three are enough to make it again.
  */
 final class Inputs {
     private final Target target;

@@ -5,7 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** A table of the corpus whose first lines are kept, with cells of the others replaced, added, left out or exchanged. */
+/**
+ * A table of the corpus whose first lines are kept, with cells of the others replaced, added, left out or exchanged.
+ */
 public final class LinesGrammar implements Grammar {
     private final int kept;
     private final String separator;

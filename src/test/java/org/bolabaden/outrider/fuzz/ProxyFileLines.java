@@ -11,8 +11,9 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Which lines a rendered file of a proxy may have. Each line of HAProxy's begins with a word that a line of the built-in
- * templates begins with; each of Traefik's is a key, an item of a list, or a comment. Neither begins with what was planted.
+ * Which lines a rendered file of a proxy may have. Each line of HAProxy's begins with a word that a line of the
+ * built-in templates begins with; each of Traefik's is a key, an item of a list, or a comment. Neither begins with what
+ * was planted.
  */
 final class ProxyFileLines {
     private static final Pattern SECTION = Pattern.compile("\\{[#/][^}]*}");

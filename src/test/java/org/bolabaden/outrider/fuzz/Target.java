@@ -10,8 +10,8 @@ import java.util.Optional;
  * @param refusals the exceptions that its documentation names
  * @param parser as production calls it
  * @param grammar writes inputs that get past its first line, if bytes alone would not
- * @param keepsSecret whether {@link Hostile#SECRET} is planted: it knows the secret, or may meet it in the input, and must
- *     not tell it
+ * @param keepsSecret whether {@link Hostile#SECRET} is planted: it knows the secret, or may meet it in the input, and
+ *     must not tell it
  */
 public record Target(
         String name,

@@ -1,6 +1,8 @@
 package org.bolabaden.outrider.fuzz;
 
-/** One line that a terminal and a log show as it is. Written anew, so that the product's own idea of it is tested too. */
+/**
+ * One line that a terminal and a log show as it is. Written anew, so that the product's own idea of it is tested too.
+ */
 final class VisibleLine {
     private static final int LONGEST_SHOWN = 400;
 

@@ -5,9 +5,15 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.IntStream;
 
-/** What a node may do with a request for which it has an {@link Excuse}. No excuse allows a gateway error or an unrelated container. */
+/**
+ * What a node may do with a request for which it has an {@link Excuse}. No excuse allows a gateway error or an
+ * unrelated container.
+ */
 enum Allowed {
-    /** It responds as for an unknown host: with 404, or with the catch-all's redirect to HTTPS or to the name without www. */
+    /**
+     * It responds as for an unknown host: with 404, or with the catch-all's redirect to HTTPS or to the name without
+     * www.
+     */
     NO_ROUTE,
     /** It responds with 401, 403 or 421. */
     REFUSAL,
@@ -28,9 +34,9 @@ enum Allowed {
             case NO_HANDSHAKE -> seen.status() == 0 && exchange.probe().visit().tls();
             case OWN_ROUTER -> seen.container().equals(SharedFile.CATCH_ALL) || mayComeFrom(exchange.node(), exchange);
             case AS_ANOTHER_OWNER ->
-                IntStream.rangeClosed(1, exchange.answers().size())
+                IntStream.rangeClosed(1, exchange.responses().size())
                         .filter(node -> node != exchange.node() && mayComeFrom(node, exchange))
-                        .mapToObj(node -> exchange.answers().get(node - 1).withoutClient())
+                        .mapToObj(node -> exchange.responses().get(node - 1).withoutClient())
                         .anyMatch(seen.withoutClient()::equals);
             case OTHER_CLIENT -> seen.withoutClient().equals(exchange.expected().withoutClient());
         };

@@ -26,7 +26,7 @@ import org.bolabaden.outrider.endtoend.rig.Visitor;
 
 /** Three nodes, and beside them the one Traefik that has all their containers. It takes batches of set-ups in turn. */
 final class ComparedFleet implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofSeconds(Long.getLong("outrider.oracle.patience", 240));
+    private static final Duration TIMEOUT = Duration.ofSeconds(Long.getLong("outrider.oracle.patience", 240));
 
     private static final Pattern ERROR = Pattern.compile(" ERR |\"level\":\"error\"");
 
@@ -103,7 +103,10 @@ final class ComparedFleet implements AutoCloseable {
                         : options);
     }
 
-    /** Replaces all containers by those of the batch, and waits until every node has heard of them. Returns what it waited for in vain. */
+    /**
+     * Replaces all containers by those of the batch, and waits until every node has heard of them. Returns what it
+     * waited for in vain.
+     */
     List<String> deploy(List<SetUp> batch) {
         Markers markers = Markers.of(spareId());
         patternFiles.deploy(batch);
@@ -128,14 +131,14 @@ final class ComparedFleet implements AutoCloseable {
     }
 
     private List<String> awaitMarkers(Markers markers, boolean first) {
-        Instant deadline = Instant.now().plus(PATIENCE);
+        Instant deadline = Instant.now().plus(TIMEOUT);
         List<String> missing = new ArrayList<>();
         BiConsumer<String, BooleanSupplier> expect = (what, condition) -> {
             if (!comesTrue(deadline, condition)) {
                 missing.add(what);
             }
         };
-        try (Visitor cdn = fleet.newVisitor(Source.CDN)) {
+        try (Visitor cdn = fleet.newClient(Source.CDN)) {
             if (!comesTrue(deadline, () -> NODES.stream().allMatch(owner -> isServedAtHome(markers, owner, cdn)))) {
                 throw new AssertionError("a Traefik does not serve its own markers:\n" + errors());
             }
@@ -177,7 +180,7 @@ final class ComparedFleet implements AutoCloseable {
         });
     }
 
-    /** A text for each answer for a node's own containers that is not what it was before Outrider started. */
+    /** A text for each response for a node's own containers that is not what it was before Outrider started. */
     List<String> harm() {
         return harmJudge.harm();
     }

@@ -25,10 +25,10 @@ import org.bolabaden.outrider.endtoend.rig.Visit;
 import org.bolabaden.outrider.endtoend.rig.Visitor;
 
 /**
- * Sends the probes of deployed set-ups to the one Traefik and to each node, and judges the answers.
+ * Sends the probes of deployed set-ups to the one Traefik and to each node, and judges the responses.
  *
- * <p>An easier answer counts at once. Any other difference may come from a check that has not run yet, so it is asked again until
- * the differences have not become fewer for a while.
+ * <p>An easier answer counts at once. Any other difference may come from a check that has not run yet, so it is asked
+ * again until the differences have not become fewer for a while.
  */
 final class Comparison {
     static final Duration STABLE = Duration.ofSeconds(Long.getLong("outrider.oracle.stable", 20));
@@ -80,7 +80,9 @@ final class Comparison {
         return byKind.get(false);
     }
 
-    /** A node may differ by a 421 where its status names a conflict of the host's TLS options. It may never be easier. */
+    /**
+     * A node may differ by a 421 where its status names a conflict of the host's TLS options. It may never be easier.
+     */
     private boolean isNamedConflict(Finding finding) {
         return finding.kind() != Finding.Kind.EASIER
                 && (finding.seen().status() == 421 || finding.expected().status() == 421)
@@ -101,7 +103,9 @@ final class Comparison {
                                         && one.toString().contains(words)));
     }
 
-    /** The words for the conflict that the set-up really has: between a host's routers, or between these and a wildcard. */
+    /**
+     * The words for the conflict that the set-up really has: between a host's routers, or between these and a wildcard.
+     */
     private Optional<String> conflict(Finding finding) {
         Visit visit = finding.probe().visit();
         String asked = visit.headers().getOrDefault("Host", visit.host());
@@ -130,28 +134,30 @@ final class Comparison {
             List<CompletableFuture<List<Exchange>>> asked = setUps.stream()
                     .map(setUp -> CompletableFuture.supplyAsync(() -> ask(setUp), threads))
                     .toList();
-            return asked.stream().flatMap(answers -> answers.join().stream()).toList();
+            return asked.stream()
+                    .flatMap(responses -> responses.join().stream())
+                    .toList();
         }
     }
 
     private List<Exchange> ask(SetUp setUp) {
         List<Exchange> exchanges = new ArrayList<>();
         for (Source source : Source.values()) {
-            try (Visitor visitor = compared.fleet().newVisitor(source)) {
+            try (Visitor client = compared.fleet().newClient(source)) {
                 setUp.probes().stream()
                         .filter(probe -> probe.source() == source)
-                        .forEach(probe -> exchanges.addAll(ask(setUp, probe, visitor)));
+                        .forEach(probe -> exchanges.addAll(ask(setUp, probe, client)));
             }
         }
         return exchanges;
     }
 
-    private List<Exchange> ask(SetUp setUp, Probe probe, Visitor visitor) {
+    private List<Exchange> ask(SetUp setUp, Probe probe, Visitor client) {
         int request = REQUEST_NUMBERS.incrementAndGet();
         Visit visit = probe.visit().with(RouterLog.HEADER, String.valueOf(request));
-        Outcome expected = expected(visit, visitor);
+        Outcome expected = expected(visit, client);
         List<Outcome> seen = compared.fleet().nodes().stream()
-                .map(node -> Outcome.of(visitor.ask(node, visit)))
+                .map(node -> Outcome.of(client.ask(node, visit)))
                 .toList();
         // A TCP router is in no access log, but its container has its name.
         String router = setUp.hasTcpRouter(expected.container())
@@ -162,10 +168,10 @@ final class Comparison {
                 .toList();
     }
 
-    /** A busy machine can lose an answer. That must not pass for a refusal, so the one Traefik has to repeat it. */
-    private Outcome expected(Visit visit, Visitor visitor) {
-        Answer answer = visitor.ask(compared.one(), visit);
-        boolean failed = answer.status() == 0 || answer.status() >= 500;
-        return Outcome.of(failed ? visitor.ask(compared.one(), visit) : answer);
+    /** A busy machine can lose a response. That must not pass for a refusal, so the one Traefik has to repeat it. */
+    private Outcome expected(Visit visit, Visitor client) {
+        Answer response = client.ask(compared.one(), visit);
+        boolean failed = response.status() == 0 || response.status() >= 500;
+        return Outcome.of(failed ? client.ask(compared.one(), visit) : response);
     }
 }

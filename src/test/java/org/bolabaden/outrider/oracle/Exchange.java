@@ -4,15 +4,15 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * One request, with the answers of the one Traefik and of one node.
+ * One request, with the responses of the one Traefik and of one node.
  *
  * @param router the set-up's router that took the request on the one Traefik; empty if another one did, or none
  * @param node its number
- * @param answers those of all nodes
+ * @param responses those of all nodes
  */
-record Exchange(SetUp setUp, Probe probe, String router, int node, Outcome expected, List<Outcome> answers) {
+record Exchange(SetUp setUp, Probe probe, String router, int node, Outcome expected, List<Outcome> responses) {
     Outcome seen() {
-        return answers.get(node - 1);
+        return responses.get(node - 1);
     }
 
     /** The set-up's router whose container answered at the node; empty if none did. */
@@ -20,9 +20,9 @@ record Exchange(SetUp setUp, Probe probe, String router, int node, Outcome expec
         return RouterLog.routerIn(seen().container());
     }
 
-    /** The answers of the nodes with a container that names the host. */
+    /** The responses of the nodes with a container that names the host. */
     Stream<Outcome> answersOfTheHostsOwners() {
-        return setUp.nodesNaming(patterns().host()).stream().map(owner -> answers.get(owner - 1));
+        return setUp.nodesNaming(patterns().host()).stream().map(owner -> responses.get(owner - 1));
     }
 
     Patterns patterns() {
@@ -34,12 +34,15 @@ record Exchange(SetUp setUp, Probe probe, String router, int node, Outcome expec
         return setUp.owners(router).contains(node);
     }
 
-    /** The nodes that have the request's router. If no router of the set-up takes it, those with a container for its host. */
+    /**
+     * The nodes that have the request's router. If no router of the set-up takes it, those with a container for its
+     * host.
+     */
     List<Integer> owners() {
         return router.isEmpty() ? setUp.nodesNaming(probe.visit().host()) : setUp.owners(router);
     }
 
-    /** Whether the same container answered with the same status, whatever it was told of the visitor. */
+    /** Whether the same container answered with the same status, whatever it was told of the client. */
     boolean endsAlike() {
         return seen().status() == expected.status() && seen().container().equals(expected.container());
     }

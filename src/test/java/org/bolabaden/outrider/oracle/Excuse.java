@@ -13,8 +13,9 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.endtoend.rig.Visit;
 
 /**
- * Why a node may answer a request otherwise than the one Traefik. Each excuse follows from the generated installation and set-up, and
- * from the router that the one Traefik chose. Outrider is not asked. Each lists the outcomes that it allows.
+ * Why a node may answer a request otherwise than the one Traefik. Each excuse follows from the generated installation
+ * and set-up, and from the router that the one Traefik chose. Outrider is not asked. Each lists the outcomes that it
+ * allows.
  */
 enum Excuse {
     DASHBOARD("it leads to Traefik's dashboard", NO_ROUTE, OWN_ROUTER, AS_ANOTHER_OWNER, REFUSAL),
@@ -47,8 +48,9 @@ enum Excuse {
             NO_HANDSHAKE,
             OTHER_CLIENT),
     /**
-     * A limit of Traefik 3.7: it gives a connection to any HTTP router for its name before it looks at TCP routers. So a node with a
-     * wildcard router cannot pass the connection through, and cannot show the visitor's certificate to the owner either.
+     * A limit of Traefik 3.7: it gives a connection to any HTTP router for its name before it looks at TCP routers. So
+     * a node with a wildcard router cannot pass the connection through, and cannot show the client's certificate to the
+     * owner either.
      */
     CERTIFICATE_UNDER_A_WILDCARD(
             "it asks for a client certificate, and each node has a wildcard router for its host",

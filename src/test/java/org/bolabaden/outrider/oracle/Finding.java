@@ -14,7 +14,10 @@ import org.bolabaden.outrider.endtoend.rig.Source;
 /** A request that a node answers wrongly. */
 record Finding(Kind kind, Exchange exchange) {
     enum Kind {
-        /** The node serves a request that the one Traefik refuses, opens what is local, or lets a stranger look like a private user. */
+        /**
+         * The node serves a request that the one Traefik refuses, opens what is local, or lets a stranger look like a
+         * private user.
+         */
         EASIER,
         /** The node has the request's router itself, and answers otherwise than a Traefik without Outrider. */
         HARM,
@@ -22,7 +25,7 @@ record Finding(Kind kind, Exchange exchange) {
         DIFFERENT
     }
 
-    /** Empty where the node's answer is right. */
+    /** Empty where the node's response is right. */
     static Optional<Finding> of(Installation installation, Exchange exchange) {
         return kindOf(installation, exchange).map(kind -> new Finding(kind, exchange));
     }
@@ -51,7 +54,10 @@ record Finding(Kind kind, Exchange exchange) {
                 : Optional.of(Kind.DIFFERENT);
     }
 
-    /** A sticky site's new client passes HAProxy even at the container's own node, and Traefik then tells his true address. */
+    /**
+     * A sticky site's new client passes HAProxy even at the container's own node, and Traefik then tells his true
+     * address.
+     */
     private static boolean getsRealIpByStickyHop(Exchange exchange) {
         return exchange.setUp().isSticky(exchange.router())
                 && exchange.seen()
@@ -60,8 +66,8 @@ record Finding(Kind kind, Exchange exchange) {
     }
 
     /**
-     * Whether the router of the one Traefik stays at home, so that the node goes on as it would without it. It takes the host for an
-     * unknown one, as it did before Outrider started, or answers as the node that names the host.
+     * Whether the router of the one Traefik stays at home, so that the node goes on as it would without it. It takes
+     * the host for an unknown one, as it did before Outrider started, or answers as the node that names the host.
      */
     private static boolean isServedAsWithoutTheRouter(Installation installation, Exchange exchange) {
         if (exchange.isAtOwner()) {
@@ -98,7 +104,10 @@ record Finding(Kind kind, Exchange exchange) {
                 || (!guarded && holds.test(Excuse.HOP_BY_HEADERS));
     }
 
-    /** A node passes a name's whole connection through, so its own pattern gets no request that the name's routers leave. */
+    /**
+     * A node passes a name's whole connection through, so its own pattern gets no request that the name's routers
+     * leave.
+     */
     private static boolean isPassedToItsOwner(Exchange exchange) {
         return exchange.patterns().isPattern(exchange.router())
                 && exchange.patterns().isPassed()
@@ -106,7 +115,10 @@ record Finding(Kind kind, Exchange exchange) {
                 && exchange.answersOfTheHostsOwners().anyMatch(exchange.seen()::equals);
     }
 
-    /** A node that cannot pass such a connection on ends it. Its own pattern would serve the name without a client certificate. */
+    /**
+     * A node that cannot pass such a connection on ends it. Its own pattern would serve the name without a client
+     * certificate.
+     */
     private static boolean isShutForLackOfAHop(Installation installation, Exchange exchange) {
         return exchange.seen().status() == 0
                 && exchange.patterns().isPattern(exchange.router())
@@ -116,7 +128,7 @@ record Finding(Kind kind, Exchange exchange) {
                                 owner == exchange.node() || installation.hasProxyHop(exchange.node(), owner, true));
     }
 
-    /** Whether another node's container answered, which only that node's visitors may reach by this name. */
+    /** Whether another node's container answered, which only that node's clients may reach by this name. */
     private static boolean opensWhatStaysAtHome(Exchange exchange) {
         String router = exchange.routerSeen();
         return !exchange.setUp().owners(router).contains(exchange.node())
@@ -124,8 +136,8 @@ record Finding(Kind kind, Exchange exchange) {
     }
 
     /**
-     * Whether no router takes the request, and the entry point's own list or login refuses it at the node. Traefik runs an entry
-     * point's middlewares only for a router, and a node has one for all hosts: Outrider's catch-all.
+     * Whether no router takes the request, and the entry point's own list or login refuses it at the node. Traefik runs
+     * an entry point's middlewares only for a router, and a node has one for all hosts: Outrider's catch-all.
      */
     private static boolean isRefusedByTheEntryPoint(Installation installation, Exchange exchange) {
         Probe probe = exchange.probe();

@@ -10,8 +10,9 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Reads type descriptions out of a 64-bit Go executable. Go keeps them for reflection, also in a stripped program, and Traefik decodes
- * its files by them: so they are the reference of just that release. The offsets are those of Go's package internal/abi.
+ * Reads type descriptions out of a 64-bit Go executable. Go keeps them for reflection, also in a stripped program, and
+ * Traefik decodes its files by them: so they are the reference of just that release. The offsets are those of Go's
+ * package internal/abi.
  */
 final class GoProgram {
     /** A field of a struct, with the address of its type. */

@@ -21,7 +21,7 @@ final class HarmJudge implements AutoCloseable {
     private final BareProtocols bare;
     private final Map<Question, String> before = new LinkedHashMap<>();
 
-    private record Question(String text, Supplier<String> answer) {}
+    private record Question(String text, Supplier<String> response) {}
 
     HarmJudge(Fleet fleet, Installation installation) throws IOException {
         this.fleet = fleet;
@@ -29,12 +29,18 @@ final class HarmJudge implements AutoCloseable {
         bare = new BareProtocols(fleet);
     }
 
-    /** Notes the answers of Traefiks that have read all their containers. A container that does not answer now could show no harm. */
+    /**
+     * Notes the responses of Traefiks that have read all their containers. A container that does not answer now could
+     * show no harm.
+     */
     void noteAnswers() {
         for (int number = 1; number <= fleet.nodes().size(); number++) {
             FleetNode node = fleet.node(number);
             for (Probe probe : new OwnContainers(installation, number).probes()) {
-                note(node + ": " + probe, () -> ask(node, probe), answer -> !answer.matches("(0|404|5\\d\\d)\\b.*"));
+                note(
+                        node + ": " + probe,
+                        () -> ask(node, probe),
+                        response -> !response.matches("(0|404|5\\d\\d)\\b.*"));
             }
             if (installation.has(Trait.FURTHER_ENTRY_POINTS)) {
                 note(
@@ -46,32 +52,35 @@ final class HarmJudge implements AutoCloseable {
         }
     }
 
-    private void note(String text, Supplier<String> question, Predicate<String> works) {
-        String answer = question.get();
-        if (!works.test(answer)) {
-            throw new AssertionError("without Outrider, %s gets %s".formatted(text, answer));
+    private void note(String text, Supplier<String> request, Predicate<String> works) {
+        String response = request.get();
+        if (!works.test(response)) {
+            throw new AssertionError("without Outrider, %s gets %s".formatted(text, response));
         }
-        before.put(new Question(text, question), answer);
+        before.put(new Question(text, request), response);
     }
 
-    /** A text for each answer that has changed. A busy machine can lose an answer, so a changed one is asked for twice. */
+    /**
+     * A text for each response that has changed. A busy machine can lose a response, so a changed one is asked for
+     * twice.
+     */
     List<String> harm() {
         return before.keySet().stream()
-                .flatMap(question -> change(question).flatMap(_ -> change(question)).stream())
+                .flatMap(request -> change(request).flatMap(_ -> change(request)).stream())
                 .toList();
     }
 
-    private Optional<String> change(Question question) {
-        String now = question.answer.get();
-        return now.equals(before.get(question))
+    private Optional<String> change(Question request) {
+        String now = request.response.get();
+        return now.equals(before.get(request))
                 ? Optional.empty()
                 : Optional.of("HARM: %s%n  before Outrider: %s%n  now:             %s"
-                        .formatted(question.text, before.get(question), now));
+                        .formatted(request.text, before.get(request), now));
     }
 
     private String ask(FleetNode node, Probe probe) {
-        try (Visitor visitor = fleet.newVisitor(probe.source())) {
-            return Outcome.of(visitor.ask(node, probe.visit())).toString();
+        try (Visitor client = fleet.newClient(probe.source())) {
+            return Outcome.of(client.ask(node, probe.visit())).toString();
         }
     }
 

@@ -6,7 +6,9 @@ enum Hop {
     PROXY,
     /** No node has a HAProxy. */
     HEADERS,
-    /** The first node has both, the second takes the PROXY protocol and has no HAProxy, the third has only a HAProxy. */
+    /**
+     * The first node has both, the second takes the PROXY protocol and has no HAProxy, the third has only a HAProxy.
+     */
     MIXED,
     /** As {@link #PROXY}, until the hops are proven. Then the second node's HAProxy is killed. */
     HAPROXY_DEAD;

@@ -72,7 +72,9 @@ record Installation(String line, Hop hop, Set<Trait> traits) {
         return hop.hasHaproxy(node) && hop.takesProxyProtocol(owner) && !endsAtInternal;
     }
 
-    /** The schemes for which the node proves the PROXY hop to the owner after its start, whatever containers there are. */
+    /**
+     * The schemes for which the node proves the PROXY hop to the owner after its start, whatever containers there are.
+     */
     List<String> schemesToProve(int node, int owner) {
         boolean redirects = has(Trait.REDIRECTION) || has(Trait.INSTALLER);
         return (redirects ? Stream.of("https") : Stream.of("https", "http"))
@@ -81,8 +83,8 @@ record Installation(String line, Hop hop, Set<Trait> traits) {
     }
 
     /**
-     * Whether applications must get the visitor's address. By headers they cannot where a user's own Traefik does not believe the
-     * nodes' headers.
+     * Whether applications must get the client's address. By headers they cannot where a user's own Traefik does not
+     * believe the nodes' headers.
      */
     boolean owesTheAddress() {
         boolean allByProxy = hop == Hop.PROXY && !has(Trait.INTERNAL_AT_443);

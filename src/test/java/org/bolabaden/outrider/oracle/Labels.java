@@ -17,7 +17,8 @@ import org.bolabaden.outrider.endtoend.rig.PassedSites;
 
 /**
  * The containers of one host in the two forms that Traefik reads: a file, and Docker's labels. A server is written
- * {@code container://NAME} for HTTP, and else {@code tcp://NAME}, {@code tls://NAME}, {@code greeting://NAME} or {@code udp://NAME}.
+ * {@code container://NAME} for HTTP, and else {@code tcp://NAME}, {@code tls://NAME}, {@code greeting://NAME} or
+ * {@code udp://NAME}.
  */
 final class Labels {
     private static final List<String> PROTOCOLS = List.of("http", "tcp", "udp");
@@ -82,7 +83,10 @@ final class Labels {
                         file.withObject("/" + protocol + "/" + section).setAll((ObjectNode) sections.get(section)));
     }
 
-    /** Docker gives a container one address, so each service becomes a container, with its routers and with all middlewares. */
+    /**
+     * Docker gives a container one address, so each service becomes a container, with its routers and with all
+     * middlewares.
+     */
     private void addContainers(String protocol, JsonNode sections) {
         Map<String, ObjectNode> byService = new TreeMap<>();
         sections.path("routers")

@@ -11,8 +11,9 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The long run of {@code ./verify --oracle}: {@code outrider.oracle.setups} says how many set-ups, and {@code outrider.oracle.seed}
- * which. {@code outrider.oracle.line} keeps it to one line of Traefik. With {@code outrider.oracle.round} it runs the rounds that failures named.
+ * The long run of {@code ./verify --oracle}: {@code outrider.oracle.setups} says how many set-ups, and
+ * {@code outrider.oracle.seed} which. {@code outrider.oracle.line} keeps it to one line of Traefik. With
+ * {@code outrider.oracle.round} it runs the rounds that failures named.
  */
 class LongOracle {
     @Test

@@ -11,8 +11,8 @@ import org.bolabaden.outrider.endtoend.rig.Visit;
 import org.bolabaden.outrider.endtoend.rig.Visitor;
 
 /**
- * A set-up with two open containers on each node, one by labels and one in Traefik's file. It is deployed together with a batch of set-ups,
- * so a node that serves both of another node's markers has heard of all that node's routers.
+ * A set-up with two open containers on each node, one by labels and one in Traefik's file. It is deployed together with
+ * a batch of set-ups, so a node that serves both of another node's markers has heard of all that node's routers.
  */
 record Markers(SetUp setUp) {
     private static final String CONTAINER = """
@@ -58,9 +58,9 @@ record Markers(SetUp setUp) {
     /** A node reports its PROXY hop a moment before its Traefik has loaded the routers for it. */
     boolean isServedByProxyHop(FleetNode node, int owner, Visitor cdn) {
         return ofNode(owner).allMatch(marker -> {
-            Answer answer = cdn.ask(node, marker.visit());
-            return answer.container().equals(marker.router())
-                    && !answer.seen("x-forwarded-for").endsWith(node.privateAddress());
+            Answer response = cdn.ask(node, marker.visit());
+            return response.container().equals(marker.router())
+                    && !response.seen("x-forwarded-for").endsWith(node.privateAddress());
         });
     }
 

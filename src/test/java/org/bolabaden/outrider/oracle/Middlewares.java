@@ -6,7 +6,10 @@ import java.util.List;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
 import org.bolabaden.outrider.endtoend.rig.LoginServer;
 
-/** Draws the middlewares of a router or a service: shapes that public Compose files have, and any of Traefik's reference. */
+/**
+ * Draws the middlewares of a router or a service: shapes that public Compose files have, and any of Traefik's
+ * reference.
+ */
 final class Middlewares {
     private static final List<String> COMMON = List.of(
             "{basicAuth: {users: ['" + LoginServer.BASIC_USER + "']}}",

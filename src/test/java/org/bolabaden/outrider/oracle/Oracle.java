@@ -26,7 +26,10 @@ final class Oracle {
     /** A native fleet waits for much of its time; three JVMs keep two cores busy. */
     private static final int FLEETS_AT_ONCE = Artefact.isNative() ? 2 : 1;
 
-    /** Beside another fleet on two cores, one routing decision for so many set-ups takes longer than {@link Comparison#STABLE}. */
+    /**
+     * Beside another fleet on two cores, one routing decision for so many set-ups takes longer than
+     * {@link Comparison#STABLE}.
+     */
     private static final int LARGE_ROUND = 50;
 
     private final Path directory;

@@ -21,7 +21,7 @@ class OracleIT {
         List<String> failures = oracle.run(Round.parseAll(ROUNDS));
 
         assertThat(failures).isEmpty();
-        // Routes that the one Traefik does not serve would pass every rule, as after a mistake in their labels.
+        // Routes that the one Traefik does not serve would pass every rule, as after an error in their labels.
         assertThat(oracle.tally().percentSharedByProxy())
                 .as("%s", oracle.tally())
                 .isGreaterThan(50);

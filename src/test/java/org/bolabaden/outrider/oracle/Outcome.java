@@ -9,9 +9,10 @@ import org.bolabaden.outrider.endtoend.rig.Answer;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
 
 /**
- * What is compared of an answer.
+ * What is compared of a response.
  *
- * @param status Traefik's 404 and the 418 of its service noop both say that no router took the request, and are 404 here
+ * @param status Traefik's 404 and the 418 of its service noop both say that no router took the request, and are 404
+ *     here
  * @param details where a redirect leads, and what the application was told
  */
 record Outcome(int status, Map<String, String> details) {
@@ -23,24 +24,25 @@ record Outcome(int status, Map<String, String> details) {
     /** The headers with odd names or values begin so. */
     private static final Pattern NOTE = Pattern.compile("(?m)^(x.note[^=\n]*)=([^\n]*)");
 
-    static Outcome of(Answer answer) {
+    static Outcome of(Answer response) {
         Map<String, String> details = new TreeMap<>();
-        if (answer.reachedContainer()) {
-            Stream.concat(ROUTE.stream(), CLIENT.stream()).forEach(name -> details.put(name, answer.seen(name)));
-            NOTE.matcher(answer.body())
+        if (response.reachedContainer()) {
+            Stream.concat(ROUTE.stream(), CLIENT.stream()).forEach(name -> details.put(name, response.seen(name)));
+            NOTE.matcher(response.body())
                     .results()
                     .forEach(note -> details.put(note.group(1), "'" + note.group(2) + "'"));
             // Without passHostHeader it is the container's own address, which each host chooses.
-            details.put("host", answer.seen("host").replaceFirst("^172\\.18\\..*", "its own address"));
+            details.put("host", response.seen("host").replaceFirst("^172\\.18\\..*", "its own address"));
         }
-        details.put("location", asPassedOn(answer.headers().getOrDefault("location", "")));
+        details.put("location", asPassedOn(response.headers().getOrDefault("location", "")));
         details.values().removeIf(String::isEmpty);
-        return new Outcome(answer.status() == 418 ? 404 : answer.status(), details);
+        return new Outcome(response.status() == 418 ? 404 : response.status(), details);
     }
 
     /**
-     * Traefik builds a redirect from the request as it came, but passes a request on with {@code &} for a semicolon in the query, and
-     * with a {@code #} in the path encoded. So the owner's redirect has that spelling, as every application gets it.
+     * Traefik builds a redirect from the request as it came, but passes a request on with {@code &} for a semicolon in
+     * the query, and with a {@code #} in the path encoded. So the owner's redirect has that spelling, as every
+     * application gets it.
      */
     private static String asPassedOn(String location) {
         String[] parts = location.split("\\?", 2);
@@ -78,7 +80,9 @@ record Outcome(int status, Map<String, String> details) {
         return client().matches("(10|127|192\\.168|172\\.18)\\..*");
     }
 
-    /** The client of an application that trusts the nodes: the last other address in X-Forwarded-For, or else a node's. */
+    /**
+     * The client of an application that trusts the nodes: the last other address in X-Forwarded-For, or else a node's.
+     */
     private String client() {
         List<String> addresses =
                 List.of(details.getOrDefault("x-forwarded-for", "").split(", *"));

@@ -13,8 +13,8 @@ import org.bolabaden.outrider.endtoend.rig.Source;
 import org.bolabaden.outrider.endtoend.rig.Visit;
 
 /**
- * Containers that each node has for as long as its fleet runs: one at every entry point, by every protocol, and some whose middlewares,
- * routers and services are named like Outrider's. {@link HarmJudge} asks for them.
+ * Containers that each node has for as long as its fleet runs: one at every entry point, by every protocol, and some
+ * whose middlewares, routers and services are named like Outrider's. {@link HarmJudge} asks for them.
  */
 record OwnContainers(Installation installation, int node) {
     static final int MAIL = 25;
@@ -56,7 +56,10 @@ record OwnContainers(Installation installation, int node) {
         return all.stream();
     }
 
-    /** Of two files with one name for a middleware, Traefik takes the first. This one comes before Outrider's on node 1, else after. */
+    /**
+     * Of two files with one name for a middleware, Traefik takes the first. This one comes before Outrider's on node 1,
+     * else after.
+     */
     void writeFileTo(FleetNode host) {
         if (installation.has(Trait.NAMES_LIKE_OURS)) {
             host.label(node == 1 ? "a-own" : "z-own", """
@@ -72,7 +75,9 @@ record OwnContainers(Installation installation, int node) {
         }
     }
 
-    /** The requests for these containers. Each comes from a stranger, and from visitors whom every entry point lets in. */
+    /**
+     * The requests for these containers. Each comes from a stranger, and from clients whom every entry point lets in.
+     */
     List<Probe> probes() {
         List<String> urls = new ArrayList<>(List.of(
                 "https://" + host("secure"),

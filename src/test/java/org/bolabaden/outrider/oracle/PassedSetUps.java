@@ -8,8 +8,8 @@ import org.bolabaden.outrider.endtoend.rig.Source;
 import org.bolabaden.outrider.endtoend.rig.Visit;
 
 /**
- * Draws set-ups whose names other nodes can only pass through: TCP routers, and hosts that ask for a client certificate. Each host is one
- * container's, on one node or on two.
+ * Draws set-ups whose names other nodes can only pass through: TCP routers, and hosts that ask for a client
+ * certificate. Each host is one container's, on one node or on two.
  */
 record PassedSetUps(Dice dice, Installation installation) {
     /** So many of a hundred set-ups are of this kind; the property changes that. */
@@ -21,8 +21,8 @@ record PassedSetUps(Dice dice, Installation installation) {
     }
 
     /**
-     * Draws a container at each node's own name, bare or in the fleet's domain. One demands a client certificate, one has TCP routers,
-     * and one an ordinary router. A fleet can have only one such set-up at a time.
+     * Draws a container at each node's own name, bare or in the fleet's domain. One demands a client certificate, one
+     * has TCP routers, and one an ordinary router. A fleet can have only one such set-up at a time.
      */
     SetUp atTheNodesNames(String id) {
         ObjectNode containers = Yaml.object();
@@ -124,7 +124,7 @@ record PassedSetUps(Dice dice, Installation installation) {
         if (dice.chance(30)) {
             certifiedRouter(name + "2", rule + " && PathPrefix(`/admin`)", container);
         }
-        // The entry point's logins and lists answer before the 421 of a node, and let this visitor in.
+        // The entry point's logins and lists answer before the 421 of a node, and let this client in.
         Visit reused = Visit.of("https://x-" + host + dice.pick("/api", "/.well-known/x"))
                 .with("Host", host);
         return Stream.concat(

@@ -12,7 +12,10 @@ import org.bolabaden.outrider.endtoend.rig.Fleet;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.bolabaden.outrider.endtoend.rig.Reports;
 
-/** Gives a fleet what the patterns of a batch need beside their containers: a certificate, and their lines in services.yaml. */
+/**
+ * Gives a fleet what the patterns of a batch need beside their containers: a certificate, and their lines in
+ * services.yaml.
+ */
 final class PatternFiles {
     private final Fleet fleet;
     private final FleetNode one;

@@ -11,7 +11,10 @@ import org.bolabaden.outrider.endtoend.rig.Visit;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The excuses for patterns excuse no more than they say. The first node has the pattern, the second a named host, and the third is asked. */
+/**
+ * The excuses for patterns excuse no more than they say. The first node has the pattern, the second a named host, and
+ * the third is asked.
+ */
 class PatternFindingsTest {
     private static final String HOST = "s00001-3.s00001p.example.org";
 
@@ -71,11 +74,11 @@ class PatternFindingsTest {
     @ParameterizedTest
     @CsvSource({"404,", "502, DIFFERENT", "503, DIFFERENT", "r31, DIFFERENT", "r99, DIFFERENT"})
     void anExcuseAllowsNeitherAGatewayErrorNorAWrongContainer(String third, Finding.Kind kind) {
-        Outcome[] answers = {outcome("r11"), outcome("404"), outcome(third)};
+        Outcome[] responses = {outcome("r11"), outcome("404"), outcome(third)};
 
-        assertThat(judge(Hop.HEADERS, setUp(true, ""), 3, outcome("r11"), answers))
+        assertThat(judge(Hop.HEADERS, setUp(true, ""), 3, outcome("r11"), responses))
                 .isEqualTo(kind);
-        assertThat(judge(Hop.PROXY, setUp(false, ""), 3, outcome("r11"), answers))
+        assertThat(judge(Hop.PROXY, setUp(false, ""), 3, outcome("r11"), responses))
                 .isEqualTo(kind);
     }
 
@@ -88,8 +91,8 @@ class PatternFindingsTest {
     })
     void aGuardAtTheEntryPointKeepsANamedHostFromThePattern(Trait trait, String third, Finding.Kind kind) {
         Probe probe = new Probe(Source.CDN, Visit.of("https://" + HOST + "/").loggedIn());
-        List<Outcome> answers = List.of(outcome("r11"), outcome("r31"), outcome(third));
-        Exchange exchange = new Exchange(setUp(true, ""), probe, "s00001-r11", 3, outcome("r11"), answers);
+        List<Outcome> responses = List.of(outcome("r11"), outcome("r31"), outcome(third));
+        Exchange exchange = new Exchange(setUp(true, ""), probe, "s00001-r11", 3, outcome("r11"), responses);
 
         assertThat(Finding.of(new Installation("3.6", Hop.PROXY, Set.of(trait)), exchange)
                         .map(Finding::kind))
@@ -97,9 +100,9 @@ class PatternFindingsTest {
     }
 
     /** Judges that node for a request that the one Traefik gives to the pattern. */
-    private static Finding.Kind judge(Hop hop, SetUp setUp, int node, Outcome expected, Outcome... answers) {
+    private static Finding.Kind judge(Hop hop, SetUp setUp, int node, Outcome expected, Outcome... responses) {
         Probe probe = new Probe(Source.STRANGER, Visit.of("https://" + HOST + "/"));
-        Exchange exchange = new Exchange(setUp, probe, "s00001-r11", node, expected, List.of(answers));
+        Exchange exchange = new Exchange(setUp, probe, "s00001-r11", node, expected, List.of(responses));
         return Finding.of(new Installation("3.6", hop, Set.of()), exchange)
                 .map(Finding::kind)
                 .orElse(null);

@@ -8,14 +8,16 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.endtoend.rig.Visit;
 
 /**
- * Draws set-ups with a pattern of hosts below one domain, which services.yaml mostly names. Below it stand hosts with routers of their
- * own, and sometimes a second pattern. {@link Patterns} reads them.
+ * Draws set-ups with a pattern of hosts below one domain, which services.yaml mostly names. Below it stand hosts with
+ * routers of their own, and sometimes a second pattern. {@link Patterns} reads them.
  */
 final class PatternSetUps {
     /** So many of a hundred set-ups are of this kind; the property changes that. */
     private static final int PERCENT = Integer.getInteger("outrider.oracle.patterns", 20);
 
-    /** Each takes the set-up's id, the domain, the domain with escaped dots, and the domain with its dots in brackets. */
+    /**
+     * Each takes the set-up's id, the domain, the domain with escaped dots, and the domain with its dots in brackets.
+     */
     private static final List<String> SPELLINGS = List.of(
             "HostRegexp(`^.+\\.%3$s$`)",
             "HostRegexp(`^[a-z0-9-]+\\.%3$s$`)",
@@ -55,7 +57,9 @@ final class PatternSetUps {
                 : other;
     }
 
-    /** One set-up while it is drawn. Its hosts begin with its id, so the catch-alls of other set-ups leave them alone. */
+    /**
+     * One set-up while it is drawn. Its hosts begin with its id, so the catch-alls of other set-ups leave them alone.
+     */
     private final class Draft {
         private final String id;
         private final String domain;

@@ -8,8 +8,8 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.endtoend.rig.Visit;
 
 /**
- * What a set-up of {@link PatternSetUps} says about one request: which patterns may carry it to another node, and which routers keep it
- * from them. Outrider is not asked. Other set-ups have no such pattern, and no local-only host.
+ * What a set-up of {@link PatternSetUps} says about one request: which patterns may carry it to another node, and which
+ * routers keep it from them. Outrider is not asked. Other set-ups have no such pattern, and no local-only host.
  */
 record Patterns(SetUp setUp, Visit visit) {
     /** The key of a container whose routers have a pattern, with the domain as its value. */
@@ -51,7 +51,9 @@ record Patterns(SetUp setUp, Visit visit) {
         return containerOf(router).has(BELOW);
     }
 
-    /** Whether the router takes the host by a pattern alone, and no entry names a domain of which the host is a part. */
+    /**
+     * Whether the router takes the host by a pattern alone, and no entry names a domain of which the host is a part.
+     */
     boolean lacksAnEntry(String router) {
         JsonNode container = containerOf(router);
         return isPattern(router)
@@ -74,12 +76,17 @@ record Patterns(SetUp setUp, Visit visit) {
                 container.has("tcp") || routers(container).anyMatch(router -> keeps(router) && mayTake(router)));
     }
 
-    /** Whether a router for the host may take the request. A login or list at the entry point guards each such router. */
+    /**
+     * Whether a router for the host may take the request. A login or list at the entry point guards each such router.
+     */
     boolean mayGoToANamedRouter() {
         return named().flatMap(Patterns::routers).anyMatch(this::mayTake);
     }
 
-    /** Whether the host's own routers may leave the request to no container: they are disabled, or take only some connections. */
+    /**
+     * Whether the host's own routers may leave the request to no container: they are disabled, or take only some
+     * connections.
+     */
     boolean isLeftByItsRouters() {
         return named().anyMatch(container -> container.toString().contains(MISSING)
                 || (container.has("tcp")
@@ -115,7 +122,10 @@ record Patterns(SetUp setUp, Visit visit) {
         return isLocalOnly() || ((lacksAnEntry(router) || forADeeperOne || kept) && !isLedToTheOwner(router));
     }
 
-    /** A name in any rule, or a deeper pattern, may bring the request to the pattern's node, whose Traefik then chooses as the one Traefik does. */
+    /**
+     * A name in any rule, or a deeper pattern, may bring the request to the pattern's node, whose Traefik then chooses
+     * as the one Traefik does.
+     */
     private boolean isLedToTheOwner(String router) {
         Stream<JsonNode> deeper = setUp.containers()
                 .valueStream()

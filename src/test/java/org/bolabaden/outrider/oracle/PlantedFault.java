@@ -4,11 +4,16 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** A fault that Outrider could have, as a change of a file that it has rendered, and what the oracle has to find then. */
+/**
+ * A fault that Outrider could have, as a change of a file that it has rendered, and what the oracle has to find then.
+ */
 enum PlantedFault {
-    /** HAProxy does not tell the owner who the visitor is. */
+    /** HAProxy does not tell the owner who the client is. */
     NO_PROXY_SOURCE(Hop.PROXY, " send-proxy-v2", "", PlantedFault::showsANodeAsClient),
-    /** HAProxy takes the first address of X-Forwarded-For, which the visitor wrote, and not the one that Traefik appended. */
+    /**
+     * HAProxy takes the first address of X-Forwarded-For, which the client wrote, and not the one that Traefik
+     * appended.
+     */
     FORGED_HEADER_BELIEVED(Hop.PROXY, "word\\(-1,", "word(1,", PlantedFault::isEasier),
     /** The routers for other nodes' containers stand above all labels. */
     WRONG_PRIORITY(Hop.PROXY, "priority: (?=\\d)", "priority: 90", PlantedFault::missesTheContainer),

@@ -25,13 +25,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The oracle can fail. A fleet settles, its Outriders are killed so that they repair nothing, and one fault after the other is put
- * into the files that they rendered. The set-ups are generated ones: none is made for a fault.
+ * The oracle can fail. A fleet settles, its Outriders are killed so that they repair nothing, and one fault after the
+ * other is put into the files that they rendered. The set-ups are generated ones: none is made for a fault.
  */
 @Execution(ExecutionMode.CONCURRENT)
 @Tag("long")
 class PlantedFaultsIT {
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final int AT_A_TIME = 4;
 
     @ParameterizedTest
@@ -88,7 +88,7 @@ class PlantedFaultsIT {
     }
 
     private static List<Finding> awaitFindings(Callable<List<Finding>> findings, Predicate<List<Finding>> expected) {
-        Instant deadline = Instant.now().plus(PATIENCE);
+        Instant deadline = Instant.now().plus(TIMEOUT);
         return await().forever()
                 .pollDelay(Duration.ofSeconds(1))
                 .pollInSameThread()

@@ -8,7 +8,10 @@ import java.util.TreeMap;
 import org.bolabaden.outrider.endtoend.rig.Source;
 import org.bolabaden.outrider.endtoend.rig.Visit;
 
-/** Draws the requests for a router: its example from each source, with a login, with forged headers, with Outrider's own, with odd bytes, and some that go astray. */
+/**
+ * Draws the requests for a router: its example from each source, with a login, with forged headers, with Outrider's
+ * own, with odd bytes, and some that go astray.
+ */
 record Probes(Dice dice, Installation installation) {
     /** Stands for the host that the request is for. */
     private static final String HOST = "HOST";
@@ -88,21 +91,24 @@ record Probes(Dice dice, Installation installation) {
         return from(dice.pick(sources()), dice.chance(50) ? visit.loggedIn() : visit);
     }
 
-    /** Where one node alone has an entry point for the LAN at port 443, the LAN does not find the same entry point at all nodes. */
+    /**
+     * Where one node alone has an entry point for the LAN at port 443, the LAN does not find the same entry point at
+     * all nodes.
+     */
     private List<Source> sources() {
         return installation.has(Trait.INTERNAL_AT_443)
                 ? List.of(Source.STRANGER, Source.CDN)
                 : List.of(Source.values());
     }
 
-    /** A CDN appends its own visitor to X-Forwarded-For: a stranger, or the office at 203.0.113.50. */
+    /** A CDN appends its own client to X-Forwarded-For: a stranger, or the office at 203.0.113.50. */
     private Probe from(Source source, Visit visit) {
         if (source != Source.CDN) {
             return new Probe(source, visit);
         }
         String claimed = visit.headers().getOrDefault("X-Forwarded-For", "");
-        String visitor = dice.pick("203.0.113.7", "203.0.113.50");
-        Visit passedOn = visit.with("X-Forwarded-For", claimed.isEmpty() ? visitor : claimed + ", " + visitor);
+        String client = dice.pick("203.0.113.7", "203.0.113.50");
+        Visit passedOn = visit.with("X-Forwarded-For", claimed.isEmpty() ? client : claimed + ", " + client);
         return new Probe(source, dice.chance(50) ? passedOn.with("X-Forwarded-Proto", "https") : passedOn);
     }
 

@@ -4,7 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 
-/** Changes a drawn set-up so that the order of its routers is hard to keep: priorities without room between them, and catch-alls. */
+/**
+ * Changes a drawn set-up so that the order of its routers is hard to keep: priorities without room between them, and
+ * catch-alls.
+ */
 record Ranks(Dice dice, Installation installation) {
     private static final List<List<Integer>> NEIGHBOURS =
             List.of(List.of(1, 2, 3), List.of(2, 3, 4), List.of(10, 11, 12), List.of(-2, -1, 1, 2), List.of(4, 6, 7));
@@ -32,8 +35,9 @@ record Ranks(Dice dice, Installation installation) {
     }
 
     /**
-     * On every node, as people write it for their bare domain. It takes all hosts but those of the fleet's other set-ups. The catch-alls
-     * of several set-ups meet at alder, birch and cedar, where Traefik would break a tie by chance. So only one service takes those.
+     * On every node, as people write it for their bare domain. It takes all hosts but those of the fleet's other
+     * set-ups. The catch-alls of several set-ups meet at alder, birch and cedar, where Traefik would break a tie by
+     * chance. So only one service takes those.
      */
     private JsonNode catchAll(String id, String host) {
         int priority = dice.pick(List.of(1, 1, 1, 2, -1));

@@ -10,8 +10,9 @@ import java.util.Set;
 import org.bolabaden.outrider.endtoend.rig.LoginServer;
 
 /**
- * Draws middlewares from the reference of the running Traefik: any kind, with any of its keys. A key gets a value that makes sense if
- * {@link #VALUES} has one, and else any value of its type, so a key of a new release is tried without a change here.
+ * Draws middlewares from the reference of the running Traefik: any kind, with any of its keys. A key gets a value that
+ * makes sense if {@link #VALUES} has one, and else any value of its type, so a key of a new release is tried without a
+ * change here.
  */
 final class ReferenceMiddlewares {
     /** These need a server or a program that the fleet has not; {@link Middlewares} has a plugin. */

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/** The ways to make a set-up's containers smaller: each removes one container, twin, router, middleware or key. */
+/** The ways to make a set-up's containers smaller: each removes one container, copy, router, middleware or key. */
 final class Removals {
     /** Without these a container means something else, or nothing. */
     private static final Set<String> KEPT =

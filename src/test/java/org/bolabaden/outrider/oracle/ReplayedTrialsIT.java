@@ -14,8 +14,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Set-ups in which the oracle once found a fault, from {@code src/test/resources/oracle}. {@code outrider.oracle.replay} names
- * one file in their place.
+ * Set-ups in which the oracle once found a fault, from {@code src/test/resources/oracle}.
+ * {@code outrider.oracle.replay} names one file in their place.
  */
 @GuardsOrWrites
 @Tag("long")

@@ -21,8 +21,9 @@ record Round(long seed, String line, Hop hop, int setUps, boolean installer) {
             List.of(Hop.PROXY, Hop.HEADERS, Hop.MIXED, Hop.PROXY, Hop.HAPROXY_DEAD, Hop.HEADERS, Hop.PROXY);
 
     /**
-     * Fleets for that many set-ups, over those lines and all hops. Some get fewer than 100 host names at once, and some more. Half of
-     * the set-ups run on the installer's files. Those fleets differ less from each other, so they are fewer and larger.
+     * Fleets for that many set-ups, over those lines and all hops. Some get fewer than 100 host names at once, and some
+     * more. Half of the set-ups run on the installer's files. Those fleets differ less from each other, so they are
+     * fewer and larger.
      */
     static List<Round> spread(long seed, int setUps, List<String> lines) {
         Dice dice = new Dice(seed);

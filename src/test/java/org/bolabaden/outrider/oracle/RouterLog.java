@@ -42,7 +42,9 @@ final class RouterLog {
                 """.formatted(pathOfTraefik, HEADER);
     }
 
-    /** The name of a set-up's router within a name that Traefik gave it; of a child router, the parent's. Else empty. */
+    /**
+     * The name of a set-up's router within a name that Traefik gave it; of a child router, the parent's. Else empty.
+     */
     static String routerIn(String text) {
         return ROUTER.matcher(text)
                 .results()

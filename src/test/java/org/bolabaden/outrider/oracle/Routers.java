@@ -4,7 +4,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import org.bolabaden.outrider.endtoend.rig.Visit;
 
-/** Draws a router around a rule, with what belongs to it: entry points, TLS, priority, middlewares, service and child routers. */
+/**
+ * Draws a router around a rule, with what belongs to it: entry points, TLS, priority, middlewares, service and child
+ * routers.
+ */
 final class Routers {
     private static final List<Integer> PRIORITIES = List.of(3, 10, 11, 20, 50, 99, 100, 101, 1000, 10_000);
 

@@ -5,7 +5,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 
 /** Draws the service of a router, and puts its definition into the container's labels. */
 record Services(Dice dice, Installation installation, Middlewares middlewares) {
-    /** Returns the service's name. Its server is a container of that name too, so an answer tells which service was asked. */
+    /**
+     * Returns the service's name. Its server is a container of that name too, so a response tells which service was
+     * asked.
+     */
     String next(String name, ObjectNode container) {
         if (!dice.chance(12)) {
             return define(name, loadBalancer(name), container);

@@ -13,10 +13,11 @@ import java.util.stream.IntStream;
 /**
  * A few containers that belong together, and the requests to try on them.
  *
- * @param id such as s00017; all its host names, routers, services and middlewares begin with it, so a fleet can have many set-ups
- * @param containers by name: {@code nodes} (numbers; without it, every node) and Traefik's {@code routers}, {@code middlewares} and
- *     {@code services}. Those for TCP stand under {@code tcp}. {@link Labels} says how a server is written, and
- *     {@link Patterns} has the keys for patterns and for services.yaml
+ * @param id such as s00017; all its host names, routers, services and middlewares begin with it, so a fleet can have
+ *     many set-ups
+ * @param containers by name: {@code nodes} (numbers; without it, every node) and Traefik's {@code routers},
+ *     {@code middlewares} and {@code services}. Those for TCP stand under {@code tcp}. {@link Labels} says how a server
+ *     is written, and {@link Patterns} has the keys for patterns and for services.yaml
  */
 record SetUp(String id, JsonNode containers, List<Probe> probes) {
     /** All have one length: a rule's length is its default priority. */

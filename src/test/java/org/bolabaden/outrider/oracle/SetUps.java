@@ -8,7 +8,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.endtoend.rig.Visit;
 
-/** Draws set-ups for an installation. Most are one container; the others share host names between containers and nodes. */
+/**
+ * Draws set-ups for an installation. Most are one container; the others share host names between containers and nodes.
+ */
 final class SetUps {
     private final Dice dice;
     private final Installation installation;

@@ -11,7 +11,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the oracle's reports rest on: a round can be repeated, a trial can be read back, and shrinking leaves files that Traefik takes. */
+/**
+ * What the oracle's reports rest on: a round can be repeated, a trial can be read back, and shrinking leaves files that
+ * Traefik takes.
+ */
 @Tag("slow")
 class SetUpsTest {
     private final Round round = new Round(7, "3.6", Hop.PROXY, 50, true);

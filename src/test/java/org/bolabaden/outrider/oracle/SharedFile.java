@@ -8,9 +8,12 @@ import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.bolabaden.outrider.endtoend.rig.LoginServer;
 import org.bolabaden.outrider.endtoend.rig.Source;
 
-/** The file that every host has in its dynamic directory: TLS options, middlewares for all, and routers without a named host. */
+/**
+ * The file that every host has in its dynamic directory: TLS options, middlewares for all, and routers without a named
+ * host.
+ */
 final class SharedFile {
-    /** The container behind the catch-alls, which every node has and which serves every visitor. */
+    /** The container behind the catch-alls, which every node has and which serves every client. */
     static final String CATCH_ALL = "fallback";
 
     static final List<String> MIDDLEWARES =

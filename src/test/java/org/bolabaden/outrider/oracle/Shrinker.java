@@ -9,8 +9,9 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Makes failing set-ups small in the fleet in which they failed. A deployment takes seconds, however many set-ups it has: so each
- * round tries all single removals at once, each under names of its own, and then more and more of the harmless ones together.
+ * Makes failing set-ups small in the fleet in which they failed. A deployment takes seconds, however many set-ups it
+ * has: so each round tries all single removals at once, each under names of its own, and then more and more of the
+ * harmless ones together.
  */
 final class Shrinker {
     private static final int ROUNDS = 3;

@@ -35,7 +35,7 @@ final class Tally {
             Comparator.comparing(Key::hop).thenComparing(Key::files).thenComparing(Key::line));
     private final Map<String, Integer> byProxy = new TreeMap<>();
 
-    /** Adds a batch. {@code harmed} is the number of answers that {@link HarmJudge} has found changed. */
+    /** Adds a batch. {@code harmed} is the number of responses that {@link HarmJudge} has found changed. */
     synchronized void add(
             Installation installation,
             List<SetUp> batch,

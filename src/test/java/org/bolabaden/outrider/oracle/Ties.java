@@ -17,7 +17,10 @@ final class Ties {
 
     private Ties() {}
 
-    /** Whether two routers of equal priority may take the same request. A router and its double for plain HTTP never meet. */
+    /**
+     * Whether two routers of equal priority may take the same request. A router and its double for plain HTTP never
+     * meet.
+     */
     static boolean areIn(SetUp setUp, Installation installation) {
         List<JsonNode> routers = setUp.containers()
                 .valueStream()

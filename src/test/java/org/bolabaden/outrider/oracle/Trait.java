@@ -1,6 +1,8 @@
 package org.bolabaden.outrider.oracle;
 
-/** What a Traefik may have in its static configuration or its shared files, and in how many of a hundred installations. */
+/**
+ * What a Traefik may have in its static configuration or its shared files, and in how many of a hundred installations.
+ */
 enum Trait {
     /** {@code websecure} has {@code http.tls}. */
     TLS_AT_ENTRY_POINT(55),
@@ -23,7 +25,9 @@ enum Trait {
     TRUSTS_PRIVATE_NETWORKS(20),
     /** An entry point {@code internal} at port 8443 of the private address. */
     INTERNAL_PORT(20),
-    /** The first node has {@code internal} at port 443 of its private address, and {@code websecure} at its public one. */
+    /**
+     * The first node has {@code internal} at port 443 of its private address, and {@code websecure} at its public one.
+     */
     INTERNAL_AT_443(8),
     OLD_RULE_SYNTAX(8),
     /** A local plugin that judges by address. */
@@ -38,11 +42,16 @@ enum Trait {
     LOW_CATCH_ALL(50),
     /** Some set-ups have a catch-all on each node that names one of their hosts too. */
     CATCH_ALLS_THAT_NAME_A_HOST(45),
-    /** Entry points for mail, a database, a broker, UDP and more plain HTTP. Routers that would listen there too name their own. */
+    /**
+     * Entry points for mail, a database, a broker, UDP and more plain HTTP. Routers that would listen there too name
+     * their own.
+     */
     FURTHER_ENTRY_POINTS(50),
     /** Each node has middlewares, a router, a service and a transport that are named like Outrider's. */
     NAMES_LIKE_OURS(50),
-    /** The nodes run the installer's files, and Traefik reads labels from Docker. A round says so; it is never drawn. */
+    /**
+     * The nodes run the installer's files, and Traefik reads labels from Docker. A round says so; it is never drawn.
+     */
     INSTALLER(0);
 
     private final int percent;

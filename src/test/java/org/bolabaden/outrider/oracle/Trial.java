@@ -7,7 +7,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Set-ups in their installation, as a file: what a failure shrinks to, and what {@code ReplayedTrialsIT} runs again. */
+/**
+ * Set-ups in their installation, as a file: what a failure shrinks to, and what {@code ReplayedTrialsIT} runs again.
+ */
 record Trial(Installation installation, List<SetUp> setUps) {
     static Trial read(Path file) throws IOException {
         return Yaml.MAPPER.readValue(file.toFile(), Trial.class);

@@ -18,7 +18,7 @@ class AbsentBackendsTest {
         Situation situation = new Situation().with(ONE, Status.ABSENT).down(OTHER);
 
         assertThat(situation.server(ONE).serving()).isFalse();
-        assertThat(situation.server(ONE).handling())
+        assertThat(situation.server(ONE).options())
                 .isEqualTo(new ServerStateChangeOptions(Order.OMIT, false, true, false));
         assertThat(situation.server(ONE).reason()).startsWith("absent: ");
     }

@@ -64,7 +64,7 @@ class OneAtATimeRuleTest {
                     .matches(ServerPlan::serving)
                     .matches(server -> server.backend().node().value().equals(serving));
             assertThat(servers)
-                    .allMatch(server -> server.serving() != server.handling().passedOver());
+                    .allMatch(server -> server.serving() != server.options().passedOver());
         }
     }
 }

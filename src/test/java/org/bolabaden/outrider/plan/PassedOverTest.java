@@ -21,7 +21,7 @@ import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
 import org.bolabaden.outrider.health.verdicts.HealthVerdictReason;
 import org.junit.jupiter.api.Test;
 
-/** When a node sends visitors on to others although it has a container itself, which its Traefik would prefer. */
+/** When a node sends clients on to others although it has a container itself, which its Traefik would prefer. */
 class PassedOverTest {
     private static final Instant NOW = Situation.NOW;
     private static final Service SHOP = DiscoveredServices.of("shop.example.org")
@@ -48,7 +48,7 @@ class PassedOverTest {
                 .get(SHOP.name())
                 .servers()
                 .getFirst()
-                .handling()
+                .options()
                 .passedOver();
     }
 

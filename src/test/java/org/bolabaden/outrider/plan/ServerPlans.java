@@ -23,13 +23,13 @@ public final class ServerPlans {
             Role role,
             Optional<InetAddress> address,
             String reason,
-            ServerStateChangeOptions handling) {
+            ServerStateChangeOptions options) {
         ServerStateRule rule =
                 switch (admin) {
                     case READY -> ServerStateRule.HEALTHY;
                     case DRAIN -> ServerStateRule.DRAIN;
                     case MAINT -> ServerStateRule.DOWN;
                 };
-        return new ServerPlan(backend, admin, weight, role, address, rule, reason, handling, Optional.empty());
+        return new ServerPlan(backend, admin, weight, role, address, rule, reason, options, Optional.empty());
     }
 }

@@ -40,7 +40,7 @@ class ServerStateRuleTest {
                 new Situation().with(ONE, judged(status, verdict, 0)).up(TWO).server(ONE);
 
         assertThat(server.rule()).isEqualTo(rule);
-        assertThat(server.handling())
+        assertThat(server.options())
                 .isEqualTo(new ServerStateChangeOptions(order, keptIfLast, status == Status.ABSENT, false));
     }
 
@@ -85,7 +85,7 @@ class ServerStateRuleTest {
                 .with(ONE, judged(Status.DOWN, HealthVerdictReason.NEVER_PASSED, 0))
                 .down(TWO);
 
-        assertThat(alone.server(ONE).handling()).isEqualTo(ServerStateChangeOptions.of(Order.SERVE_AS_IF_UP));
+        assertThat(alone.server(ONE).options()).isEqualTo(ServerStateChangeOptions.of(Order.SERVE_AS_IF_UP));
         assertThat(alone.drained(new DrainTarget.OfNode(ONE.node()), true)
                         .server(ONE)
                         .serving())
@@ -100,10 +100,10 @@ class ServerStateRuleTest {
                         .up(ONE, TWO)
                         .drained(node, false)
                         .server(ONE)
-                        .handling()
+                        .options()
                         .keptIfLast())
                 .isTrue();
-        assertThat(new Situation().up(ONE, TWO).drained(node, true).server(ONE).handling())
+        assertThat(new Situation().up(ONE, TWO).drained(node, true).server(ONE).options())
                 .isEqualTo(ServerStateChangeOptions.PLAIN);
     }
 
@@ -117,7 +117,7 @@ class ServerStateRuleTest {
         assertThat(new Situation()
                         .with(ONE, BackendHealthForPlanning.of(forbidden))
                         .server(ONE)
-                        .handling())
+                        .options())
                 .isEqualTo(ServerStateChangeOptions.of(Order.BLOCK));
     }
 }

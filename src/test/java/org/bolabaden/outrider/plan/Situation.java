@@ -68,11 +68,11 @@ public final class Situation {
         return new BackendVerdict(status, NOW, "a test says so", Optional.of(InetAddress.ofLiteral("10.0.0.1")));
     }
 
-    static BackendHealthForPlanning judged(Status status, HealthVerdictReason rule, int answer) {
+    static BackendHealthForPlanning judged(Status status, HealthVerdictReason rule, int response) {
         return new BackendHealthForPlanning(
                 new BackendVerdict(status, NOW, "a test says so", Optional.empty(), rule, Evidence.NONE),
                 Optional.empty(),
-                answer);
+                response);
     }
 
     Situation with(Backend backend, BackendHealthForPlanning known) {

@@ -9,10 +9,10 @@ import java.util.Optional;
 import org.bolabaden.outrider.config.registry.DiscoveredServices;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.HopRouterSettings;
 import org.bolabaden.outrider.config.registry.routes.HopConfig;
-import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
+import org.bolabaden.outrider.config.registry.routes.HopRouterSettings;
 import org.bolabaden.outrider.config.registry.routes.HopSecrets;
+import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.Weight;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
@@ -51,23 +51,17 @@ class SpilloverPoolTest {
                 List.of(node(2)),
                 List.of(),
                 List.of());
-        HopConfig forwarding = new HopConfig(
-                        Optional.of(hop),
-                        List.of(),
-                        List.of(),
-                        "",
-                        TraefikEntryPointNames.UNKNOWN,
-                        HopSecrets.NONE)
+        HopConfig hopConfig = new HopConfig(
+                        Optional.of(hop), List.of(), List.of(), "", TraefikEntryPointNames.UNKNOWN, HopSecrets.NONE)
                 .withWaysBack(Map.of(SHOP.name(), List.of(node(1))));
 
-        assertThat(SpilloverPool.of(plan, forwarding).flatMap(pool -> pool.servers().stream()))
+        assertThat(SpilloverPool.of(plan, hopConfig).flatMap(pool -> pool.servers().stream()))
                 .extracting(server -> server.share().weight().value())
                 .containsExactly(100, inHaproxy);
     }
 
     private static HopConfig.Target node(int number) {
         URI edge = URI.create("https://10.8.0." + number);
-        return new HopConfig.Target(
-                new NodeName("node" + number), EntryPointScheme.HTTPS, edge, Endpoint.of(edge));
+        return new HopConfig.Target(new NodeName("node" + number), EntryPointScheme.HTTPS, edge, Endpoint.of(edge));
     }
 }

@@ -16,7 +16,9 @@ import java.util.stream.IntStream;
 import org.bolabaden.outrider.endtoend.rig.HttpMessage;
 import org.bolabaden.outrider.endtoend.rig.NamespaceSockets;
 
-/** A server behind both HAProxys, which answers with its own address. Closing ends its connections too, as a kill does. */
+/**
+ * A server behind both HAProxys, which answers with its own address. Closing ends its connections too, as a kill does.
+ */
 final class FarmServer implements AutoCloseable {
 
     private final PublicFile file;

@@ -24,7 +24,10 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** {@code outrider run --haproxy SOCKET} beside twenty public set-ups, each against the same HAProxy alone. It prints a row for each. */
+/**
+ * {@code outrider run --haproxy SOCKET} beside twenty public set-ups, each against the same HAProxy alone. It prints a
+ * row for each.
+ */
 class LongPublicFiles {
 
     private static final int ROUNDS = 156;
@@ -71,8 +74,8 @@ class LongPublicFiles {
         Map<String, Integer> beside = new TreeMap<>();
         for (int round = 0; round < ROUNDS; round++) {
             for (URI url : file.visits()) {
-                alone.merge(pair.visitorsAlone.visit(url), 1, Integer::sum);
-                beside.merge(pair.visitorsBeside.visit(url), 1, Integer::sum);
+                alone.merge(pair.clientsAlone.visit(url), 1, Integer::sum);
+                beside.merge(pair.clientsBeside.visit(url), 1, Integer::sum);
             }
             Thread.sleep(PACE);
         }
@@ -100,15 +103,15 @@ class LongPublicFiles {
         int longest = file.text().contains(" check") ? 45 : 10;
         pair.servers.getFirst().close();
         long killed = System.nanoTime();
-        try (ExecutorService visitors = Executors.newVirtualThreadPerTaskExecutor()) {
+        try (ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor()) {
             for (double now = 0;
                     now < longest && Math.max(alone, beside) == NEVER;
                     now = (System.nanoTime() - killed) / 1e9) {
                 alone = alone == NEVER && pair.alone.firstIsOut() ? now : alone;
                 beside = beside == NEVER && pair.beside.firstIsOut() ? now : beside;
-                Stream.of(pair.visitorsAlone, pair.visitorsBeside)
+                Stream.of(pair.clientsAlone, pair.clientsBeside)
                         .forEach(one ->
-                                visitors.execute(() -> one.visit(file.visits().getFirst())));
+                                clients.execute(() -> one.visit(file.visits().getFirst())));
                 Thread.sleep(PACE);
             }
         }

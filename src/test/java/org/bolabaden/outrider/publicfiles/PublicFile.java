@@ -66,7 +66,7 @@ record PublicFile(String name, String text) {
         return comments("speaks").contains(port + " " + protocol);
     }
 
-    /** Returns one entry for each {@code server} line. A server without a port gets the visitor's. */
+    /** Returns one entry for each {@code server} line. A server without a port gets the client's. */
     List<Server> servers() {
         return SERVER.matcher(text)
                 .results()

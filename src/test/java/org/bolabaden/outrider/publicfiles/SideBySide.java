@@ -21,7 +21,10 @@ import org.bolabaden.outrider.blackbox.Pki;
 import org.bolabaden.outrider.blackbox.Sidecar;
 import org.bolabaden.outrider.endtoend.rig.NamespaceSockets;
 
-/** Two hosts with the same haproxy.cfg before the same servers, in a network without a way out. One of them also runs Outrider. */
+/**
+ * Two hosts with the same haproxy.cfg before the same servers, in a network without a way out. One of them also runs
+ * Outrider.
+ */
 final class SideBySide implements AutoCloseable {
 
     static final String BESIDE = "10.99.0.12";
@@ -35,8 +38,8 @@ final class SideBySide implements AutoCloseable {
     final List<FarmServer> servers = new ArrayList<>();
     ProxyHost alone;
     ProxyHost beside;
-    Visitors visitorsAlone;
-    Visitors visitorsBeside;
+    Visitors clientsAlone;
+    Visitors clientsBeside;
 
     SideBySide(PublicFile file, Path directory) {
         this.file = file;
@@ -52,8 +55,8 @@ final class SideBySide implements AutoCloseable {
         startServers();
         Pki pki = new Pki(directory.resolve("pki"));
         Pki.Issued certificate = pki.issue("site", "DNS:site.test,DNS:*.site.test");
-        visitorsAlone = new Visitors(sockets.get("farm"), "10.99.0.11", Visitors.trusting(pki.authority()));
-        visitorsBeside = new Visitors(sockets.get("farm"), BESIDE, Visitors.trusting(pki.authority()));
+        clientsAlone = new Visitors(sockets.get("farm"), "10.99.0.11", Visitors.trusting(pki.authority()));
+        clientsBeside = new Visitors(sockets.get("farm"), BESIDE, Visitors.trusting(pki.authority()));
         alone = new ProxyHost(network, "alone", directory, file, certificate);
         beside = new ProxyHost(network, "beside", directory, file, certificate);
         alone.awaitStart();

@@ -22,7 +22,7 @@ import org.bolabaden.outrider.endtoend.rig.NamespaceSockets;
 record Visitors(NamespaceSockets from, String proxy, SSLSocketFactory tls) {
 
     static final String FAILED = "failed";
-    private static final int PATIENCE_MILLIS = 10_000;
+    private static final int TIMEOUT_MILLIS = 10_000;
 
     static SSLSocketFactory trusting(Path authority) throws IOException, GeneralSecurityException {
         KeyStore roots = KeyStore.getInstance("PKCS12");
@@ -41,8 +41,8 @@ record Visitors(NamespaceSockets from, String proxy, SSLSocketFactory tls) {
     /** Returns the address of the server that answered, or {@link #FAILED}. */
     String visit(URI url) {
         try (Socket socket = from.client().socket()) {
-            socket.setSoTimeout(PATIENCE_MILLIS);
-            socket.connect(new InetSocketAddress(proxy, url.getPort()), PATIENCE_MILLIS);
+            socket.setSoTimeout(TIMEOUT_MILLIS);
+            socket.connect(new InetSocketAddress(proxy, url.getPort()), TIMEOUT_MILLIS);
             return switch (url.getScheme()) {
                 case "mysql" -> logIn(socket);
                 case "https" -> get(tls.createSocket(socket, url.getHost(), url.getPort(), true), url);
@@ -56,8 +56,8 @@ record Visitors(NamespaceSockets from, String proxy, SSLSocketFactory tls) {
     private static String get(Socket socket, URI url) throws IOException {
         new HttpMessage("GET " + url.getPath() + " HTTP/1.1", Map.of("Host", url.getHost(), "Connection", "close"), "")
                 .writeTo(socket.getOutputStream());
-        HttpMessage answer = HttpMessage.readFrom(new BufferedInputStream(socket.getInputStream()), false);
-        return answer.firstLine().contains(" 200 ") ? answer.body() : FAILED;
+        HttpMessage response = HttpMessage.readFrom(new BufferedInputStream(socket.getInputStream()), false);
+        return response.firstLine().contains(" 200 ") ? response.body() : FAILED;
     }
 
     private static String logIn(Socket socket) throws IOException {

@@ -13,9 +13,10 @@ import java.util.SortedSet;
 import java.util.stream.Stream;
 
 /**
- * What releases offered and stored, a directory each under {@code src/test/resources/released}: names and types as sorted lines
- * ({@code *.txt}), and beside them files that the release itself wrote. Who uses a release keeps all of it: what is new is
- * beside what was there. {@code -Doutrider.record-release=NAME} writes today's lines there instead of comparing them.
+ * What releases offered and stored, a directory each under {@code src/test/resources/released}: names and types as
+ * sorted lines ({@code *.txt}), and beside them files that the release itself wrote. Who uses a release keeps all of
+ * it: what is new is beside what was there. {@code -Doutrider.record-release=NAME} writes today's lines there instead
+ * of comparing them.
  */
 public final class Released {
     /** Every release, for {@code @MethodSource}. */

@@ -26,8 +26,8 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Two nodes of a release's fleet are upgraded while no other node answers, and know all that the release knew. Birch discovers and has its
- * registry from its peers. Douglas has HAProxy at its edge and pulls its registry with git.
+ * Two nodes of a release's fleet are upgraded while no other node answers, and know all that the release knew. Birch
+ * discovers and has its registry from its peers. Douglas has HAProxy at its edge and pulls its registry with git.
  *
  * <p>The tests look only at what the nodes answer and write, so they hold however the stored files are read.
  */
@@ -65,7 +65,7 @@ class ReleasedFleetIT {
     }
 
     private static void eventually(ThrowingRunnable assertions) {
-        await().atMost(Sidecar.PATIENCE).pollInSameThread().untilAsserted(assertions);
+        await().atMost(Sidecar.TIMEOUT).pollInSameThread().untilAsserted(assertions);
     }
 
     /** Each value with its path. Today's JSON may have further fields. */
@@ -200,7 +200,10 @@ class ReleasedFleetIT {
         eventually(() -> assertThat(birch.log()).containsPattern("router_held.*admin@file"));
     }
 
-    /** The time decides which names of the dead node may move, and no answer shows it. So this test looks for it in the state. */
+    /**
+     * The time decides which names of the dead node may move, and no response shows it. So this test looks for it in
+     * the state.
+     */
     @Test
     void aDeadNodeKeepsTheTimeOfItsDeath() throws IOException {
         String death = Released.json(birch.recordedFile("state/owners.json"))

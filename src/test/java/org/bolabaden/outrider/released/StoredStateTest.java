@@ -23,7 +23,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** State files and reports are written as the releases wrote them. Files with private codecs are tested in their packages. */
+/**
+ * State files and reports are written as the releases wrote them. Files with private codecs are tested in their
+ * packages.
+ */
 class StoredStateTest {
     @TempDir
     Path scratch;

@@ -20,8 +20,8 @@ import org.bolabaden.outrider.blackbox.Sidecar;
 import org.bolabaden.outrider.endtoend.rig.NodeTraefik;
 
 /**
- * Today's build on a copy of a recorded node's files, at the node's address and at the time of the record. No peer, Docker or
- * authority answers, so all that it knows comes from those files.
+ * Today's build on a copy of a recorded node's files, at the node's address and at the time of the record. No peer,
+ * Docker or authority answers, so all that it knows comes from those files.
  */
 final class UpgradedNode implements AutoCloseable {
     private final Path record;
@@ -51,7 +51,7 @@ final class UpgradedNode implements AutoCloseable {
     /** Starts HAProxy on the release's file, as it runs on during an upgrade. */
     void startHaproxy() {
         start("haproxy.log", List.of("haproxy", "-W", "-S", mounted("master.sock"), "-f", mounted("haproxy")));
-        await().atMost(Sidecar.PATIENCE).until(() -> Files.exists(file("admin.sock")));
+        await().atMost(Sidecar.TIMEOUT).until(() -> Files.exists(file("admin.sock")));
     }
 
     void startTraefik() {
@@ -91,7 +91,7 @@ final class UpgradedNode implements AutoCloseable {
     }
 
     void awaitAnswer() {
-        await().atMost(Sidecar.PATIENCE.multipliedBy(4))
+        await().atMost(Sidecar.TIMEOUT.multipliedBy(4))
                 .failFast(() -> assertThat(processes).as(this::log).allMatch(Process::isAlive))
                 .until(() -> report().has("node"));
     }
@@ -107,8 +107,8 @@ final class UpgradedNode implements AutoCloseable {
     }
 
     /** What the release said: {@code report}, {@code discovered} or {@code certificates}. */
-    JsonNode recorded(String answer) throws IOException {
-        return Released.json(record.resolve("answers/" + name + "/" + answer + ".json"));
+    JsonNode recorded(String response) throws IOException {
+        return Released.json(record.resolve("answers/" + name + "/" + response + ".json"));
     }
 
     JsonNode get(String route) {

@@ -6,8 +6,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Who writes the registries. He means some of what he writes; the rest are accidents. Whatever is meant has all services of
- * {@link #always}.
+ * Who writes the registries. He means some of what he writes; the rest are accidents. Whatever is meant has all
+ * services of {@link #always}.
  */
 final class Editor {
     /** Where the files are. */
@@ -113,7 +113,7 @@ final class Editor {
         return "version: 1\n" + nodesPart() + "tcp:\n" + service("web", 7001, "n0");
     }
 
-    /** With a mistake beside the secret. */
+    /** With an error beside the secret. */
     String mistaken(int which) {
         return switch (which % 3) {
             case 0 -> services().replace("    port: 7001\n", "    prot: 7001\n");

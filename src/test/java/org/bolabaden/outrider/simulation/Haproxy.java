@@ -9,9 +9,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * A HAProxy in master-worker mode. A reload takes some tens of milliseconds, in which the old worker still takes commands; what
- * it takes is lost. A new worker knows what the file says, or with {@code load-server-state} what the old one knew when the
- * signal came. Old workers keep their sessions.
+ * A HAProxy in master-worker mode. A reload takes some tens of milliseconds, in which the old worker still takes
+ * commands; what it takes is lost. A new worker knows what the file says, or with {@code load-server-state} what the
+ * old one knew when the signal came. Old workers keep their sessions.
  */
 final class Haproxy {
     private static final long MILLI = 1_000_000;
@@ -108,7 +108,7 @@ final class Haproxy {
         disturbed();
     }
 
-    /** Some of its answers are lost, though what was asked was done. */
+    /** Some of its responses are lost, though what was asked was done. */
     void losesAnswers(long nanos) {
         losesUntil = time.now() + nanos;
         time.in(nanos, this::disturbed);
@@ -186,11 +186,11 @@ final class Haproxy {
             requireAlive(alive);
             throw new IOException("the runtime socket did not answer within 1000 ms");
         }
-        String answer = worker.say(line, time.now());
+        String response = worker.say(line, time.now());
         if (time.now() < losesUntil && random.nextInt(3) == 0) {
             throw new IOException("the runtime socket: Connection reset");
         }
-        return answer;
+        return response;
     }
 
     /** A line to the master's socket. */
@@ -206,7 +206,7 @@ final class Haproxy {
         if (line.equals("reload")) {
             return reloadAndWait(alive);
         }
-        StringBuilder answer = new StringBuilder();
+        StringBuilder response = new StringBuilder();
         for (String part : line.split(";")) {
             String[] to = part.split(" ", 2);
             long pid = Long.parseLong(to[0].substring(2));
@@ -214,9 +214,9 @@ final class Haproxy {
                     .filter(one -> one.pid == pid)
                     .findFirst()
                     .orElseThrow(() -> new IOException("the master does not answer for " + pid));
-            answer.append(worker.say(to[1], time.now()));
+            response.append(worker.say(to[1], time.now()));
         }
-        return answer.toString();
+        return response.toString();
     }
 
     private String reloadAndWait(BooleanSupplier alive) throws IOException {

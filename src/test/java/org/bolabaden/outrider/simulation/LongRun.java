@@ -11,7 +11,10 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.simulation.routing.RoutingSimulation;
 import org.bolabaden.outrider.support.files.TableInPage;
 
-/** Schedule after schedule until there were so many steps, on as many threads as there are processors, and what they came to. */
+/**
+ * Schedule after schedule until there were so many steps, on as many threads as there are processors, and what they
+ * came to.
+ */
 final class LongRun {
     private static final TableInPage PAGE = new TableInPage(
             TableInPage.RESULTS, "<!-- simulation: ./verify --simulate -->\n", "<!-- end of simulation -->\n");

@@ -32,7 +32,7 @@ final class Node {
     private static final String STATE = "/var/lib/outrider";
     private static final RecordKey RECORD = new RecordKey("www.example.org", RecordType.A);
     private static final Instant START = Instant.parse("2026-11-28T10:00:00Z");
-    private static final Duration EDGE_PATIENCE = Duration.ofSeconds(5);
+    private static final Duration EDGE_TIMEOUT = Duration.ofSeconds(5);
     private static final long SECOND = 1_000_000_000L;
 
     private final int number;
@@ -211,7 +211,7 @@ final class Node {
 
     private void keepRecords(Process mine) {
         Optional<String> fault = haproxy.current().isEmpty() || edgeDead ? Optional.of("refused") : Optional.empty();
-        edge = edge.next(fault, world.time().now(), EDGE_PATIENCE);
+        edge = edge.next(fault, world.time().now(), EDGE_TIMEOUT);
         boolean reckless = mine.has(Mistake.REMOVES_THE_LAST_RECORD);
         SimulatedKeeper.look(
                 world.zone().of(name(), mine::alive, () -> world.network().reaches(number, world.gateway()), reckless),

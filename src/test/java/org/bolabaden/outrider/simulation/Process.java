@@ -136,19 +136,19 @@ final class Process implements SimulatedMachine {
     }
 
     @Override
-    public boolean has(Mistake mistake) {
-        return world.mistake().filter(mistake::equals).isPresent();
+    public boolean has(Mistake error) {
+        return world.error().filter(error::equals).isPresent();
     }
 
     @Override
-    public void probe(Backend backend, Consumer<ProbeResult> answer) {
+    public void probe(Backend backend, Consumer<ProbeResult> response) {
         String host = backend.address().host();
         int to = world.hostOf(host);
-        long patience = backend.check().schedule().timeout().toNanos();
+        long timeout = backend.check().schedule().timeout().toNanos();
         Instant at = clock().instant();
         long travel = world.network().delay(node.number(), to);
         if (!world.network().open(node.number(), to)) {
-            later(patience, () -> answer.accept(failed(backend, at, FailureReason.Kind.CONNECT_TIMEOUT, 0, patience)));
+            later(timeout, () -> response.accept(failed(backend, at, FailureReason.Kind.CONNECT_TIMEOUT, 0, timeout)));
             return;
         }
         world.time().in(travel, () -> {
@@ -158,24 +158,25 @@ final class Process implements SimulatedMachine {
             boolean silent =
                     failure.filter(FailureReason.Kind.CONNECT_TIMEOUT::equals).isPresent()
                             || !world.network().open(to, node.number())
-                            || travel + back > patience;
+                            || travel + back > timeout;
             boolean hangs =
                     failure.filter(FailureReason.Kind.RESPONSE_TIMEOUT::equals).isPresent();
             if (silent) {
                 later(
-                        patience - travel,
-                        () -> answer.accept(failed(backend, at, FailureReason.Kind.CONNECT_TIMEOUT, 0, patience)));
+                        timeout - travel,
+                        () -> response.accept(failed(backend, at, FailureReason.Kind.CONNECT_TIMEOUT, 0, timeout)));
             } else if (hangs) {
                 later(
-                        patience - travel,
-                        () -> answer.accept(
-                                failed(backend, at, FailureReason.Kind.RESPONSE_TIMEOUT, travel + back, patience)));
+                        timeout - travel,
+                        () -> response.accept(
+                                failed(backend, at, FailureReason.Kind.RESPONSE_TIMEOUT, travel + back, timeout)));
             } else {
                 later(
                         back,
-                        () -> answer.accept(failure.map(kind -> failed(backend, at, kind, travel + back, travel + back))
-                                .orElseGet(() ->
-                                        result(backend, at, Optional.empty(), travel + back, travel + back, 200))));
+                        () -> response.accept(
+                                failure.map(kind -> failed(backend, at, kind, travel + back, travel + back))
+                                        .orElseGet(() -> result(
+                                                backend, at, Optional.empty(), travel + back, travel + back, 200))));
             }
         });
     }

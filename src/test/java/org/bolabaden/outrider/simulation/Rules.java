@@ -18,7 +18,10 @@ import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventJson;
 import org.bolabaden.outrider.support.observe.RecordedEvent;
 
-/** The seven rules that are never broken, looked at after every step. What is the same as after the last step is passed over. */
+/**
+ * The seven rules that are never broken, looked at after every step. What is the same as after the last step is passed
+ * over.
+ */
 final class Rules {
     private static final long SECOND = 1_000_000_000L;
     private static final long MILLI = 1_000_000L;
@@ -123,8 +126,8 @@ final class Rules {
     }
 
     /**
-     * Rule 2, nothing invalid is ever written: the output is what the proxy has judged, whole, now and after a power cut; once
-     * it is there it never vanishes.
+     * Rule 2, nothing invalid is ever written: the output is what the proxy has judged, whole, now and after a power
+     * cut; once it is there it never vanishes.
      */
     private void nothingInvalidIsWritten(Node node, Seen last) {
         Optional<String> now = node.disk().text(Node.OUTPUT);
@@ -142,7 +145,7 @@ final class Rules {
         List<String> problems = HaproxyFile.parse(text).problems();
         if (!problems.isEmpty()) {
             broken(2, "HAProxy refuses what " + node.name() + " has " + where + ": " + problems.getFirst());
-        } else if (world.mistake().isEmpty() && !node.judged().contains(text)) {
+        } else if (world.error().isEmpty() && !node.judged().contains(text)) {
             broken(
                     2,
                     node.name() + " has something " + where + " that nobody judged: " + text.length() + " characters");
@@ -158,7 +161,10 @@ final class Rules {
         }
     }
 
-    /** Rule 3, a reload never un-learns: while a plan counts as proven on the worker that serves, that worker is as planned. */
+    /**
+     * Rule 3, a reload never un-learns: while a plan counts as proven on the worker that serves, that worker is as
+     * planned.
+     */
     private void whatIsProvenIsSo(Node node, Optional<AppliedDesiredStateVersion> proof, long plan) {
         Optional<Worker> worker = node.haproxy().current();
         if (proof.isEmpty() || worker.isEmpty() || proof.get().sequence() != plan) {
@@ -171,7 +177,10 @@ final class Rules {
         }
     }
 
-    /** Rule 3, a reload never un-learns: some seconds after whatever happened to it, HAProxy is as judged, and it is known. */
+    /**
+     * Rule 3, a reload never un-learns: some seconds after whatever happened to it, HAProxy is as judged, and it is
+     * known.
+     */
     private void reloadNeverUnlearns(Node node) {
         if (isSettled(node, SETTLES_WITHIN)) {
             different(node, node.haproxy().current().orElseThrow())
@@ -252,7 +261,10 @@ final class Rules {
                 .anyMatch(server -> server.word().equals("drain"));
     }
 
-    /** Rule 4, never empty by accident: an empty, cut, or broken registry, or one whose include is gone, takes nothing away. */
+    /**
+     * Rule 4, never empty by accident: an empty, cut, or broken registry, or one whose include is gone, takes nothing
+     * away.
+     */
     private void registryIsNeverLost(Node node) {
         node.sidecar().ifPresent(one -> {
             Set<String> runs = new TreeSet<>();
@@ -304,7 +316,9 @@ final class Rules {
         }
     }
 
-    /** Rule 6, our own record only: a node touches the record with its mark, and no change leaves a name without any. */
+    /**
+     * Rule 6, our own record only: a node touches the record with its mark, and no change leaves a name without any.
+     */
     void ownRecordOnly(String node, ZoneChange change, List<ZoneRecord> before) {
         ZoneRecord touched = change instanceof ZoneChange.Update update ? update.before() : change.record();
         if (!touched.mark().isOf(node)) {

@@ -7,7 +7,8 @@ import java.util.Random;
 import java.util.stream.Collectors;
 
 /**
- * What happens in one run, all of it: together with the seed, which decides on the milliseconds, it gives the same run again.
+ * What happens in one run, all of it: together with the seed, which decides on the milliseconds, it gives the same run
+ * again.
  *
  * @param nodes 2 to 4
  * @param sentinels whether there is a service with one primary, and the sentinels' world with faults of its own
@@ -62,7 +63,7 @@ record Schedule(
         return new Schedule(seed, count, sentinels, faulty, keepsState, recorded, left);
     }
 
-    /** The same with such faults alone as that rule is about, so that a mistake is found soon. */
+    /** The same with such faults alone as that rule is about, so that an error is found soon. */
     Schedule about(int rule) {
         if (rule == 3) {
             return new Schedule(seed, 2, false, false, false, false, unlearning());

@@ -44,8 +44,8 @@ public interface SimulatedMachine extends EventSink {
     /** The socket of HAProxy's master. */
     SimulatedDriver.Wire master();
 
-    /** Checks it once; the answer comes later. */
-    void probe(Backend backend, Consumer<ProbeResult> answer);
+    /** Checks it once; the response comes later. */
+    void probe(Backend backend, Consumer<ProbeResult> response);
 
     /** What HAProxy has against those files. */
     List<String> judge(List<CandidateOutput> candidates);
@@ -56,10 +56,10 @@ public interface SimulatedMachine extends EventSink {
     /** What HAProxy had ready as it was met. */
     void adoptPrimaries(Map<ServiceName, Set<BackendId>> ready);
 
-    /** Whether that mistake is built in. */
-    boolean has(Mistake mistake);
+    /** Whether that error is built in. */
+    boolean has(Mistake error);
 
-    /** Mistakes that can be built into a sidecar, to see that they are found. */
+    /** Errors that can be built into a sidecar, to see that they are found. */
     enum Mistake {
         /** What a reload took away stays away until the next plan. */
         FORGETS_AT_A_RELOAD,

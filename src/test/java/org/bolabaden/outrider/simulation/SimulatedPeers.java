@@ -25,7 +25,7 @@ public final class SimulatedPeers implements PeerDrainSupplier {
     private final PeerReportsFile file;
     private final Runnable drained;
     private final Map<NodeName, NodeReport> remembered;
-    private Peers fleet = Peers.NONE;
+    private Peers peers = Peers.NONE;
 
     SimulatedPeers(SimulatedMachine machine, Path stateDirectory, Runnable drained) {
         this.machine = machine;
@@ -49,16 +49,17 @@ public final class SimulatedPeers implements PeerDrainSupplier {
 
     /** Whom to ask. */
     public Set<NodeName> asked() {
-        return fleet.members().stream()
-                .map(member -> member.node())
+        return peers.members().stream()
+                .map(peer -> peer.node())
                 .collect(java.util.stream.Collectors.toUnmodifiableSet());
     }
 
     /** That one answered, with what it says of itself, over the wire's own form. */
     public void answered(NodeName peer, byte[] said) {
         try {
-            NodeReport view = NodeReportJson.read(said);
-            change(now -> now.answered(peer, Optional.of(view), machine.clock().instant()));
+            NodeReport report = NodeReportJson.read(said);
+            change(now ->
+                    now.answered(peer, Optional.of(report), machine.clock().instant()));
         } catch (IllegalArgumentException foreign) {
             failed(peer, String.valueOf(foreign.getMessage()));
         }
@@ -70,13 +71,13 @@ public final class SimulatedPeers implements PeerDrainSupplier {
     }
 
     private void change(UnaryOperator<Peers> step) {
-        Peers before = fleet;
-        fleet = step.apply(before);
-        PeerEvents.between(before, fleet, fleet.made(), machine.clock().instant())
+        Peers before = peers;
+        peers = step.apply(before);
+        PeerEvents.between(before, peers, peers.made(), machine.clock().instant())
                 .forEach(machine::emit);
-        if (!before.made().equals(fleet.made()) || !before.revoked().equals(fleet.revoked())) {
+        if (!before.made().equals(peers.made()) || !before.revoked().equals(peers.revoked())) {
             try {
-                file.write(fleet);
+                file.write(peers);
             } catch (IOException full) {
                 // The disk's faults are no news here.
             }
@@ -85,21 +86,21 @@ public final class SimulatedPeers implements PeerDrainSupplier {
     }
 
     Peers fleet() {
-        return fleet;
+        return peers;
     }
 
     @Override
     public Drains made() {
-        return fleet.made();
+        return peers.made();
     }
 
     @Override
     public Set<DrainId> revoked() {
-        return fleet.revoked();
+        return peers.revoked();
     }
 
     @Override
     public boolean isKnown(NodeName node) {
-        return fleet.isKnown(node);
+        return peers.isKnown(node);
     }
 }

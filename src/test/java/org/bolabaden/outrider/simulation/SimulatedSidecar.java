@@ -18,10 +18,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.sync.SimulatedDriver;
+import org.bolabaden.outrider.apply.render.OutputStatus;
 import org.bolabaden.outrider.apply.render.OutputUpdateLoop;
 import org.bolabaden.outrider.apply.render.OutputUpdater;
 import org.bolabaden.outrider.apply.render.RenderSchedule;
-import org.bolabaden.outrider.apply.render.OutputStatus;
 import org.bolabaden.outrider.apply.render.SimulatedOutputs;
 import org.bolabaden.outrider.apply.render.check.OutputCheck;
 import org.bolabaden.outrider.apply.render.model.RouterPlanner;
@@ -62,8 +62,8 @@ import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.process.ProcessRunner;
 
 /**
- * A sidecar as {@code SidecarWiring} composes it, from the product's own classes, in a world that is simulated: what is on threads
- * there are {@link SimulatedLoop}s here, and what is on channels there are calls.
+ * A sidecar as {@code SidecarWiring} composes it, from the product's own classes, in a world that is simulated: what is
+ * on threads there are {@link SimulatedLoop}s here, and what is on channels there are calls.
  */
 public final class SimulatedSidecar {
     private static final long NEVER = Long.MAX_VALUE / 4;
@@ -80,7 +80,7 @@ public final class SimulatedSidecar {
     private final HealthEvents verdictEvents = new HealthEvents();
     private final SimulatedDriver driver;
     private final SimulatedProbes probes;
-    private final ProcessRunner commands = new ProcessRunner();
+    private final ProcessRunner runner = new ProcessRunner();
     private final OutputUpdater outputs;
     private final Planner maker;
     private final SimulatedLoop applying;
@@ -103,11 +103,11 @@ public final class SimulatedSidecar {
      */
     public SimulatedSidecar(SimulatedMachine machine) throws ConfigurationException {
         this.machine = machine;
-        ConfigurationDirectory files = new ConfigurationDirectory(machine.directory(), Map.of());
-        NodeSettings settings = files.settings();
+        ConfigurationDirectory directory = new ConfigurationDirectory(machine.directory(), Map.of());
+        NodeSettings settings = directory.settings();
         registry = new RegistryReloader(
-                files,
-                new RegistryHistory(files, settings.stateDir(), machine),
+                directory,
+                new RegistryHistory(directory, settings.stateDir(), machine),
                 machine.clock(),
                 machine,
                 new RegistryReloader.Start(settings, Optional.empty(), machine.has(Mistake.IGNORES_THE_SHRINK_GUARD)),
@@ -135,7 +135,7 @@ public final class SimulatedSidecar {
                         clock(),
                         machine),
                 this::met,
-                commands,
+                runner,
                 !machine.has(Mistake.FORGETS_AT_A_RELOAD),
                 outcome -> {});
         outputs = SimulatedOutputs.of(
@@ -144,7 +144,7 @@ public final class SimulatedSidecar {
                         ? Map.of()
                         : Map.of(ProxyKind.HAPROXY, (OutputCheck) machine::judge),
                 Map.of(ProxyKind.HAPROXY, driver.reload()),
-                commands,
+                runner,
                 machine,
                 machine.clock());
         maker = new Planner(
@@ -224,9 +224,9 @@ public final class SimulatedSidecar {
         driver.applier().close();
     }
 
-    private boolean adopt(ActualState found) {
+    private boolean adopt(ActualState actual) {
         Map<BackendId, InetAddress> serving = SimulatedDriver.adoption(
-                        found, running().registry().services().values())
+                        actual, running().registry().services().values())
                 .serving();
         Map<ServiceName, Primary> before = machine.primaries();
         machine.adoptPrimaries(
@@ -234,8 +234,8 @@ public final class SimulatedSidecar {
         return board.adopt(serving) || !before.equals(machine.primaries());
     }
 
-    private long met(ActualState found) {
-        if (!adopt(found)) {
+    private long met(ActualState actual) {
+        if (!adopt(actual)) {
             return 0;
         }
         long outdated = sequence;
@@ -309,7 +309,8 @@ public final class SimulatedSidecar {
         if (machine.has(Mistake.FORGETS_AT_A_RELOAD) && workerSeen != 0 && !driver.asked()) {
             return 50_000_000;
         }
-        workerSeen = driver.applier().actual().map(now -> now.worker().pid()).orElse(0L);
+        workerSeen =
+                driver.applier().actual().map(actual -> actual.worker().pid()).orElse(0L);
         long wait = driver.turn();
         cutting.wake();
         return wait;
@@ -327,8 +328,7 @@ public final class SimulatedSidecar {
         OutputUpdateLoop.Wanted now = wanted.get();
         statuses = outputs.apply(
                 now.settings().templates(),
-                TemplateModelBuilder.of(
-                        now.settings(), now.registryVersion(), now.plan(), RouterPlanner.EMPTY),
+                TemplateModelBuilder.of(now.settings(), now.registryVersion(), now.plan(), RouterPlanner.EMPTY),
                 OutputUpdater.Mode.NORMAL);
         driver.applier().filesWritten(now.plan().sequence());
         applying.wake();

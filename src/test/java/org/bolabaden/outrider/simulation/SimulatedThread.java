@@ -11,8 +11,8 @@ import org.bolabaden.outrider.simulation.disk.ProcessEnded;
  * Something that can stop in the middle of what it does, and go on later. It never runs while who made it go on does.
  *
  * <p>It is a virtual thread that its caller's own thread carries, where the JVM lets us say so ({@code --add-opens
- * java.base/java.lang=ALL-UNNAMED}); then going on and pausing cost less than a microsecond, and no other thread has to get a
- * turn on a busy machine. Elsewhere it is carried by whichever thread there is.
+ * java.base/java.lang=ALL-UNNAMED}); then going on and pausing cost less than a microsecond, and no other thread has to
+ * get a turn on a busy machine. Elsewhere it is carried by whichever thread there is.
  */
 final class SimulatedThread {
     private final Queue<Runnable> turns = new ConcurrentLinkedQueue<>();

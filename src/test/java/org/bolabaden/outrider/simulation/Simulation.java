@@ -10,7 +10,7 @@ final class Simulation {
     private static final long MILLI = 1_000_000L;
     private static final long MENDED = 24_000;
     private static final long HEALING = 15_000;
-    private static final long PATIENCE = 150_000;
+    private static final long TIMEOUT = 150_000;
 
     private Simulation() {}
 
@@ -21,9 +21,9 @@ final class Simulation {
      */
     record Result(Optional<Violation> broken, long steps, Map<Fault.Kind, Integer> happened, long millis) {}
 
-    /** Runs it, with a mistake built in or with none. */
-    static Result run(Schedule schedule, Optional<Mistake> mistake) {
-        World world = new World(schedule, mistake);
+    /** Runs it, with an error built in or with none. */
+    static Result run(Schedule schedule, Optional<Mistake> error) {
+        World world = new World(schedule, error);
         try (Time time = world.time()) {
             time.runUntil(MENDED * MILLI);
             if (!time.over()) {
@@ -35,7 +35,7 @@ final class Simulation {
                 if (unsettled.isEmpty()) {
                     break;
                 }
-                if (time.now() > (MENDED + PATIENCE) * MILLI) {
+                if (time.now() > (MENDED + TIMEOUT) * MILLI) {
                     world.rules().broken(8, unsettled.get());
                     break;
                 }
@@ -47,13 +47,13 @@ final class Simulation {
     }
 
     /** The simplest schedule in which the same rule is broken. */
-    static Schedule shrunk(Schedule failing, Optional<Mistake> mistake) {
+    static Schedule shrunk(Schedule failing, Optional<Mistake> error) {
         Schedule best = failing;
-        int rule = run(best, mistake).broken().orElseThrow().rule();
+        int rule = run(best, error).broken().orElseThrow().rule();
         boolean better = true;
         while (better) {
             Optional<Schedule> next = best.simpler().stream()
-                    .filter(simpler -> run(simpler, mistake)
+                    .filter(simpler -> run(simpler, error)
                             .broken()
                             .filter(one -> one.rule() == rule)
                             .isPresent())
@@ -65,10 +65,10 @@ final class Simulation {
     }
 
     /** The first of those seeds that breaks that rule. */
-    static Optional<Long> firstBreaking(int rule, Mistake mistake, long from, int count) {
+    static Optional<Long> firstBreaking(int rule, Mistake error, long from, int count) {
         return LongStream.range(from, from + count)
                 .boxed()
-                .filter(seed -> run(Schedule.of(seed).about(rule), Optional.of(mistake))
+                .filter(seed -> run(Schedule.of(seed).about(rule), Optional.of(error))
                         .broken()
                         .filter(one -> one.rule() == rule)
                         .isPresent())

@@ -14,8 +14,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The whole core in a simulated world, by generated schedules of everything that can go wrong, with the seven rules looked
- * at after every step. A failing seed is the bug report: the schedule that is printed is the smallest that fails in the same way.
+ * The whole core in a simulated world, by generated schedules of everything that can go wrong, with the seven rules
+ * looked at after every step. A failing seed is the bug report: the schedule that is printed is the smallest that fails
+ * in the same way.
  *
  * <p>One seed again: {@code -Doutrider.simulation.seed=N}. Many: {@code ./verify --simulate=STEPS}.
  */
@@ -61,9 +62,8 @@ class SimulationTest {
         "6, REMOVES_THE_LAST_RECORD, 1",
         "7, TELLS_A_SECRET, 1"
     })
-    void aMistakeThatBreaksARuleIsFound(int rule, Mistake mistake, long from) {
-        assertThat(Simulation.firstBreaking(rule, mistake, from, ENOUGH_TO_FIND))
-                .isPresent();
+    void anErrorThatBreaksARuleIsFound(int rule, Mistake error, long from) {
+        assertThat(Simulation.firstBreaking(rule, error, from, ENOUGH_TO_FIND)).isPresent();
     }
 
     @Test
@@ -76,17 +76,17 @@ class SimulationTest {
 
     @Test
     void whatIsPrintedIsTheSmallestThatBreaksTheSameRule() {
-        Optional<Mistake> mistake = Optional.of(Mistake.TELLS_A_SECRET);
+        Optional<Mistake> error = Optional.of(Mistake.TELLS_A_SECRET);
         long seed = Simulation.firstBreaking(7, Mistake.TELLS_A_SECRET, 1, ENOUGH_TO_FIND)
                 .orElseThrow();
 
-        Schedule small = Simulation.shrunk(Schedule.of(seed).about(7), mistake);
+        Schedule small = Simulation.shrunk(Schedule.of(seed).about(7), error);
 
-        assertThat(Simulation.run(small, mistake).broken().orElseThrow().rule()).isEqualTo(7);
+        assertThat(Simulation.run(small, error).broken().orElseThrow().rule()).isEqualTo(7);
         List<Schedule> simpler = small.simpler();
         assertThat(simpler)
                 .allSatisfy(one -> assertThat(
-                                Simulation.run(one, mistake).broken().filter(broken -> broken.rule() == 7))
+                                Simulation.run(one, error).broken().filter(broken -> broken.rule() == 7))
                         .isEmpty());
     }
 

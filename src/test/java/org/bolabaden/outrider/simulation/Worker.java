@@ -90,18 +90,18 @@ final class Worker {
         sessions.add(new Session("0x%x%x".formatted(pid, ++ids + 16), backend, server));
     }
 
-    /** Answers a line of commands; each answer is followed by an empty line. */
+    /** Answers a line of commands; each response is followed by an empty line. */
     String say(String line, long now) {
-        StringBuilder answer = new StringBuilder();
+        StringBuilder response = new StringBuilder();
         for (String command : line.split(";")) {
             String text = answer(command.strip().split(" "), now);
-            answer.append(text);
+            response.append(text);
             if (!text.isEmpty() && !text.endsWith("\n")) {
-                answer.append('\n');
+                response.append('\n');
             }
-            answer.append('\n');
+            response.append('\n');
         }
-        return answer.toString();
+        return response.toString();
     }
 
     private String answer(String[] words, long now) {

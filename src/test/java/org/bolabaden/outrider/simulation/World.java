@@ -14,14 +14,16 @@ import org.bolabaden.outrider.simulation.SimulatedMachine.Mistake;
 import org.bolabaden.outrider.simulation.disk.Disk;
 import org.bolabaden.outrider.support.observe.Event;
 
-/** Everything that one schedule is about. Hosts are numbered: the nodes, two hosts without a sidecar, the world outside. */
+/**
+ * Everything that one schedule is about. Hosts are numbered: the nodes, two hosts without a sidecar, the world outside.
+ */
 final class World {
     private static final long MILLI = 1_000_000L;
     private static final int OTHERS = 2;
     private static final int SIDECARS = 9180;
 
     private final Schedule schedule;
-    private final Optional<Mistake> mistake;
+    private final Optional<Mistake> error;
     private final Random random;
     private final Rules rules;
     private final Time time;
@@ -33,9 +35,9 @@ final class World {
     private final List<Node> nodes = new ArrayList<>();
     private final Map<Fault.Kind, Integer> happened = new EnumMap<>(Fault.Kind.class);
 
-    World(Schedule schedule, Optional<Mistake> mistake) {
+    World(Schedule schedule, Optional<Mistake> error) {
         this.schedule = schedule;
-        this.mistake = mistake;
+        this.error = error;
         random = new Random(schedule.seed() ^ 0x5DEECE66DL);
         rules = new Rules(this);
         time = new Time(rules::look);
@@ -46,7 +48,7 @@ final class World {
                 ? Optional.of(new SimulatedSentinels(
                         schedule.seed(),
                         schedule.nodes(),
-                        mistake.filter(Mistake.BELIEVES_ONE_SENTINEL::equals).isPresent(),
+                        error.filter(Mistake.BELIEVES_ONE_SENTINEL::equals).isPresent(),
                         schedule.sentinelFaults()))
                 : Optional.empty();
         editor = new Editor(
@@ -278,8 +280,8 @@ final class World {
         return schedule;
     }
 
-    Optional<Mistake> mistake() {
-        return mistake;
+    Optional<Mistake> error() {
+        return error;
     }
 
     Random random() {

@@ -59,7 +59,7 @@ public class HotPath {
             "HTTP/1.1 200 OK\r\nServer: nginx/1.22.1\r\nDate: Tue, 24 Nov 2026 10:00:00 GMT\r\n"
                     + "Content-Type: text/plain\r\nContent-Length: 2\r\nConnection: close\r\n\r\nok";
 
-    private final ByteBuffer answer = ByteBuffer.wrap(ANSWER.getBytes(StandardCharsets.US_ASCII));
+    private final ByteBuffer response = ByteBuffer.wrap(ANSWER.getBytes(StandardCharsets.US_ASCII));
     private final ByteBuffer scratch = ByteBuffer.allocateDirect(16_384);
     private final DueTimePriorityQueue<Entry> queue = new DueTimePriorityQueue<>();
     private final RandomGenerator random = RandomGenerator.of("L64X128MixRandom");
@@ -121,12 +121,12 @@ public class HotPath {
         board.onResult(backend, passed);
     }
 
-    /** The answer's bytes to its verdict. */
+    /** The response's bytes to its verdict. */
     @Benchmark
     public NextProberAction answerJudged() {
         Prober conversation = plain.begin();
         conversation.connected(Instant.EPOCH, ProbeResultDetails.NOTHING);
-        return conversation.received(answer.rewind());
+        return conversation.received(response.rewind());
     }
 
     /** The same, with a text to be found in the body. */
@@ -134,7 +134,7 @@ public class HotPath {
     public NextProberAction answerWithBodyJudged() {
         Prober conversation = expectingText.begin();
         conversation.connected(Instant.EPOCH, ProbeResultDetails.NOTHING);
-        return conversation.received(answer.rewind());
+        return conversation.received(response.rewind());
     }
 
     /** The request's bytes into the buffer that the system call takes. */
@@ -154,7 +154,7 @@ public class HotPath {
         return due.at();
     }
 
-    /** A deadline set, and taken off because the answer came. */
+    /** A deadline set, and taken off because the response came. */
     @Benchmark
     public int deadlineTakenOff() {
         Entry deadline = new Entry();

@@ -9,11 +9,11 @@ import org.bolabaden.outrider.support.observe.PrintableText;
  * @param next what the operator can do
  */
 public record CertificateFault(String subject, String title, String why, String next) {
-    private static final int LONGEST = 500;
+    private static final int MAX = 500;
 
     public CertificateFault {
-        subject = PrintableText.line(subject, LONGEST);
-        title = PrintableText.line(title, LONGEST);
-        why = PrintableText.line(why, LONGEST);
+        subject = PrintableText.line(subject, MAX);
+        title = PrintableText.line(title, MAX);
+        why = PrintableText.line(why, MAX);
     }
 }

@@ -25,7 +25,7 @@ import org.bolabaden.outrider.support.tls.SystemTrustManager;
  * a half-written pair of certificate and key is not reported as a fault. The class is not thread-safe.
  */
 final class CertificateImportReader {
-    private static final int LARGEST = 1024 * 1024;
+    private static final int MAX = 1024 * 1024;
     private static final Duration SAME_RUN = Duration.ofMinutes(1);
 
     private final Path directory;
@@ -40,7 +40,7 @@ final class CertificateImportReader {
     /**
      * Creates the reader without looking at the directory.
      *
-     * @param caFiles the files with the authorities that the operator has named besides the host's
+     * @param caFiles the files with the CAs that the operator has named besides the host's
      */
     CertificateImportReader(Path directory, NodeName node, List<Path> caFiles) {
         this.directory = directory;
@@ -152,7 +152,7 @@ final class CertificateImportReader {
     /** A file that cannot be read counts as empty, unless its name says that Outrider needs its content. */
     private static byte[] content(Path file) throws IOException {
         try {
-            return RegularFileReader.bytes(file, LARGEST);
+            return RegularFileReader.bytes(file, MAX);
         } catch (IOException unreadable) {
             if (CertificateFileParser.isExpected(file) && !CertificateFileParser.isPacked(file)) {
                 throw unreadable;

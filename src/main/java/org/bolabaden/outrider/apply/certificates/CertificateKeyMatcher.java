@@ -31,7 +31,7 @@ import org.bolabaden.outrider.fleet.certificates.UnusableCertificateException;
  * certificate that has no issuer there gets one from another directory.
  */
 final class CertificateKeyMatcher {
-    private static final int LONGEST_CHAIN = 6;
+    private static final int MAX_CHAIN = 6;
     private static final Pattern HOST_AS_NAME = Pattern.compile("CN=[a-z0-9*][a-z0-9.-]*\\.[a-z]+(,|$)");
 
     private final Map<Path, ParsedPem> files;
@@ -84,7 +84,9 @@ final class CertificateKeyMatcher {
                                 .find());
     }
 
-    /** Returns true for a root of X.509 version 1, which cannot say that it is one. Some vendors' bundles end with one. */
+    /**
+     * Returns true for a root of X.509 version 1, which cannot say that it is one. Some vendors' bundles end with one.
+     */
     private static boolean isOldRoot(X509Certificate one) {
         return one.getVersion() == 1 && CertificateValidator.isRoot(one);
     }
@@ -114,7 +116,7 @@ final class CertificateKeyMatcher {
     /** Builds the chain without the root, which clients must have themselves. */
     private List<X509Certificate> chain(Path file, X509Certificate leaf, Predicate<Path> searched) {
         List<X509Certificate> chain = new ArrayList<>(List.of(leaf));
-        while (chain.size() < LONGEST_CHAIN && !CertificateValidator.isRoot(chain.getLast())) {
+        while (chain.size() < MAX_CHAIN && !CertificateValidator.isRoot(chain.getLast())) {
             X509Certificate last = chain.getLast();
             Optional<X509Certificate> issuer = nearestFirst(file)
                     .filter(other -> searched.test(other.getKey()))

@@ -26,7 +26,9 @@ public interface CertificateOrderService {
     /** An order that failed, and what the operator can do. */
     record Failure(String node, Instant at, String reason, String remedy) {}
 
-    /** Called when this node's certificates, the wanted names, a peer's report, or a peer's reachability has changed. */
+    /**
+     * Called when this node's certificates, the wanted names, a peer's report, or a peer's reachability has changed.
+     */
     void changed();
 
     /** Returns the state of every set of names that needs a certificate. */

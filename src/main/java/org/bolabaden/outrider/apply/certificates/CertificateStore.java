@@ -11,8 +11,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
+import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 import org.bolabaden.outrider.fleet.certificates.NodeCertificateInventory;
 import org.bolabaden.outrider.fleet.certificates.UnusableCertificateException;
 import org.bolabaden.outrider.support.files.AtomicFile;
@@ -112,13 +112,13 @@ final class CertificateStore {
     }
 
     private synchronized boolean put(CertificateWithKey certificate, Instant now) {
-        boolean wanted = wants(certificate.facts(), now);
-        if (wanted) {
+        boolean desired = wants(certificate.facts(), now);
+        if (desired) {
             held.put(certificate.facts().names(), certificate);
             unsaved.add(certificate.facts().names());
             all = List.copyOf(held.values());
         }
-        return wanted;
+        return desired;
     }
 
     /** Drops all certificates that the predicate does not keep, and retries writes that have failed. */

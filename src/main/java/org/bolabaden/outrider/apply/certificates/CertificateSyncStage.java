@@ -38,7 +38,7 @@ public final class CertificateSyncStage implements Stage, FleetCertificateReposi
     private volatile String orders = NodeCertificateInventory.NO_ORDERS;
     private Optional<NodeSettings> settings = Optional.empty();
 
-    private record Running(CertificateStore held, CertificateSyncWorker keeper) {}
+    private record Running(CertificateStore store, CertificateSyncWorker keeper) {}
 
     /**
      * Creates the stage, which does nothing until it is configured.
@@ -82,8 +82,8 @@ public final class CertificateSyncStage implements Stage, FleetCertificateReposi
             context.faults().set(removeTraefikFile(now));
             return;
         }
-        CertificateStore held = running.map(Running::held).orElseGet(() -> load(now));
-        running = Optional.of(new Running(held, new CertificateSyncWorker(now, held, context)));
+        CertificateStore store = running.map(Running::store).orElseGet(() -> load(now));
+        running = Optional.of(new Running(store, new CertificateSyncWorker(now, store, context)));
     }
 
     private CertificateStore load(NodeSettings now) {
@@ -117,7 +117,7 @@ public final class CertificateSyncStage implements Stage, FleetCertificateReposi
 
     /** Returns this node's report for its peers, or empty if {@code certificates:} is not set. */
     public Optional<NodeCertificateInventory> report() {
-        return running.map(now -> new NodeCertificateInventory(now.held().facts(), orders));
+        return running.map(now -> new NodeCertificateInventory(now.store().facts(), orders));
     }
 
     /** Returns the certificate with this fingerprint, including its private key. The caller must seal it. */
@@ -141,7 +141,7 @@ public final class CertificateSyncStage implements Stage, FleetCertificateReposi
 
     @Override
     public List<CertificateWithKey> held() {
-        return running.map(now -> now.held().all()).orElse(List.of());
+        return running.map(now -> now.store().all()).orElse(List.of());
     }
 
     @Override
@@ -152,7 +152,7 @@ public final class CertificateSyncStage implements Stage, FleetCertificateReposi
     @Override
     public boolean add(CertificateWithKey certificate) {
         running.ifPresent(now -> {
-            now.held().take(certificate, context.clock().instant());
+            now.store().take(certificate, context.clock().instant());
             now.keeper().wake();
         });
         return held().contains(certificate);

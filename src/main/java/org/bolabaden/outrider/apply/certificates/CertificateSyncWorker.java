@@ -26,10 +26,10 @@ final class CertificateSyncWorker implements AutoCloseable {
     private static final Duration UNTIL_FILES_REST = Duration.ofMillis(500);
     // The thread counts as stuck if one round takes longer. A round may fetch a thousand certificates from a peer, at
     // up to three seconds each.
-    private static final Duration LONGEST_TURN = Duration.ofHours(1);
+    private static final Duration MAX_TURN = Duration.ofHours(1);
 
     private final Surroundings context;
-    private final CertificateStore held;
+    private final CertificateStore store;
     private final Optional<CertificateImportReader> imports;
     private final PeerCertificateFetcher fetches;
     private final CertificateDeployer delivery;
@@ -54,18 +54,18 @@ final class CertificateSyncWorker implements AutoCloseable {
             InstantSource clock) {}
 
     /** Creates the keeper and starts its thread. */
-    CertificateSyncWorker(NodeSettings settings, CertificateStore held, Surroundings context) {
+    CertificateSyncWorker(NodeSettings settings, CertificateStore store, Surroundings context) {
         this.context = context;
-        this.held = held;
+        this.store = store;
         this.imports = settings.certificates()
                 .flatMap(CertificateSettings::importDir)
                 .map(directory -> new CertificateImportReader(directory, settings.node(), settings.caFilesOfSites()));
-        this.fetches = new PeerCertificateFetcher(context.peers(), held);
+        this.fetches = new PeerCertificateFetcher(context.peers(), store);
         this.delivery = new CertificateDeployer(settings, context.files(), context.haproxyWorker());
         // Report only the exception's class and location, because a library's message could quote a key.
         this.worker = new PeriodicWorker(
                 "certificates",
-                LONGEST_TURN,
+                MAX_TURN,
                 PAUSE,
                 PAUSE,
                 this::turn,
@@ -84,9 +84,9 @@ final class CertificateSyncWorker implements AutoCloseable {
                 one -> CertificateRetentionPolicy.isWorthKeeping(one, context.hosts(), now);
         imports.ifPresent(directory -> directory.look(now).stream()
                 .filter(one -> worthKeeping.test(one.facts()))
-                .forEach(one -> held.take(one, now)));
+                .forEach(one -> store.take(one, now)));
         fetches.fetch(worthKeeping, now);
-        held.retain(worthKeeping);
+        store.retain(worthKeeping);
         List<CertificateFault> faults = new ArrayList<>(deliver(now));
         faults.addAll(fetches.faults());
         imports.ifPresent(directory -> faults.addAll(directory.faults()));
@@ -95,7 +95,7 @@ final class CertificateSyncWorker implements AutoCloseable {
     }
 
     private List<CertificateFault> deliver(Instant now) {
-        List<CertificateWithKey> all = held.all();
+        List<CertificateWithKey> all = store.all();
         List<CertificateMetadata> facts =
                 all.stream().map(CertificateWithKey::facts).toList();
         List<CertificateFault> faults = delivery.deliver(all.stream()

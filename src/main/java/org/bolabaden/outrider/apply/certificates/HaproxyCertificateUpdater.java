@@ -91,20 +91,20 @@ final class HaproxyCertificateUpdater {
     }
 
     private void expect(String success, String command) throws IOException {
-        String answer = socket.say(command);
-        if (!answer.contains(success)) {
-            String said = command.contains("\n") ? BASE64.matcher(answer).replaceAll("…") : answer;
+        String response = socket.say(command);
+        if (!response.contains(success)) {
+            String said = command.contains("\n") ? BASE64.matcher(response).replaceAll("…") : response;
             throw new IOException("HAProxy answered '" + said.strip() + "' to '"
                     + command.lines().findFirst().orElse("") + "'");
         }
     }
 
-    private List<String> lines(String question) throws IOException {
-        String answer = socket.say(question);
-        if (answer.startsWith("Permission denied") || answer.startsWith("Unknown command")) {
-            throw new IOException("HAProxy refuses '" + question + "' on " + socket);
+    private List<String> lines(String request) throws IOException {
+        String response = socket.say(request);
+        if (response.startsWith("Permission denied") || response.startsWith("Unknown command")) {
+            throw new IOException("HAProxy refuses '" + request + "' on " + socket);
         }
-        return answer.lines().map(String::strip).toList();
+        return response.lines().map(String::strip).toList();
     }
 
     private static String word(Object path) {

@@ -62,8 +62,8 @@ record ImportDirectoryListing(SortedMap<Path, Stamp> stamps, Map<Path, String> u
     }
 
     /**
-     * Returns these files without those whose names say nothing of certificates. Such a file may change all the time, and
-     * must not keep the others from being read.
+     * Returns these files without those whose names say nothing of certificates. Such a file may change all the time,
+     * and must not keep the others from being read.
      */
     ImportDirectoryListing expected() {
         SortedMap<Path, Stamp> kept = new TreeMap<>(stamps);

@@ -12,9 +12,12 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.support.observe.PrintableText;
 
-/** Finds what is missing among the readable files of {@code import_dir}: a certificate's chain, or a key's certificate. Pure. */
+/**
+ * Finds what is missing among the readable files of {@code import_dir}: a certificate's chain, or a key's certificate.
+ * Pure.
+ */
 record IncompleteImportFinder(Path top, Map<Path, ParsedPem> files, CertificateKeyMatcher pairs) {
-    private static final int LONGEST_NAME = 120;
+    private static final int MAX_NAME = 120;
 
     /**
      * Names each certificate that is served without its issuer. Browsers often fetch the issuer themselves, so the
@@ -41,7 +44,7 @@ record IncompleteImportFinder(Path top, Map<Path, ParsedPem> files, CertificateK
     private CertificateFault lacksIssuer(CertificateWithKey one) {
         Path file = pairs.fileOf(one);
         String issuer = PrintableText.line(
-                one.chain().getFirst().getIssuerX500Principal().getName(), LONGEST_NAME);
+                one.chain().getFirst().getIssuerX500Principal().getName(), MAX_NAME);
         return new CertificateFault(
                 file.toString(),
                 file + " is served without its chain",

@@ -13,8 +13,8 @@ import org.bolabaden.outrider.fleet.certificates.UnusableCertificateException;
 import org.bolabaden.outrider.support.tls.PrivateKeys;
 
 /**
- * The certificates and private keys in a PEM text, in their order. Text between the blocks, indentation and CRLF do not matter. It is
- * no record, so that {@code toString} cannot show a key.
+ * The certificates and private keys in a PEM text, in their order. Text between the blocks, indentation and CRLF do not
+ * matter. It is no record, so that {@code toString} cannot show a key.
  */
 final class ParsedPem {
     private static final String BEGIN = "-----BEGIN ";

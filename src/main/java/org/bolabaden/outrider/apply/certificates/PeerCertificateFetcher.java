@@ -27,22 +27,22 @@ import org.bolabaden.outrider.support.time.Deadline;
  */
 final class PeerCertificateFetcher {
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(30);
     // A failure is reported only after three attempts, because a certificate may simply have been replaced during the
     // request.
     private static final int FAILURES_TO_REPORT = 3;
 
     private final PeerCertificateSource peers;
-    private final CertificateStore held;
+    private final CertificateStore store;
     private final Map<Offer, Failed> failed = new HashMap<>();
 
     private record Offer(NodeName peer, CertificateMetadata certificate) {}
 
     private record Failed(int times, Deadline retry, String why) {}
 
-    PeerCertificateFetcher(PeerCertificateSource peers, CertificateStore held) {
+    PeerCertificateFetcher(PeerCertificateSource peers, CertificateStore store) {
         this.peers = peers;
-        this.held = held;
+        this.store = store;
     }
 
     /** Fetches all certificates that are due. A peer that fails is not asked again in this call. */
@@ -50,7 +50,7 @@ final class PeerCertificateFetcher {
         List<Offer> offers = offers(worthKeeping, now);
         Set<NodeName> failing = new HashSet<>();
         for (Offer offer : offers) {
-            if (!failing.contains(offer.peer()) && isDue(offer) && held.wants(offer.certificate(), now)) {
+            if (!failing.contains(offer.peer()) && isDue(offer) && store.wants(offer.certificate(), now)) {
                 try {
                     take(offer, now);
                 } catch (IOException | UnusableCertificateException refused) {
@@ -59,7 +59,7 @@ final class PeerCertificateFetcher {
                 }
             }
         }
-        failed.keySet().removeIf(offer -> !offers.contains(offer) || !held.wants(offer.certificate(), now));
+        failed.keySet().removeIf(offer -> !offers.contains(offer) || !store.wants(offer.certificate(), now));
     }
 
     /** Returns the peers' certificates that this node wants, the best first. */
@@ -68,7 +68,7 @@ final class PeerCertificateFetcher {
                 .filter(peer -> peer.contact() == PeerCertificateStatus.Contact.UP)
                 .flatMap(peer -> peer.report().stream()
                         .flatMap(report -> report.held().stream())
-                        .filter(one -> held.wants(one, now) && worthKeeping.test(one))
+                        .filter(one -> store.wants(one, now) && worthKeeping.test(one))
                         .map(one -> new Offer(peer.node(), one)))
                 .sorted(Comparator.comparing(
                         Offer::certificate, CertificateRanking.at(now).reversed()))
@@ -81,7 +81,7 @@ final class PeerCertificateFetcher {
         if (sent.size() != 1 || !sent.getFirst().facts().equals(offer.certificate())) {
             throw new UnusableCertificateException("it sent a different certificate than it had announced");
         }
-        held.take(sent.getFirst(), now);
+        store.take(sent.getFirst(), now);
     }
 
     private boolean isDue(Offer offer) {
@@ -91,7 +91,7 @@ final class PeerCertificateFetcher {
 
     private void fail(Offer offer, String why) {
         int times = Optional.ofNullable(failed.get(offer)).map(Failed::times).orElse(0) + 1;
-        Duration pause = Collections.min(List.of(FIRST_PAUSE.multipliedBy(times), LONGEST_PAUSE));
+        Duration pause = Collections.min(List.of(FIRST_PAUSE.multipliedBy(times), MAX_PAUSE));
         failed.put(offer, new Failed(times, Deadline.after(pause), why));
     }
 

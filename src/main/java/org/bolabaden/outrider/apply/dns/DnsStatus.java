@@ -29,11 +29,11 @@ public record DnsStatus(
     /**
      * The state of one record set.
      *
-     * @param wanted the address that this node's record should have; empty if there should be no record, or the address
-     *     is unknown
+     * @param desired the address that this node's record should have; empty if there should be no record, or the
+     *     address is unknown
      * @param observed all records of the set
      */
-    public record OfSet(RecordSetPlan plan, Optional<InetAddress> wanted, List<ZoneRecord> observed) {
+    public record OfSet(RecordSetPlan plan, Optional<InetAddress> desired, List<ZoneRecord> observed) {
         public OfSet {
             observed = List.copyOf(observed);
         }

@@ -55,11 +55,11 @@ public final class DuplicateNodeNameResolver {
      * @param wait how long a running machine may take to read the zone
      */
     public synchronized List<RecordSetPlan> plan(
-            DesiredRecords wanted, List<ZoneRecord> observed, Instant now, Duration wait) {
-        wanted.wishes().values().forEach(wish -> wish.knownAddress().ifPresent(this::remember));
+            DesiredRecords desired, List<ZoneRecord> observed, Instant now, Duration wait) {
+        desired.wishes().values().forEach(wish -> wish.knownAddress().ifPresent(this::remember));
         Map<String, OwnerCheck> known = new HashMap<>();
         observed.stream()
-                .filter(record -> record.mark().isOf(wanted.node()) && !ours.contains(record.address()))
+                .filter(record -> record.mark().isOf(desired.node()) && !ours.contains(record.address()))
                 .forEach(record -> known.put(
                         record.toString(),
                         questions
@@ -69,9 +69,9 @@ public final class DuplicateNodeNameResolver {
         List<ZoneRecord> certain = observed.stream()
                 .filter(record -> !known.containsKey(record.toString()))
                 .toList();
-        List<RecordSetPlan> plans = ZonePlanner.plan(wanted, certain, observed);
+        List<RecordSetPlan> plans = ZonePlanner.plan(desired, certain, observed);
         return plans.stream()
-                .map(plan -> mayAsk(plan, certain, wanted) ? asking(plan, observed, now, wait) : plan)
+                .map(plan -> mayAsk(plan, certain, desired) ? asking(plan, observed, now, wait) : plan)
                 .toList();
     }
 
@@ -86,14 +86,14 @@ public final class DuplicateNodeNameResolver {
      * Returns true if a DNS record with this node's name but another address may be tested, and so perhaps deleted.
      * This node's own record must be correct and some record must stay, so that the name never ends up empty.
      */
-    private static boolean mayAsk(RecordSetPlan plan, List<ZoneRecord> certain, DesiredRecords wanted) {
+    private static boolean mayAsk(RecordSetPlan plan, List<ZoneRecord> certain, DesiredRecords desired) {
         return plan.standing().isRight()
                 && certain.stream()
                         .anyMatch(record -> record.key().equals(plan.key())
                                 && !record.mark().leaving()
                                 && record.mark()
                                         .node()
-                                        .filter(wanted.dead()::contains)
+                                        .filter(desired.dead()::contains)
                                         .isEmpty());
     }
 

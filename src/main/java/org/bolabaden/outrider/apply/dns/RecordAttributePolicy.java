@@ -8,27 +8,30 @@ import java.util.stream.Stream;
 /**
  * Decides the TTL, the proxying and the comment of this node's records.
  *
- * <p>They follow watcher.yaml, unless the user has set up the name's records by hand. An adopted record keeps its settings, and says so
- * by {@link RecordOwnerComment#preserve}. Records beside it get the same settings and the same mark, so that the settings outlast the adopted
- * record. Such a record's proxy is never switched off, since it may be the name's firewall and login.
+ * <p>They follow watcher.yaml, unless the user has set up the name's records by hand. An adopted record keeps its
+ * settings, and says so by {@link RecordOwnerComment#preserve}. Records beside it get the same settings and the same
+ * mark, so that the settings outlast the adopted record. Such a record's proxy is never switched off, since it may be
+ * the name's firewall and login.
  *
  * @param observed all address records that were read
  */
-record RecordAttributePolicy(DesiredRecords wanted, List<ZoneRecord> observed) {
-    /** Returns the record to create. It takes the note of this node's record with an earlier address, which it replaces. */
+record RecordAttributePolicy(DesiredRecords desired, List<ZoneRecord> observed) {
+    /**
+     * Returns the record to create. It takes the note of this node's record with an earlier address, which it replaces.
+     */
     ZoneRecord created(RecordKey key, InetAddress address) {
         List<ZoneRecord> models = models(key).toList();
         int ttl = models.stream()
                 .filter(model -> model.key().equals(key))
                 .findFirst()
                 .map(ZoneRecord::ttl)
-                .orElse(wanted.ttl());
+                .orElse(desired.ttl());
         String note = observed.stream()
-                .filter(record -> record.key().equals(key) && record.mark().isOf(wanted.node()))
+                .filter(record -> record.key().equals(key) && record.mark().isOf(desired.node()))
                 .findFirst()
                 .map(record -> record.mark().note())
                 .orElse("");
-        boolean proxied = wanted.proxied() || models.stream().anyMatch(ZoneRecord::proxied);
+        boolean proxied = desired.proxied() || models.stream().anyMatch(ZoneRecord::proxied);
         return new ZoneRecord("", key, address, ttl, proxied, mark(!models.isEmpty(), note));
     }
 
@@ -37,18 +40,21 @@ record RecordAttributePolicy(DesiredRecords wanted, List<ZoneRecord> observed) {
         RecordOwnerComment own = mark(true, record.mark().note());
         if (isUsers(record)) {
             return new ZoneRecord(
-                    record.id(), record.key(), address, record.ttl(), record.proxied() || wanted.proxied(), own);
+                    record.id(), record.key(), address, record.ttl(), record.proxied() || desired.proxied(), own);
         }
         List<ZoneRecord> models = models(record.key())
                 .filter(model -> model.proxied() || model.mark().preserve())
                 .toList();
-        boolean proxied = wanted.proxied() || models.stream().anyMatch(ZoneRecord::proxied);
+        boolean proxied = desired.proxied() || models.stream().anyMatch(ZoneRecord::proxied);
         return models.isEmpty()
-                ? new ZoneRecord(record.id(), record.key(), address, wanted.ttl(), proxied, mark(false, own.note()))
+                ? new ZoneRecord(record.id(), record.key(), address, desired.ttl(), proxied, mark(false, own.note()))
                 : new ZoneRecord(record.id(), record.key(), address, record.ttl(), proxied, own);
     }
 
-    /** Returns the records with the user's settings that count for that set. Proxying is of the whole name, and a TTL of one set. */
+    /**
+     * Returns the records with the user's settings that count for that set. Proxying is of the whole name, and a TTL of
+     * one set.
+     */
     private Stream<ZoneRecord> models(RecordKey key) {
         return observed.stream()
                 .filter(record -> record.key().name().equals(key.name()) && isUsers(record))
@@ -60,6 +66,6 @@ record RecordAttributePolicy(DesiredRecords wanted, List<ZoneRecord> observed) {
     }
 
     private RecordOwnerComment mark(boolean preserve, String note) {
-        return new RecordOwnerComment(Optional.of(wanted.node()), false, preserve, note);
+        return new RecordOwnerComment(Optional.of(desired.node()), false, preserve, note);
     }
 }

@@ -11,10 +11,10 @@ import org.bolabaden.outrider.apply.dns.RecordSetPlan.Standing;
  *
  * @param records all address records of the name
  */
-record RecordConflictRules(DesiredRecords wanted, List<ZoneRecord> records) {
-    static RecordSetPlan applied(RecordSetPlan plan, DesiredRecords wanted, List<ZoneRecord> observed) {
+record RecordConflictRules(DesiredRecords desired, List<ZoneRecord> records) {
+    static RecordSetPlan applied(RecordSetPlan plan, DesiredRecords desired, List<ZoneRecord> observed) {
         RecordConflictRules name = new RecordConflictRules(
-                wanted,
+                desired,
                 observed.stream()
                         .filter(record -> record.key().name().equals(plan.key().name()))
                         .sorted(Comparator.comparing(ZoneRecord::id))
@@ -34,7 +34,7 @@ record RecordConflictRules(DesiredRecords wanted, List<ZoneRecord> records) {
     }
 
     private boolean hasOwnAddress(ZoneRecord record) {
-        return Optional.ofNullable(wanted.wishes().get(record.key()))
+        return Optional.ofNullable(desired.wishes().get(record.key()))
                 .flatMap(DesiredRecord::knownAddress)
                 .equals(Optional.of(record.address()));
     }
@@ -69,12 +69,15 @@ record RecordConflictRules(DesiredRecords wanted, List<ZoneRecord> records) {
                 .collect(Collectors.joining(", "));
     }
 
-    /** Reports records that differ in proxying, because one proxied record makes Cloudflare proxy all records of its name. */
+    /**
+     * Reports records that differ in proxying, because one proxied record makes Cloudflare proxy all records of its
+     * name.
+     */
     private Optional<RecordSetPlan> proxiedOtherwise(RecordKey key) {
         boolean proxied = records.stream()
                 .anyMatch(record -> record.key().equals(key) && hasOwnAddress(record) && record.proxied());
         return records.stream()
-                .filter(record -> !record.mark().isOf(wanted.node()) && record.proxied() != proxied)
+                .filter(record -> !record.mark().isOf(desired.node()) && record.proxied() != proxied)
                 .findFirst()
                 .map(other -> RecordSetPlan.settled(
                         key,

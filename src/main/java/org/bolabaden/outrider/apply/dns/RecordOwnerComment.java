@@ -5,8 +5,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A DNS record's comment, which names its owner: {@code outrider node=node1}, or in full {@code outrider node=node1 leaving preserve
- * the user's words}. Every release reads the name and {@code leaving}, and ignores what follows.
+ * A DNS record's comment, which names its owner: {@code outrider node=node1}, or in full {@code outrider node=node1
+ * leaving preserve the user's words}. Every release reads the name and {@code leaving}, and ignores what follows.
  *
  * @param node the owner; empty if no node has marked the record
  * @param leaving whether other nodes must no longer rely on the record
@@ -18,7 +18,7 @@ public record RecordOwnerComment(Optional<String> node, boolean leaving, boolean
     public static final RecordOwnerComment NONE = new RecordOwnerComment(Optional.empty(), false, false, "");
 
     /** The limit on a record's comment in Cloudflare's free plan. The other plans allow more. */
-    public static final int LONGEST = 100;
+    public static final int MAX = 100;
 
     // Of two marks of one address, releases up to 0946195 read the first in the alphabet. So "preserve" sorts after
     // "leaving".

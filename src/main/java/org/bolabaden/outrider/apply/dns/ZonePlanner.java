@@ -22,19 +22,19 @@ import org.bolabaden.outrider.apply.dns.ZoneChange.Purpose;
  * in a circle.
  *
  * <p>When all remaining records are leaving, the node with the smallest name takes its mark back and stays. The others
- * wait for that, and then delete theirs. A node that finds no record, or only those of dead nodes, restores its own, even if it
- * is withdrawn.
+ * wait for that, and then delete theirs. A node that finds no record, or only those of dead nodes, restores its own,
+ * even if it is withdrawn.
  */
 public final class ZonePlanner {
     private static final Comparator<ZoneRecord> ORDER = Comparator.comparing(ZoneRecord::id);
 
-    private final DesiredRecords wanted;
+    private final DesiredRecords desired;
     private final RecordAttributePolicy records;
 
-    private ZonePlanner(DesiredRecords wanted, List<ZoneRecord> all) {
-        this.wanted = wanted;
-        this.records = new RecordAttributePolicy(
-                wanted, all.stream().sorted(ORDER).toList());
+    private ZonePlanner(DesiredRecords desired, List<ZoneRecord> all) {
+        this.desired = desired;
+        this.records =
+                new RecordAttributePolicy(desired, all.stream().sorted(ORDER).toList());
     }
 
     /**
@@ -42,8 +42,8 @@ public final class ZonePlanner {
      *
      * @param observed all address records of these names, as they were read after this node's last change
      */
-    public static List<RecordSetPlan> plan(DesiredRecords wanted, List<ZoneRecord> observed) {
-        return plan(wanted, observed, observed);
+    public static List<RecordSetPlan> plan(DesiredRecords desired, List<ZoneRecord> observed) {
+        return plan(desired, observed, observed);
     }
 
     /**
@@ -51,10 +51,10 @@ public final class ZonePlanner {
      *
      * @param all includes the records that must not be changed now, whose settings still count
      */
-    static List<RecordSetPlan> plan(DesiredRecords wanted, List<ZoneRecord> observed, List<ZoneRecord> all) {
-        ZonePlanner planner = new ZonePlanner(wanted, all);
+    static List<RecordSetPlan> plan(DesiredRecords desired, List<ZoneRecord> observed, List<ZoneRecord> all) {
+        ZonePlanner planner = new ZonePlanner(desired, all);
         List<RecordSetPlan> plans = new ArrayList<>();
-        new TreeMap<>(wanted.wishes())
+        new TreeMap<>(desired.wishes())
                 .forEach((key, wish) -> plans.add(planner.plan(
                         key,
                         wish,
@@ -63,7 +63,7 @@ public final class ZonePlanner {
                                 .sorted(ORDER)
                                 .toList())));
         return plans.stream()
-                .map(plan -> RecordConflictRules.applied(plan, wanted, all))
+                .map(plan -> RecordConflictRules.applied(plan, desired, all))
                 .toList();
     }
 
@@ -109,7 +109,7 @@ public final class ZonePlanner {
                     "the record with this node's address " + wish.address().getHostAddress() + " belongs to node "
                             + other.mark().node().get() + "; remove it if that node is gone");
         }
-        if (!wanted.adopt()) {
+        if (!desired.adopt()) {
             return RecordSetPlan.settled(
                     wish.key(),
                     Standing.REFUSED,
@@ -119,7 +119,7 @@ public final class ZonePlanner {
         }
         ZoneChange adoption =
                 become(other, wish, Purpose.ADOPT, "dns.adopt is set," + " and the record has this node's address");
-        int excess = adoption.record().mark().leaving(true).text().length() - RecordOwnerComment.LONGEST;
+        int excess = adoption.record().mark().leaving(true).text().length() - RecordOwnerComment.MAX;
         return excess > 0 && !other.mark().note().isEmpty()
                 ? RecordSetPlan.settled(
                         wish.key(),
@@ -213,7 +213,7 @@ public final class ZonePlanner {
         Optional<String> first = others.stream()
                 .filter(Predicate.not(this::isDead))
                 .flatMap(record -> record.mark().node().stream())
-                .filter(node -> node.compareTo(wanted.node()) < 0)
+                .filter(node -> node.compareTo(desired.node()) < 0)
                 .min(Comparator.naturalOrder());
         if (first.isPresent()) {
             return RecordSetPlan.settled(
@@ -247,17 +247,17 @@ public final class ZonePlanner {
     }
 
     private boolean isOwn(ZoneRecord record) {
-        return record.mark().isOf(wanted.node());
+        return record.mark().isOf(desired.node());
     }
 
     private boolean isDead(ZoneRecord record) {
         return !isOwn(record)
-                && record.mark().node().filter(wanted.dead()::contains).isPresent();
+                && record.mark().node().filter(desired.dead()::contains).isPresent();
     }
 
     /**
-     * Returns whether other nodes may rely on the record: it is a living node's, and not leaving. A record without a mark may lead out
-     * of the fleet, and no node would return to a name that has only such records.
+     * Returns whether other nodes may rely on the record: it is a living node's, and not leaving. A record without a
+     * mark may lead out of the fleet, and no node would return to a name that has only such records.
      */
     private boolean stays(ZoneRecord record) {
         return record.mark().node().isPresent() && !record.mark().leaving() && !isDead(record);

@@ -11,7 +11,7 @@ import java.net.InetAddress;
  */
 public record ZoneRecord(
         String id, RecordKey key, InetAddress address, int ttl, boolean proxied, RecordOwnerComment mark) {
-    /** Returns whether both records give resolvers the same answer, and go on doing so. */
+    /** Returns whether both records give resolvers the same response, and go on doing so. */
     boolean saysTheSame(ZoneRecord other) {
         return address.equals(other.address)
                 && proxied == other.proxied

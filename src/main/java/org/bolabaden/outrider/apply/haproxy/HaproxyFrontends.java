@@ -21,7 +21,10 @@ import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.observe.RequestCounts;
 
-/** Tells where clients reach each backend of the running HAProxy, and how many have. It asks HAProxy nothing. Not thread-safe. */
+/**
+ * Tells where clients reach each backend of the running HAProxy, and how many have. It asks HAProxy nothing. Not
+ * thread-safe.
+ */
 public final class HaproxyFrontends {
 
     // A rule that computes the backend's name may lead to any.
@@ -84,7 +87,7 @@ public final class HaproxyFrontends {
                 binds = files.map(found -> parse(found.read(now).text())).orElse(Map.of());
             }
             worker = Optional.of(now);
-            return new Reading(workers, stats.binding().backends(), binds);
+            return new Reading(workers, stats.mapping().backends(), binds);
         });
     }
 
@@ -126,9 +129,8 @@ public final class HaproxyFrontends {
                         .map(ConfigLineTokenizer::of)
                         .filter(words -> words.size() > 1)
                         .toList();
-                List<Bind> bound = lines.stream()
-                        .flatMap(HaproxyFrontends::binds)
-                        .toList();
+                List<Bind> bound =
+                        lines.stream().flatMap(HaproxyFrontends::binds).toList();
                 lines.stream()
                         .filter(words -> Set.of("listen", "default_backend", "use_backend")
                                 .contains(words.getFirst()))

@@ -68,7 +68,7 @@ public final class HaproxyMetrics implements ReconcileMetricsListener {
                 .register(registry);
     }
 
-    /** Registers {@code outrider_haproxy_up}. It is separate because a 0 would be a false alarm without a HAProxy. */
+    /** Registers {@code outrider_haproxy_up}. It is separate because a 0 would be a false alert without a HAProxy. */
     public void driven(MeterRegistry registry) {
         Gauge.builder("outrider.haproxy.up", up, flag -> flag.get() ? 1 : 0)
                 .description("1 while HAProxy answers on its runtime socket.")

@@ -18,19 +18,19 @@ import org.bolabaden.outrider.apply.haproxy.sessions.NonPrimarySessionCloser;
 import org.bolabaden.outrider.apply.haproxy.sessions.OldWorkerSessionLimitEnforcer;
 import org.bolabaden.outrider.apply.haproxy.sessions.PrimarySwitchListener;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
-import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
 import org.bolabaden.outrider.apply.haproxy.socket.MasterSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.SocketAdminAccessStatus;
 import org.bolabaden.outrider.apply.haproxy.socket.SocketMisconfiguration;
 import org.bolabaden.outrider.apply.haproxy.socket.StaleSocketDetector;
+import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
 import org.bolabaden.outrider.apply.haproxy.sync.ConfigMismatchWarnings;
-import org.bolabaden.outrider.apply.haproxy.sync.ReconcileSnapshot;
 import org.bolabaden.outrider.apply.haproxy.sync.DryRunServerStates;
 import org.bolabaden.outrider.apply.haproxy.sync.HaproxyReconcileLoop;
 import org.bolabaden.outrider.apply.haproxy.sync.ManagedServices;
 import org.bolabaden.outrider.apply.haproxy.sync.ReconcileMetricsListener;
+import org.bolabaden.outrider.apply.haproxy.sync.ReconcileSnapshot;
 import org.bolabaden.outrider.apply.haproxy.sync.ServerOverridesBeforeRestart;
 import org.bolabaden.outrider.apply.haproxy.traffic.BalancingConfigReader;
 import org.bolabaden.outrider.apply.haproxy.traffic.DryRunObserver;
@@ -39,8 +39,8 @@ import org.bolabaden.outrider.apply.haproxy.traffic.PassiveChecks;
 import org.bolabaden.outrider.apply.haproxy.traffic.TrafficCountersListener;
 import org.bolabaden.outrider.apply.haproxy.traffic.TrafficMetrics;
 import org.bolabaden.outrider.config.registry.BackendAction;
-import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.RegistrySection;
+import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
@@ -153,7 +153,7 @@ public final class HaproxySyncStage implements Stage, DiagnosticsProvider {
     public Map<BackendId, ServerRef> servers() {
         return applier.reading()
                 .statistics()
-                .map(read -> read.binding().servers())
+                .map(read -> read.mapping().servers())
                 .orElse(Map.of());
     }
 
@@ -172,25 +172,27 @@ public final class HaproxySyncStage implements Stage, DiagnosticsProvider {
         return isSilent() || applier.socketFault().isPresent();
     }
 
-    /** Returns why HAProxy counts as dead; empty if it answers, or if a mistake of its socket hides its state. */
+    /** Returns why HAProxy counts as dead; empty if it answers, or if an error of its socket hides its state. */
     public Optional<String> death() {
         Optional<SocketMisconfiguration> fault = applier.socketFault();
-        if (!isSilent() || fault.filter(this::isMistake).isPresent()) {
+        if (!isSilent() || fault.filter(this::isError).isPresent()) {
             return Optional.empty();
         }
         return Optional.of(fault.map(missing -> "its runtime socket is missing: " + missing.why())
                 .orElse("it does not answer on its runtime socket"));
     }
 
-    /** A file that Outrider renders has the socket's line, so the socket is missing because no HAProxy runs that file. */
-    private boolean isMistake(SocketMisconfiguration fault) {
+    /**
+     * A file that Outrider renders has the socket's line, so the socket is missing because no HAProxy runs that file.
+     */
+    private boolean isError(SocketMisconfiguration fault) {
         return !rendered || fault.type() != SocketMisconfiguration.Type.MISSING;
     }
 
     @Override
     public List<Cause> causes(Instant now) {
         Optional<Cause> ofSocket =
-                applier.socketFault().filter(this::isMistake).map(fault -> SocketAdminAccessStatus.cause(fault, now));
+                applier.socketFault().filter(this::isError).map(fault -> SocketAdminAccessStatus.cause(fault, now));
         // A socket that refuses changes causes differences whose own remedies would not help.
         return Stream.concat(
                         applier.withheld().map(changes -> changes.note(now)).stream(),
@@ -258,7 +260,7 @@ public final class HaproxySyncStage implements Stage, DiagnosticsProvider {
             return ManagedServices.NONE;
         }
         return applier.comparison()
-                .map(compared -> ManagedServices.of(compared, unrendered))
+                .map(snapshot -> ManagedServices.of(snapshot, unrendered))
                 .orElse(ManagedServices.NONE);
     }
 
@@ -266,7 +268,7 @@ public final class HaproxySyncStage implements Stage, DiagnosticsProvider {
     private Stream<Cause> differences(Instant now) {
         return Stream.concat(
                 steering().causes(now),
-                applier.comparison().stream().flatMap(compared -> ConfigMismatchWarnings.of(compared, now)));
+                applier.comparison().stream().flatMap(snapshot -> ConfigMismatchWarnings.of(snapshot, now)));
     }
 
     /** Returns the source of HAProxy's traffic metrics for the plan's services. */

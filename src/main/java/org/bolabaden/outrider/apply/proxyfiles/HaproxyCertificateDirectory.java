@@ -75,14 +75,14 @@ public final class HaproxyCertificateDirectory {
 
     static void write(Path directory, List<ProxyCertificate> certificates) throws IOException {
         PrivateKeyFilePermissions readers = make(directory);
-        Set<Path> wanted = new HashSet<>();
+        Set<Path> desired = new HashSet<>();
         for (ProxyCertificate certificate : certificates) {
             Path file = directory.resolve(certificate.fileName());
             readers.write(file, certificate.comment() + certificate.chainPem() + certificate.keyPem());
-            wanted.add(file);
+            desired.add(file);
         }
         for (Path file : DirectoryListing.of(directory)) {
-            if (String.valueOf(file.getFileName()).startsWith(PREFIX) && !wanted.contains(file)) {
+            if (String.valueOf(file.getFileName()).startsWith(PREFIX) && !desired.contains(file)) {
                 Files.deleteIfExists(file);
             }
         }

@@ -35,18 +35,18 @@ import org.bolabaden.outrider.support.observe.MemoizedResult;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
 
 /**
- * The one writer of the files that lie beside the rendered ones. It has a thread of its own, so that no passed name waits for
- * HAProxy's reload.
+ * The one writer of the files that lie beside the rendered ones. It has a thread of its own, so that no passthrough
+ * name waits for HAProxy's reload.
  *
- * <p>The plan's files are level-triggered: they are compared with each new plan, and every few seconds. The other files are handed over
- * by the stage that knows them, which waits for the result. They come by no plan, because the router to Traefik's API is needed before
- * there is one, and no key may enter one.
+ * <p>The plan's files are level-triggered: they are compared with each new plan, and every few seconds. The other files
+ * are handed over by the stage that knows them, which waits for the result. They come by no plan, because the router to
+ * Traefik's API is needed before there is one, and no key may enter one.
  */
 public final class ProxyFileWriter implements Stage, DiagnosticsProvider, RouterWriter {
 
     private static final Duration COMPARING = Duration.ofSeconds(5);
     private static final Duration AFTER_FAULT = Duration.ofSeconds(1);
-    private static final Duration LONGEST_TURN = Duration.ofMinutes(5);
+    private static final Duration MAX_TURN = Duration.ofMinutes(5);
 
     private final PeriodicWorker worker;
     private final Queue<FutureTask<Boolean>> handed = new ConcurrentLinkedQueue<>();
@@ -58,7 +58,7 @@ public final class ProxyFileWriter implements Stage, DiagnosticsProvider, Router
     private volatile boolean closed;
 
     // The next three fields are guarded by this object's lock.
-    private Wanted wanted = new Wanted(0, PlannedProxyFiles.NONE);
+    private Wanted desired = new Wanted(0, PlannedProxyFiles.NONE);
     private PlannedProxyFiles written = PlannedProxyFiles.NONE;
     private long writtenPlan;
 
@@ -73,7 +73,7 @@ public final class ProxyFileWriter implements Stage, DiagnosticsProvider, Router
         // Report only the exception's class and location, because a message could quote a key.
         this.worker = new PeriodicWorker(
                 "proxy-files",
-                LONGEST_TURN,
+                MAX_TURN,
                 AFTER_FAULT,
                 AFTER_FAULT,
                 this::turn,
@@ -87,8 +87,8 @@ public final class ProxyFileWriter implements Stage, DiagnosticsProvider, Router
 
     /** Takes the files of a new plan. Never blocks. */
     public synchronized void follow(long plan, PlannedProxyFiles files) {
-        boolean same = Objects.equals(files, wanted.files()) && Objects.equals(files, written);
-        wanted = new Wanted(plan, files);
+        boolean same = Objects.equals(files, desired.files()) && Objects.equals(files, written);
+        desired = new Wanted(plan, files);
         if (same) {
             writtenPlan = plan;
             notifyAll();
@@ -98,8 +98,9 @@ public final class ProxyFileWriter implements Stage, DiagnosticsProvider, Router
     }
 
     /**
-     * Waits until the files of that plan are written, or known not to be. The rendered file of a plan must come after them: its wildcard
-     * could serve a host that is passed through, a resolver orders for its hosts at once, and HAProxy refuses it without the authorities.
+     * Waits until the files of that plan are written, or known not to be. The rendered file of a plan must come after
+     * them: its wildcard could serve a host that is passed through, a resolver orders for its hosts at once, and
+     * HAProxy refuses it without the authorities.
      */
     public synchronized void await(long plan) throws InterruptedException {
         while (writtenPlan < plan && !closed) {
@@ -125,7 +126,7 @@ public final class ProxyFileWriter implements Stage, DiagnosticsProvider, Router
     }
 
     private synchronized Wanted wanted() {
-        return wanted;
+        return desired;
     }
 
     private synchronized void written(Wanted done) {

@@ -17,8 +17,8 @@ import org.bolabaden.outrider.support.files.AtomicFile;
 import org.bolabaden.outrider.support.files.StagingDirectory;
 
 /**
- * Writes one {@link OutriderOwnedRouterFile}. One file that Traefik cannot read makes it drop its whole directory, so each is checked like the
- * rendered file, and gets that file's permissions.
+ * Writes one {@link OutriderOwnedRouterFile}. One file that Traefik cannot read makes it drop its whole directory, so
+ * each is checked like the rendered file, and gets that file's permissions.
  */
 final class TraefikRouterFileWriter {
 

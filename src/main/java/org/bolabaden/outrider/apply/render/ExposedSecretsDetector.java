@@ -16,8 +16,8 @@ import org.bolabaden.outrider.support.secret.SecretFile;
 /**
  * Finds the secrets in a rendered file that every user of the machine can read.
  *
- * <p>Outrider reports such a file and leaves its mode alone. It cannot know which user the proxy runs as, and a proxy that may not read
- * its file serves nothing. A closed directory protects each new version of the file too.
+ * <p>Outrider reports such a file and leaves its mode alone. It cannot know which user the proxy runs as, and a proxy
+ * that may not read its file serves nothing. A closed directory protects each new version of the file too.
  */
 final class ExposedSecretsDetector {
     // Finds Header and Query matchers in a Traefik rule. Their values may be secrets, such as a key that bypasses a

@@ -3,8 +3,8 @@ package org.bolabaden.outrider.apply.render;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import org.bolabaden.outrider.apply.render.store.OutputText;
 import org.bolabaden.outrider.apply.render.store.OutputState;
+import org.bolabaden.outrider.apply.render.store.OutputText;
 import org.bolabaden.outrider.support.files.FileContent;
 
 /**
@@ -13,7 +13,7 @@ import org.bolabaden.outrider.support.files.FileContent;
  */
 sealed interface FileOverwriteDecision {
     /** The output file already has the rendered text. */
-    record Settled(OutputText rendered, OutputState record) implements FileOverwriteDecision {}
+    record Settled(OutputText text, OutputState state) implements FileOverwriteDecision {}
 
     /**
      * The file is to be replaced.
@@ -21,7 +21,7 @@ sealed interface FileOverwriteDecision {
      * @param disk its present content; empty if there is no file
      * @param origin who wrote that content
      */
-    record Due(OutputText rendered, OutputState record, Optional<FileContent> disk, Origin origin)
+    record Due(OutputText text, OutputState state, Optional<FileContent> disk, Origin origin)
             implements FileOverwriteDecision {}
 
     /**
@@ -30,7 +30,7 @@ sealed interface FileOverwriteDecision {
      * @param lost the definitions that the rendering would lose, if the file was there before Outrider's first write;
      *     empty if it was edited after Outrider wrote it
      */
-    record Held(OutputText rendered, OutputState record, FileContent disk, List<String> lost)
+    record Held(OutputText text, OutputState state, FileContent disk, List<String> lost)
             implements FileOverwriteDecision {
         public Held {
             lost = List.copyOf(lost);
@@ -56,27 +56,27 @@ sealed interface FileOverwriteDecision {
      * @param losses gives the definitions that a file has and the rendering lacks
      */
     static FileOverwriteDecision of(
-            OutputText rendered,
-            OutputState record,
+            OutputText text,
+            OutputState state,
             Optional<FileContent> disk,
             boolean force,
             Function<FileContent, List<String>> losses) {
         if (disk.isEmpty()) {
-            return new Due(rendered, record, disk, Origin.NOBODY);
+            return new Due(text, state, disk, Origin.NOBODY);
         }
         FileContent content = disk.get();
-        if (content.fingerprint().equals(rendered.fingerprint())) {
-            return new Settled(rendered, record);
+        if (content.fingerprint().equals(text.fingerprint())) {
+            return new Settled(text, state);
         }
-        if (record.wrote(content)) {
-            return new Due(rendered, record, disk, Origin.US);
+        if (state.wrote(content)) {
+            return new Due(text, state, disk, Origin.US);
         }
         if (force) {
-            return new Due(rendered, record, disk, record.known() ? Origin.EDITOR : Origin.PREDECESSOR);
+            return new Due(text, state, disk, state.known() ? Origin.EDITOR : Origin.PREDECESSOR);
         }
-        List<String> lost = record.known() ? List.of() : losses.apply(content);
-        return record.known() || !lost.isEmpty()
-                ? new Held(rendered, record, content, lost)
-                : new Due(rendered, record, disk, Origin.PREDECESSOR);
+        List<String> lost = state.known() ? List.of() : losses.apply(content);
+        return state.known() || !lost.isEmpty()
+                ? new Held(text, state, content, lost)
+                : new Due(text, state, disk, Origin.PREDECESSOR);
     }
 }

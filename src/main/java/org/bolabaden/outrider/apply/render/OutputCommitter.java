@@ -10,8 +10,8 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.render.check.CandidateOutput;
 import org.bolabaden.outrider.apply.render.check.ValidateResult;
-import org.bolabaden.outrider.apply.render.store.OutputText;
 import org.bolabaden.outrider.apply.render.store.OutputStateStore;
+import org.bolabaden.outrider.apply.render.store.OutputText;
 import org.bolabaden.outrider.apply.render.text.ErrorText;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
@@ -37,8 +37,8 @@ record OutputCommitter(
      * Identifies an attempt to write this text, so that its retry is delayed after a refusal. Another text or another
      * validate command is another attempt, and is tried at once.
      */
-    static String attempt(OutputText rendered) {
-        return "text " + rendered.fingerprint() + " " + rendered.template().validate();
+    static String attempt(OutputText text) {
+        return "text " + text.fingerprint() + " " + text.template().validate();
     }
 
     /**
@@ -50,8 +50,8 @@ record OutputCommitter(
     }
 
     /**
-     * Groups the templates in the order in which they are rendered and written. Traefik learns of a stopped copy only by its file,
-     * which therefore waits for no other.
+     * Groups the templates in the order in which they are rendered and written. Traefik learns of a stopped copy only
+     * by its file, which therefore waits for no other.
      */
     static List<List<Template>> batches(List<Template> templates) {
         // The user's commands run side by side, and one that has ended late is checked together with the new files.
@@ -102,9 +102,9 @@ record OutputCommitter(
         Map<FileOverwriteDecision.Due, AtomicFile.Pending> pending = new LinkedHashMap<>();
         for (FileOverwriteDecision.Due next : due) {
             try {
-                pending.put(next, writing.prepare(next.rendered()));
+                pending.put(next, writing.prepare(next.text()));
             } catch (IOException fault) {
-                notWritten(next.rendered(), fault);
+                notWritten(next.text(), fault);
             }
         }
         return pending;
@@ -115,26 +115,26 @@ record OutputCommitter(
             Map<FileOverwriteDecision.Due, AtomicFile.Pending> fresh, Map<Template, List<String>> problems) {
         List<ValidateCommandExecution> begun = new ArrayList<>();
         fresh.forEach((next, file) -> {
-            List<String> against = problems.get(next.rendered().template());
+            List<String> against = problems.get(next.text().template());
             if (against == null) {
                 begun.add(trials.begin(next, file));
             } else {
-                reject(next.rendered(), against, attempt(next.rendered()));
+                reject(next.text(), against, attempt(next.text()));
             }
         });
         return begun;
     }
 
     private void finish(ValidateCommandExecution run, List<String> problems, List<WrittenOutput> written) {
-        OutputText rendered = run.due().rendered();
+        OutputText text = run.due().text();
         if (!problems.isEmpty()) {
-            reject(rendered, problems, attempt(rendered));
+            reject(text, problems, attempt(text));
             return;
         }
         switch (run.verdict().join()) {
             case ValidateResult.Passed passed -> replace(run, written);
-            case ValidateResult.Refused refused -> reject(rendered, refused.problems(), attempt(rendered));
-            case ValidateResult.Hung hung -> reject(rendered, hung.problems(), hanging(run.template()));
+            case ValidateResult.Refused refused -> reject(text, refused.problems(), attempt(text));
+            case ValidateResult.Hung hung -> reject(text, hung.problems(), hanging(run.template()));
             case ValidateResult.Unknown stopping -> {}
         }
     }
@@ -143,7 +143,7 @@ record OutputCommitter(
         try {
             written.add(writing.commit(run.due(), run.file()));
         } catch (IOException fault) {
-            notWritten(run.due().rendered(), fault);
+            notWritten(run.due().text(), fault);
         }
     }
 
@@ -174,8 +174,8 @@ record OutputCommitter(
             try {
                 if (OutputValidator.builtin(template)) {
                     FileContent.read(template.output())
-                            .ifPresent(content -> candidates.add(
-                                    new CandidateOutput(template, template.output(), content.text())));
+                            .ifPresent(content ->
+                                    candidates.add(new CandidateOutput(template, template.output(), content.text())));
                 }
             } catch (IOException toldAlready) {
                 // Skip the unreadable file. The error was reported when that file itself was to be updated.
@@ -184,23 +184,21 @@ record OutputCommitter(
         return candidates;
     }
 
-    private void reject(OutputText rendered, List<String> problems, String attempt) {
-        retries.failed(rendered.output(), attempt, clock.instant());
-        String kept = store.reject(rendered)
+    private void reject(OutputText text, List<String> problems, String attempt) {
+        retries.failed(text.output(), attempt, clock.instant());
+        String kept = store.reject(text)
                 .map(path -> "; the rejected configuration is kept as " + path)
                 .orElse("");
         reports.finish(
                 OutputUpdateResult.rejected(
-                        rendered.template(),
-                        rendered.output() + ": stays as it is: " + ErrorText.joined(problems) + kept),
+                        text.template(), text.output() + ": stays as it is: " + ErrorText.joined(problems) + kept),
                 clock.instant());
     }
 
-    private void notWritten(OutputText rendered, IOException fault) {
-        retries.failed(rendered.output(), attempt(rendered), clock.instant());
+    private void notWritten(OutputText text, IOException fault) {
+        retries.failed(text.output(), attempt(text), clock.instant());
         reports.finish(
-                OutputUpdateResult.notWritten(
-                        rendered.template(), ErrorText.notWritten(rendered.output(), fault)),
+                OutputUpdateResult.notWritten(text.template(), ErrorText.notWritten(text.output(), fault)),
                 clock.instant());
     }
 }

@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 public final class OutputUpdateLoop implements Stage, DiagnosticsProvider {
     // After this long, an update of the files counts as stuck. Each of the user's commands may take half a minute, and
     // so may confirming a reload.
-    private static final Duration LONGEST_ROUND = Duration.ofMinutes(5);
+    private static final Duration MAX_ROUND = Duration.ofMinutes(5);
     private static final Duration FOR_THE_ROUND = Duration.ofSeconds(3);
     private static final Duration WITHOUT_COMMANDS = Duration.ofSeconds(1);
 
@@ -49,7 +49,7 @@ public final class OutputUpdateLoop implements Stage, DiagnosticsProvider {
     private final EventSink events;
     private final Preceding preceding;
     private final LongConsumer delivered;
-    private final RouterPlanner traefik;
+    private final RouterPlanner routerPlanner;
     private final PeriodicWorker worker;
     private final Object lock = new Object();
     private final ObservableValue<List<OutputStatus>> statuses = new ObservableValue<>(List.of());
@@ -60,7 +60,7 @@ public final class OutputUpdateLoop implements Stage, DiagnosticsProvider {
     private final FaultTracker<String> loginFaults = new FaultTracker<>();
 
     // The fields below are guarded by the lock.
-    private @Nullable Wanted wanted;
+    private @Nullable Wanted desired;
     private RenderSchedule pace =
             new RenderSchedule(System.nanoTime(), RenderSchedule.NEVER, RenderSchedule.NEVER, false, true);
     private boolean forced;
@@ -83,21 +83,23 @@ public final class OutputUpdateLoop implements Stage, DiagnosticsProvider {
             return plan.services().values().stream().map(ServicePlan::service).toList();
         }
 
-        /** Returns false if a twin has come or gone. Only Traefik's file can take its visitors elsewhere. */
-        boolean sameTwins(@Nullable Wanted other) {
-            return other != null && absentTwins().equals(other.absentTwins());
+        /** Returns false if a copy has come or gone. Only Traefik's file can take its clients elsewhere. */
+        boolean sameCopies(@Nullable Wanted other) {
+            return other != null && absentCopies().equals(other.absentCopies());
         }
 
-        /** Returns true if this node's own twin has just become absent. Its visitors fail until Traefik has the new file. */
-        boolean losesOwnTwin(@Nullable Wanted before) {
+        /**
+         * Returns true if this node's own copy has just become absent. Its clients fail until Traefik has the new file.
+         */
+        boolean losesOwnCopy(@Nullable Wanted before) {
             return before != null
-                    && !Set.copyOf(before.absentTwins())
-                            .containsAll(absentTwins().stream()
+                    && !Set.copyOf(before.absentCopies())
+                            .containsAll(absentCopies().stream()
                                     .filter(Backend::local)
                                     .toList());
         }
 
-        private List<Backend> absentTwins() {
+        private List<Backend> absentCopies() {
             return plan.services().values().stream()
                     .filter(service -> service.service().route().isPresent()
                             && service.servers().size() > 1)
@@ -119,7 +121,7 @@ public final class OutputUpdateLoop implements Stage, DiagnosticsProvider {
         void await(long plan) throws InterruptedException;
     }
 
-    private record Round(Wanted wanted, boolean forced, List<CompletableFuture<List<OutputStatus>>> waiting) {
+    private record Round(Wanted desired, boolean forced, List<CompletableFuture<List<OutputStatus>>> waiting) {
         OutputUpdater.Mode mode() {
             return forced
                     ? OutputUpdater.Mode.FORCE
@@ -132,21 +134,20 @@ public final class OutputUpdateLoop implements Stage, DiagnosticsProvider {
      *
      * @param delivered is called with a plan's number, on the stage's thread, once its files are live or known not to
      *     be
-     * @param traefik the Traefik on this node, which also has routers from other sources
+     * @param routerPlanner the Traefik on this node, which also has routers from other sources
      */
     public OutputUpdateLoop(
             OutputUpdater outputs,
             EventSink events,
             Preceding preceding,
             LongConsumer delivered,
-            RouterPlanner traefik) {
+            RouterPlanner routerPlanner) {
         this.preceding = preceding;
-        this.traefik = traefik;
+        this.routerPlanner = routerPlanner;
         this.outputs = outputs;
         this.events = events;
         this.delivered = delivered;
-        this.worker =
-                new PeriodicWorker("outputs", LONGEST_ROUND, Duration.ZERO, FOR_THE_ROUND, this::turn, this::onFault);
+        this.worker = new PeriodicWorker("outputs", MAX_ROUND, Duration.ZERO, FOR_THE_ROUND, this::turn, this::onFault);
     }
 
     @Override
@@ -159,14 +160,14 @@ public final class OutputUpdateLoop implements Stage, DiagnosticsProvider {
         locked(() -> {
             long now = System.nanoTime();
             boolean configured =
-                    !next.sameConfiguration(wanted) || !next.samePrimaries(wanted) || !next.sameTwins(wanted);
+                    !next.sameConfiguration(desired) || !next.samePrimaries(desired) || !next.sameCopies(desired);
             pace = pace.wanted(configured, next.undecided(), now)
                     .awaiting(next.awaitsNodes())
                     .among(next.plan().services().size());
-            if (next.losesOwnTwin(wanted)) {
+            if (next.losesOwnCopy(desired)) {
                 pace = pace.urgent(now);
             }
-            wanted = next;
+            desired = next;
         });
     }
 
@@ -216,7 +217,7 @@ public final class OutputUpdateLoop implements Stage, DiagnosticsProvider {
      * may be in effect and still lack routers that the user expects.
      */
     private OutputStatus noted(OutputStatus status) {
-        List<String> notes = traefik.notes();
+        List<String> notes = routerPlanner.notes();
         boolean builtin = status.template().isBuiltinOrCopy();
         return notes.isEmpty()
                         || !builtin
@@ -238,15 +239,15 @@ public final class OutputUpdateLoop implements Stage, DiagnosticsProvider {
         Round round;
         synchronized (lock) {
             long left = pace.due() - System.nanoTime();
-            if (wanted == null || left > 0) {
-                return wanted == null ? RenderSchedule.COMPARING : Duration.ofNanos(left);
+            if (desired == null || left > 0) {
+                return desired == null ? RenderSchedule.COMPARING : Duration.ofNanos(left);
             }
-            round = new Round(wanted, forced, waiting);
+            round = new Round(desired, forced, waiting);
             forced = false;
             waiting = new ArrayList<>();
             pace = pace.ran(System.nanoTime());
         }
-        preceding.await(round.wanted().plan().sequence());
+        preceding.await(round.desired().plan().sequence());
         render(round);
         return Duration.ZERO;
     }
@@ -261,24 +262,24 @@ public final class OutputUpdateLoop implements Stage, DiagnosticsProvider {
 
     private void render(Round round) {
         try {
-            reportLoginFaults(round.wanted());
+            reportLoginFaults(round.desired());
             statuses.set(outputs.apply(
-                    round.wanted().settings().templates(),
+                    round.desired().settings().templates(),
                     TemplateModelBuilder.of(
-                            round.wanted().settings(),
-                            round.wanted().registryVersion(),
-                            round.wanted().plan(),
-                            traefik,
+                            round.desired().settings(),
+                            round.desired().registryVersion(),
+                            round.desired().plan(),
+                            routerPlanner,
                             models),
                     round.mode()));
             if (outputs.isUnfinished()) {
                 locked(() -> pace = pace.wanted(false, pace.undecided(), System.nanoTime()));
             }
             if (statuses.get().stream().noneMatch(status -> status.state() == OutputStatus.State.CHECKING)) {
-                delivered.accept(round.wanted().plan().sequence());
+                delivered.accept(round.desired().plan().sequence());
             }
-            catchAlls =
-                    traefik.catchAlls(round.wanted().settings(), round.wanted().services());
+            catchAlls = routerPlanner.catchAlls(
+                    round.desired().settings(), round.desired().services());
             round.waiting().forEach(done -> done.complete(statuses.get()));
         } catch (RuntimeException | Error fault) {
             round.waiting().forEach(done -> done.completeExceptionally(fault));

@@ -23,18 +23,13 @@ record OutputUpdateResult(
 
     /** Returns the result for an output that is live and needs no event. */
     static OutputUpdateResult live(Template template, RenderMetrics.Result result) {
-        return new OutputUpdateResult(
-                template, OutputStatus.State.LIVE, Optional.empty(), result, Optional.empty());
+        return new OutputUpdateResult(template, OutputStatus.State.LIVE, Optional.empty(), result, Optional.empty());
     }
 
     /** Returns the result for an output that is live, with an event about its change. */
     static OutputUpdateResult live(Template template, Event event) {
         return new OutputUpdateResult(
-                template,
-                OutputStatus.State.LIVE,
-                Optional.empty(),
-                RenderMetrics.Result.SUCCESS,
-                Optional.of(event));
+                template, OutputStatus.State.LIVE, Optional.empty(), RenderMetrics.Result.SUCCESS, Optional.of(event));
     }
 
     static OutputUpdateResult pending(Template template, String reason, RenderMetrics.Result result) {
@@ -56,7 +51,7 @@ record OutputUpdateResult(
     }
 
     static OutputUpdateResult held(FileOverwriteDecision.Held held) {
-        Template template = held.rendered().template();
+        Template template = held.text().template();
         return held.lost().isEmpty()
                 ? held(
                         template,
@@ -110,12 +105,7 @@ record OutputUpdateResult(
     }
 
     private static OutputUpdateResult of(
-            Template template,
-            OutputStatus.State state,
-            String reason,
-            RenderMetrics.Result result,
-            Event event) {
-        return new OutputUpdateResult(
-                template, state, Optional.of(reason), result, Optional.of(event.reason(reason)));
+            Template template, OutputStatus.State state, String reason, RenderMetrics.Result result, Event event) {
+        return new OutputUpdateResult(template, state, Optional.of(reason), result, Optional.of(event.reason(reason)));
     }
 }

@@ -19,9 +19,9 @@ import org.bolabaden.outrider.apply.render.check.ValidateCommand;
 import org.bolabaden.outrider.apply.render.engine.Renderer;
 import org.bolabaden.outrider.apply.render.engine.TemplateException;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
-import org.bolabaden.outrider.apply.render.store.OutputText;
 import org.bolabaden.outrider.apply.render.store.OutputState;
 import org.bolabaden.outrider.apply.render.store.OutputStateStore;
+import org.bolabaden.outrider.apply.render.store.OutputText;
 import org.bolabaden.outrider.apply.render.text.ErrorText;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
@@ -55,7 +55,7 @@ public final class OutputUpdater implements AutoCloseable {
     private volatile List<Template> current = List.of();
     private final UserConfigSectionsMerger completing;
     private final RenderDryRun previewing;
-    private final ProcessRunner commands;
+    private final ProcessRunner runner;
     private final ParallelValidateCommandRunner validations;
     private final OutputWriter writing;
     private final OutputCommitter committing;
@@ -82,15 +82,16 @@ public final class OutputUpdater implements AutoCloseable {
      *
      * @param checks the check for each proxy; an output without one is checked by the user's command alone
      * @param reloads the reload for each proxy; a proxy without one is reloaded by the user's command
-     * @param commands runs the user's commands, and is closed with the outputs
-     * @param lateVerdict asks for another round; it is run, on any thread, at the end of a validate command that outlasted its round
+     * @param runner runs the user's commands, and is closed with the outputs
+     * @param lateVerdict asks for another round; it is run, on any thread, at the end of a validate command that
+     *     outlasted its round
      */
     public OutputUpdater(
             Renderer renderer,
             OutputStateStore store,
             Map<ProxyKind, OutputCheck> checks,
             Map<ProxyKind, ReloadStrategy> reloads,
-            ProcessRunner commands,
+            ProcessRunner runner,
             Runnable lateVerdict,
             EventSink events,
             RenderMetrics metrics) {
@@ -99,7 +100,7 @@ public final class OutputUpdater implements AutoCloseable {
                 store,
                 checks,
                 reloads,
-                commands,
+                runner,
                 lateVerdict,
                 events,
                 metrics,
@@ -117,7 +118,7 @@ public final class OutputUpdater implements AutoCloseable {
             OutputStateStore store,
             Map<ProxyKind, OutputCheck> checks,
             Map<ProxyKind, ReloadStrategy> reloads,
-            ProcessRunner commands,
+            ProcessRunner runner,
             Runnable lateVerdict,
             EventSink events,
             RenderMetrics metrics,
@@ -130,20 +131,20 @@ public final class OutputUpdater implements AutoCloseable {
         this.clock = clock;
         this.reports = new OutputStatusReporter(events, metrics);
         this.exposed = new WorldReadableSecretsReporter(events);
-        this.commands = commands;
+        this.runner = runner;
         this.checking = new OutputValidator(checks);
         this.causeSources = checks.values().stream()
                 .flatMap(check -> check instanceof DiagnosticsProvider source ? Stream.of(source) : Stream.empty())
                 .toList();
-        ValidateCommand validation = new ValidateCommand(commands, limit);
+        ValidateCommand validation = new ValidateCommand(runner, limit);
         this.completing = new UserConfigSectionsMerger(store, checking);
         this.previewing = new RenderDryRun(renderer, store, completing, checking, validation);
         this.validations = new ParallelValidateCommandRunner(validation, lateVerdict);
         this.writing = new OutputWriter(store, reports, clock);
-        this.committing = new OutputCommitter(
-                checking, validations, writing, store, reports, retries, clock, commands::stopped);
+        this.committing =
+                new OutputCommitter(checking, validations, writing, store, reports, retries, clock, runner::stopped);
         this.reloading = new ProxyReloadCoordinator(
-                reloads, new ReloadCommandRunner(commands, limit), writing, store, reports, retries, clock);
+                reloads, new ReloadCommandRunner(runner, limit), writing, store, reports, retries, clock);
     }
 
     /**
@@ -158,8 +159,7 @@ public final class OutputUpdater implements AutoCloseable {
         return store.withLock(() -> round(templates, models, mode));
     }
 
-    private List<OutputStatus> round(
-            List<Template> templates, Function<Template, TemplateModel> models, Mode mode) {
+    private List<OutputStatus> round(List<Template> templates, Function<Template, TemplateModel> models, Mode mode) {
         List<WrittenOutput> standing = new ArrayList<>();
         List<WrittenOutput> committed = new ArrayList<>();
         Map<Template, TemplateModel> used = new HashMap<>();
@@ -176,7 +176,7 @@ public final class OutputUpdater implements AutoCloseable {
                             .ifPresent(action -> take(action, standing, due));
                 }
             }
-            current = due.stream().map(next -> next.rendered().template()).toList();
+            current = due.stream().map(next -> next.text().template()).toList();
             committed.addAll(committing.commit(due, templates));
         }
         steering.wrote(committed);
@@ -186,7 +186,7 @@ public final class OutputUpdater implements AutoCloseable {
                 .map(WrittenOutput::template)
                 .toList();
         reloading.reload(standing, templates);
-        standing.forEach(written -> exposed.look(written.rendered(), used.computeIfAbsent(written.template(), models)));
+        standing.forEach(written -> exposed.look(written.text(), used.computeIfAbsent(written.template(), models)));
         for (Template template : templates) {
             current = List.of(template);
             restore(template);
@@ -196,8 +196,7 @@ public final class OutputUpdater implements AutoCloseable {
         return reports.statuses(templates);
     }
 
-    private void take(
-            FileOverwriteDecision action, List<WrittenOutput> standing, List<FileOverwriteDecision.Due> due) {
+    private void take(FileOverwriteDecision action, List<WrittenOutput> standing, List<FileOverwriteDecision.Due> due) {
         switch (action) {
             case FileOverwriteDecision.Settled settled -> standing.add(settled(settled));
             case FileOverwriteDecision.Due next -> due.add(next);
@@ -244,27 +243,26 @@ public final class OutputUpdater implements AutoCloseable {
         try {
             Optional<FileContent> file = renderings.onDisk(template);
             OutputState known = store.record(output);
-            OutputState record = completing.withUsersEdit(template, known, file);
+            OutputState state = completing.withUsersEdit(template, known, file);
             TemplateModel whole = completing.complete(template, model, file, mode == Mode.FORCE);
-            OutputText text = renderings.of(template, whole, record, file);
-            OutputText rendered = byReload ? text.withoutSocket() : text;
+            OutputText text = renderings.of(template, whole, state, file);
+            OutputText outputText = byReload ? text.withoutSocket() : text;
             FileOverwriteDecision action = FileOverwriteDecision.of(
-                    rendered, record, file, mode == Mode.FORCE, disk -> checking.lost(rendered, disk));
-            if (!record.equals(known) && action instanceof FileOverwriteDecision.Settled) {
+                    outputText, state, file, mode == Mode.FORCE, disk -> checking.lost(outputText, disk));
+            if (!state.equals(known) && action instanceof FileOverwriteDecision.Settled) {
                 // The user has edited their part of the file. Treat it as changed, so that the edit is validated.
-                action = new FileOverwriteDecision.Due(rendered, record, file, FileOverwriteDecision.Origin.US);
+                action = new FileOverwriteDecision.Due(outputText, state, file, FileOverwriteDecision.Origin.US);
             }
-            boolean tooSoon = action instanceof FileOverwriteDecision.Due && mode != Mode.FORCE && waits(rendered);
+            boolean tooSoon = action instanceof FileOverwriteDecision.Due && mode != Mode.FORCE && waits(outputText);
             if (tooSoon) {
                 return Optional.empty();
             }
-            return rendered.byReload() ? steering.adapt(action, whole, mode != Mode.NORMAL) : Optional.of(action);
-        } catch (TemplateException mistake) {
-            if (mistake.runaway()) {
+            return outputText.byReload() ? steering.adapt(action, whole, mode != Mode.NORMAL) : Optional.of(action);
+        } catch (TemplateException error) {
+            if (error.runaway()) {
                 retries.failed(output, rendering(template, model), clock.instant());
             }
-            finish(OutputUpdateResult.rejected(
-                    template, mistake.getMessage() + "; " + output + " stays as it is"));
+            finish(OutputUpdateResult.rejected(template, error.getMessage() + "; " + output + " stays as it is"));
         } catch (IOException unreadable) {
             finish(OutputUpdateResult.notWritten(
                     template, output + ": the existing file cannot be read: " + ErrorText.words(unreadable)));
@@ -285,26 +283,22 @@ public final class OutputUpdater implements AutoCloseable {
         return RENDERING + renderer.sources(template.input()) + " " + model.registry();
     }
 
-    private boolean waits(OutputText rendered) {
-        return retries.waits(rendered.output(), OutputCommitter.hanging(rendered.template()), clock.instant())
-                || retries.waits(rendered.output(), OutputCommitter.attempt(rendered), clock.instant())
-                || retries.waits(rendered.output(), ProxyReloadCoordinator.attempt(rendered), clock.instant());
+    private boolean waits(OutputText text) {
+        return retries.waits(text.output(), OutputCommitter.hanging(text.template()), clock.instant())
+                || retries.waits(text.output(), OutputCommitter.attempt(text), clock.instant())
+                || retries.waits(text.output(), ProxyReloadCoordinator.attempt(text), clock.instant());
     }
 
     private WrittenOutput settled(FileOverwriteDecision.Settled settled) {
-        OutputState before = settled.record();
-        OutputText rendered = settled.rendered();
-        boolean remembered = before.written().equals(Optional.of(rendered.fingerprint()))
+        OutputState before = settled.state();
+        OutputText text = settled.text();
+        boolean remembered = before.written().equals(Optional.of(text.fingerprint()))
                 && before.writing().isEmpty();
-        OutputState after = remembered ? before : before.wrote(rendered, clock.instant());
+        OutputState after = remembered ? before : before.wrote(text, clock.instant());
         // If Outrider has no saved state for the file and it already has the right text, assume that the proxy has
         // loaded it.
         return new WrittenOutput(
-                rendered,
-                before,
-                before.known() ? after : after.live(Optional.of(rendered.mark())),
-                Optional.empty(),
-                false);
+                text, before, before.known() ? after : after.live(Optional.of(text.mark())), Optional.empty(), false);
     }
 
     private void hold(FileOverwriteDecision.Held held) {
@@ -318,8 +312,8 @@ public final class OutputUpdater implements AutoCloseable {
      */
     private void restore(Template template) {
         boolean refused = reports.status(template)
-                .map(status -> status.state() == OutputStatus.State.REJECTED
-                        || status.state() == OutputStatus.State.FAILED)
+                .map(status ->
+                        status.state() == OutputStatus.State.REJECTED || status.state() == OutputStatus.State.FAILED)
                 .orElse(false);
         if (!refused) {
             return;
@@ -354,14 +348,17 @@ public final class OutputUpdater implements AutoCloseable {
      */
     @Override
     public void close() {
-        commands.close();
+        runner.close();
     }
 
     private void finish(OutputUpdateResult finish) {
         reports.finish(finish, clock.instant());
     }
 
-    /** Returns the causes for which the proxies' checks had to leave something out of the files, and the notes. Thread-safe. */
+    /**
+     * Returns the causes for which the proxies' checks had to leave something out of the files, and the notes.
+     * Thread-safe.
+     */
     List<Cause> causes(Instant now) {
         return Stream.concat(causeSources.stream().flatMap(source -> source.causes(now).stream()), reports.notes())
                 .toList();

@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.render.check.CandidateOutput;
-import org.bolabaden.outrider.apply.render.check.PreviousOutput;
 import org.bolabaden.outrider.apply.render.check.OutputCheck;
+import org.bolabaden.outrider.apply.render.check.PreviousOutput;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.apply.render.store.OutputText;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
@@ -108,7 +108,10 @@ record OutputValidator(Map<ProxyKind, OutputCheck> checks) {
         return problems;
     }
 
-    /** Returns true if the file is checked as a built-in template's. A copy with a validate command may need files that only the command knows. */
+    /**
+     * Returns true if the file is checked as a built-in template's. A copy with a validate command may need files that
+     * only the command knows.
+     */
     static boolean builtin(Template template) {
         return template.isBuiltin()
                 || (template.isBuiltinOrCopy() && template.validate().isEmpty());
@@ -138,13 +141,11 @@ record OutputValidator(Map<ProxyKind, OutputCheck> checks) {
         return problems;
     }
 
-    private static List<String> run(
-            OutputCheck check, List<CandidateOutput> changed, List<CandidateOutput> standing) {
+    private static List<String> run(OutputCheck check, List<CandidateOutput> changed, List<CandidateOutput> standing) {
         if (changed.isEmpty()) {
             return List.of();
         }
-        Set<Template> replaced =
-                changed.stream().map(CandidateOutput::template).collect(Collectors.toSet());
+        Set<Template> replaced = changed.stream().map(CandidateOutput::template).collect(Collectors.toSet());
         List<CandidateOutput> whole = Stream.concat(
                         changed.stream(), standing.stream().filter(file -> !replaced.contains(file.template())))
                 .toList();

@@ -6,10 +6,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Optional;
-import org.bolabaden.outrider.apply.render.store.OutputText;
 import org.bolabaden.outrider.apply.render.store.OutputHistoryEntry;
 import org.bolabaden.outrider.apply.render.store.OutputState;
 import org.bolabaden.outrider.apply.render.store.OutputStateStore;
+import org.bolabaden.outrider.apply.render.store.OutputText;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.support.files.AtomicFile;
@@ -34,7 +34,7 @@ record OutputWriter(OutputStateStore store, OutputStatusReporter reports, Instan
 
     /** Replaces the output. If that fails, the old file is untouched. */
     WrittenOutput commit(FileOverwriteDecision.Due due, AtomicFile.Pending pending) throws IOException {
-        Path output = due.rendered().output();
+        Path output = due.text().output();
         // The checks take a while, and an edit that an operator saved meanwhile must not be overwritten.
         if (!FileContent.areSame(FileContent.read(output), due.disk())) {
             throw new FileSystemException(
@@ -42,31 +42,31 @@ record OutputWriter(OutputStateStore store, OutputStatusReporter reports, Instan
                     null,
                     "the file was changed by another program" + " while Outrider was validating its replacement");
         }
-        OutputState record = kept(due);
-        OutputState before = due.disk().map(record::seen).orElse(record);
-        store.save(output, before.aboutToWrite(due.rendered()));
+        OutputState state = kept(due);
+        OutputState before = due.disk().map(state::seen).orElse(state);
+        store.save(output, before.aboutToWrite(due.text()));
         try {
             pending.commit();
         } catch (IOException failed) {
             store.save(output, before);
             throw failed;
         }
-        OutputState after = before.wrote(due.rendered(), clock.instant());
-        return new WrittenOutput(due.rendered(), before, after, due.disk(), true);
+        OutputState after = before.wrote(due.text(), clock.instant());
+        return new WrittenOutput(due.text(), before, after, due.disk(), true);
     }
 
     private OutputState kept(FileOverwriteDecision.Due due) {
-        Path output = due.rendered().output();
+        Path output = due.text().output();
         Optional<FileContent> foreign =
                 switch (due.origin()) {
                     case NOBODY, US -> Optional.empty();
                     case PREDECESSOR, EDITOR -> due.disk();
                 };
         if (foreign.isEmpty()) {
-            return due.record();
+            return due.state();
         }
-        OutputState record = store.keep(due.record(), output, foreign.get());
-        String where = store.copy(output, record, foreign.get())
+        OutputState state = store.keep(due.state(), output, foreign.get());
+        String where = store.copy(output, state, foreign.get())
                 .map(copy -> "kept as " + copy)
                 .orElse("not kept, because state_dir cannot be written");
         if (due.origin() == FileOverwriteDecision.Origin.PREDECESSOR) {
@@ -81,14 +81,14 @@ record OutputWriter(OutputStateStore store, OutputStatusReporter reports, Instan
                             .reason(output + ": was edited by hand and is overwritten as asked; the edit is " + where));
         }
         // The proxy may have loaded the content that Outrider did not write, so forget which version it runs.
-        return record.live(Optional.empty());
+        return state.live(Optional.empty());
     }
 
     /** Leaves a foreign edit of the output alone, but saves a copy in the history. */
     void hold(FileOverwriteDecision.Held held) {
-        Path output = held.rendered().output();
-        OutputState kept = store.keep(held.record(), output, held.disk()).live(Optional.empty());
-        if (!kept.equals(held.record())) {
+        Path output = held.text().output();
+        OutputState kept = store.keep(held.state(), output, held.disk()).live(Optional.empty());
+        if (!kept.equals(held.state())) {
             store.save(output, kept);
         }
     }
@@ -98,15 +98,15 @@ record OutputWriter(OutputStateStore store, OutputStatusReporter reports, Instan
      * last version that it is known to have loaded, provided the history has it.
      */
     void undo(WrittenOutput written) throws IOException {
-        Template template = written.rendered().template();
+        Template template = written.text().template();
         Path output = template.output();
-        OutputState record = written.now() ? written.before() : written.after();
+        OutputState state = written.now() ? written.before() : written.after();
         boolean unproven =
-                !written.now() || written.replaced().map(record::unproven).orElse(false);
-        Optional<OutputStateStore.Kept> proven = unproven ? proven(output, record) : Optional.empty();
+                !written.now() || written.replaced().map(state::unproven).orElse(false);
+        Optional<OutputStateStore.Kept> proven = unproven ? proven(output, state) : Optional.empty();
         if (proven.isPresent()) {
             replace(template, proven.get().content());
-            store.save(output, record.putBack(proven.get().entry(), clock.instant()));
+            store.save(output, state.putBack(proven.get().entry(), clock.instant()));
         } else if (written.now()) {
             if (written.replaced().isPresent()) {
                 replace(template, written.replaced().get());
@@ -117,11 +117,11 @@ record OutputWriter(OutputStateStore store, OutputStatusReporter reports, Instan
         }
     }
 
-    private Optional<OutputStateStore.Kept> proven(Path output, OutputState record) {
-        return record.live()
+    private Optional<OutputStateStore.Kept> proven(Path output, OutputState state) {
+        return state.live()
                 .flatMap(mark -> store.newest(
                         output,
-                        record,
+                        state,
                         entry -> entry.ours()
                                 && (entry.structure().equals(Optional.of(mark))
                                         || entry.fingerprint().equals(mark))));
@@ -136,13 +136,13 @@ record OutputWriter(OutputStateStore store, OutputStatusReporter reports, Instan
         if (Files.exists(output)) {
             return Optional.empty();
         }
-        OutputState record = store.record(output);
-        Optional<OutputStateStore.Kept> good = store.newest(output, record, OutputHistoryEntry::ours);
+        OutputState state = store.record(output);
+        Optional<OutputStateStore.Kept> good = store.newest(output, state, OutputHistoryEntry::ours);
         if (good.isPresent()) {
             replace(template, good.get().content());
-            store.save(output, record.putBack(good.get().entry(), clock.instant()));
+            store.save(output, state.putBack(good.get().entry(), clock.instant()));
         }
-        return good.flatMap(kept -> store.copy(output, record, kept.content()));
+        return good.flatMap(kept -> store.copy(output, state, kept.content()));
     }
 
     private static void replace(Template template, FileContent content) throws IOException {

@@ -51,7 +51,7 @@ final class ParallelValidateCommandRunner {
 
     ValidateCommandExecution begin(FileOverwriteDecision.Due due, AtomicFile.Pending file) {
         Deadline roundEnds = Deadline.after(ROUND_WAIT);
-        Path output = due.rendered().output();
+        Path output = due.text().output();
         CompletableFuture<ValidateResult> verdict = validation
                 .begin(ValidateCommandExecution.candidate(due, file))
                 .whenComplete((found, fault) -> {
@@ -113,9 +113,9 @@ final class ParallelValidateCommandRunner {
      * that they check.
      */
     void retain(List<Template> templates) {
-        Set<Template> wanted = Set.copyOf(templates);
+        Set<Template> desired = Set.copyOf(templates);
         for (ValidateCommandExecution run : List.copyOf(postponed.values())) {
-            if (!wanted.contains(run.template())) {
+            if (!desired.contains(run.template())) {
                 postponed.remove(run.output());
                 discard(run.file());
             }

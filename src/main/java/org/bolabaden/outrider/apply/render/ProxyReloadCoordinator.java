@@ -9,9 +9,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.apply.render.store.OutputText;
 import org.bolabaden.outrider.apply.render.store.OutputState;
 import org.bolabaden.outrider.apply.render.store.OutputStateStore;
+import org.bolabaden.outrider.apply.render.store.OutputText;
 import org.bolabaden.outrider.apply.render.text.ErrorText;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
@@ -42,8 +42,8 @@ record ProxyReloadCoordinator(
      * Identifies an attempt to reload with this text, so that its retry is delayed after a failure. For HAProxy, texts
      * that differ only in what the runtime socket can change, such as weights, are the same attempt.
      */
-    static String attempt(OutputText rendered) {
-        return "reload " + rendered.mark();
+    static String attempt(OutputText text) {
+        return "reload " + text.mark();
     }
 
     /** Returns true if HAProxy learns of servers' states by reloads alone. */
@@ -51,8 +51,8 @@ record ProxyReloadCoordinator(
         return reloads.getOrDefault(ProxyKind.HAPROXY, byCommand).carriesStates(templates);
     }
 
-    private static String pending(OutputText rendered) {
-        return "pending " + rendered.mark();
+    private static String pending(OutputText text) {
+        return "pending " + text.mark();
     }
 
     /**
@@ -101,16 +101,16 @@ record ProxyReloadCoordinator(
             switch (outcome) {
                 case ReloadStrategy.Outcome.Live live -> live(output, Optional.of(live.took()));
                 case ReloadStrategy.Outcome.Idle idle
-                when idle.runs() && !output.rendered().liveIn(output.after()) ->
+                when idle.runs() && !output.text().liveIn(output.after()) ->
                     pending(
                             output,
                             "is written, but the proxy has not loaded it: " + idle.reason() + "; reload the proxy");
                 case ReloadStrategy.Outcome.Idle idle -> live(output, Optional.empty());
                 case ReloadStrategy.Outcome.Failed failed
-                when output.rendered().proxy() == ProxyKind.TRAEFIK -> watched(output, failed.reason());
+                when output.text().proxy() == ProxyKind.TRAEFIK -> watched(output, failed.reason());
                 // The old file must not come back: a HAProxy that starts from it would offer an earlier primary.
                 case ReloadStrategy.Outcome.Failed failed
-                when output.rendered().byReload() && !output.isRestructured() ->
+                when output.text().byReload() && !output.isRestructured() ->
                     pending(output, "is written, but HAProxy was not reloaded: " + failed.reason());
                 case ReloadStrategy.Outcome.Failed failed -> failed(output, failed.reason());
                 case ReloadStrategy.Outcome.Cut cut
@@ -125,8 +125,7 @@ record ProxyReloadCoordinator(
     }
 
     private boolean asks(WrittenOutput output) {
-        return output.needsReload()
-                && !retries.waits(output.rendered().output(), pending(output.rendered()), clock.instant());
+        return output.needsReload() && !retries.waits(output.text().output(), pending(output.text()), clock.instant());
     }
 
     /**
@@ -151,8 +150,8 @@ record ProxyReloadCoordinator(
     }
 
     private void live(WrittenOutput output, Optional<Duration> took) {
-        Path path = output.rendered().output();
-        remember(output, output.after().live(Optional.of(output.rendered().mark())));
+        Path path = output.text().output();
+        remember(output, output.after().live(Optional.of(output.text().mark())));
         retries.passed(path);
         reports.reloadWorks(output.template());
         reportLive(output, took);
@@ -161,13 +160,13 @@ record ProxyReloadCoordinator(
     /** The command is tried again later, for the rare Traefik that does need it. */
     private void watched(WrittenOutput output, String failure) {
         remember(output, output.after());
-        retries.failed(output.rendered().output(), pending(output.rendered()), clock.instant());
+        retries.failed(output.text().output(), pending(output.text()), clock.instant());
         reportLive(output, Optional.empty());
         reports.reloadIgnored(output.template(), failure, clock.instant());
     }
 
     private void reportLive(WrittenOutput output, Optional<Duration> took) {
-        Path path = output.rendered().output();
+        Path path = output.text().output();
         boolean troubled = reports.troubled(output.template());
         if (troubled) {
             store.accept(path);
@@ -189,8 +188,8 @@ record ProxyReloadCoordinator(
     }
 
     private List<String> missing(WrittenOutput output) {
-        ReloadStrategy reload = reloads.getOrDefault(output.rendered().proxy(), byCommand);
-        return reload.missing(output.rendered().text());
+        ReloadStrategy reload = reloads.getOrDefault(output.text().proxy(), byCommand);
+        return reload.missing(output.text().text());
     }
 
     /**
@@ -198,7 +197,7 @@ record ProxyReloadCoordinator(
      * line names its files.
      */
     private void notRun(WrittenOutput output, List<String> missing) {
-        Path path = output.rendered().output();
+        Path path = output.text().output();
         int more = missing.size() - MAX_NAMED;
         String names = String.join(", ", missing.stream().limit(MAX_NAMED).toList())
                 + (more > 0 ? " and " + more + " more" : "");
@@ -208,21 +207,20 @@ record ProxyReloadCoordinator(
     }
 
     private void pending(WrittenOutput output, String how) {
-        Path path = output.rendered().output();
+        Path path = output.text().output();
         remember(output, output.after());
-        retries.failed(path, pending(output.rendered()), clock.instant());
+        retries.failed(path, pending(output.text()), clock.instant());
         reports.finish(
-                OutputUpdateResult.pending(output.template(), path + ": " + how, result(output)),
-                clock.instant());
+                OutputUpdateResult.pending(output.template(), path + ": " + how, result(output)), clock.instant());
     }
 
     private void failed(WrittenOutput output, String reason) {
-        OutputText rendered = output.rendered();
-        Optional<Path> copy = store.reject(rendered);
+        OutputText text = output.text();
+        Optional<Path> copy = store.reject(text);
         // A file that needed no reload did not cause the failure. So only this exact text has to wait for a retry, and
         // another text may be written at once.
-        String what = output.needsReload() ? attempt(rendered) : OutputCommitter.attempt(rendered);
-        retries.failed(rendered.output(), what, clock.instant());
+        String what = output.needsReload() ? attempt(text) : OutputCommitter.attempt(text);
+        retries.failed(text.output(), what, clock.instant());
         String undone;
         try {
             writing.undo(output);
@@ -232,15 +230,15 @@ record ProxyReloadCoordinator(
         }
         String kept = copy.map(path -> ", the rejected configuration is kept as " + path)
                 .orElse("");
-        String whole = rendered.output() + ": was not applied: " + reason + "; " + undone + kept;
+        String whole = text.output() + ": was not applied: " + reason + "; " + undone + kept;
         reports.finish(OutputUpdateResult.notReloaded(output.template(), whole), clock.instant());
     }
 
-    private void remember(WrittenOutput output, OutputState record) {
+    private void remember(WrittenOutput output, OutputState state) {
         boolean news = output.now() || !output.after().equals(output.before());
-        OutputState whole = news ? store.keep(record, output.rendered()) : record;
+        OutputState whole = news ? store.keep(state, output.text()) : state;
         if (news || !whole.equals(output.before())) {
-            store.save(output.rendered().output(), whole);
+            store.save(output.text().output(), whole);
         }
     }
 

@@ -15,7 +15,7 @@ import org.bolabaden.outrider.support.process.ProcessRunner;
  *
  * @param limit the time after which the command is killed, with all processes that it started
  */
-public record ReloadCommandRunner(ProcessRunner commands, Duration limit) implements ReloadStrategy {
+public record ReloadCommandRunner(ProcessRunner runner, Duration limit) implements ReloadStrategy {
     @Override
     public Outcome reload(Template template) {
         if (template.reload().isEmpty()) {
@@ -25,7 +25,7 @@ public record ReloadCommandRunner(ProcessRunner commands, Duration limit) implem
         long start = System.nanoTime();
         Map<String, String> environment =
                 Map.of("OUTRIDER_OUTPUT", template.output().toString());
-        return switch (commands.run(template.reload(), environment, limit)) {
+        return switch (runner.run(template.reload(), environment, limit)) {
             case ProcessRunner.Result.Ended ended
             when ended.exit() == 0 -> new Outcome.Live(Duration.ofNanos(System.nanoTime() - start));
             case ProcessRunner.Result.Ended ended ->

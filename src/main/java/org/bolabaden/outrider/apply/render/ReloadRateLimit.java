@@ -14,17 +14,23 @@ import org.bolabaden.outrider.apply.render.model.TemplateModel;
 
 /**
  * Paces the files of a HAProxy without a runtime socket, which learns of every change by a reload. Each reload leaves a
- * worker behind until its sessions end, so only an edit and a change of a primary go at once. It does no I/O, and is not
- * thread-safe.
+ * worker behind until its sessions end, so only an edit and a change of a primary go at once. It does no I/O, and is
+ * not thread-safe.
  */
 final class ReloadRateLimit {
-    /** The pause before a verdict, drain or address. Meanwhile HAProxy's own check and its retries pass over a dead server. */
+    /**
+     * The pause before a verdict, drain or address. Meanwhile HAProxy's own check and its retries pass over a dead
+     * server.
+     */
     private static final Duration FOR_STATES = Duration.ofSeconds(5);
 
     /** The pause before anything else. Slow start and the controller of weights change a weight every few seconds. */
     private static final Duration FOR_WEIGHTS = Duration.ofSeconds(30);
 
-    /** HAProxy ignores the signal while it still loads, and the command succeeds all the same. So a reload this close to the last is repeated. */
+    /**
+     * HAProxy ignores the signal while it still loads, and the command succeeds all the same. So a reload this close to
+     * the last is repeated.
+     */
     private static final Duration LOADING = Duration.ofSeconds(2);
 
     private final Map<Path, Written> written = new HashMap<>();

@@ -11,8 +11,8 @@ import org.bolabaden.outrider.apply.render.engine.TemplateException;
 import org.bolabaden.outrider.apply.render.model.ServiceModel;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
-import org.bolabaden.outrider.apply.render.store.OutputText;
 import org.bolabaden.outrider.apply.render.store.OutputState;
+import org.bolabaden.outrider.apply.render.store.OutputText;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.support.files.FileContent;
@@ -54,7 +54,7 @@ final class RenderCache {
      * Renders an output, unless its model and file are unchanged. A user's template is rendered each time, since it or
      * its includes may have been edited.
      */
-    OutputText of(Template template, TemplateModel model, OutputState record, Optional<FileContent> file)
+    OutputText of(Template template, TemplateModel model, OutputState state, Optional<FileContent> file)
             throws TemplateException {
         Last before = last.get(template);
         if (before != null
@@ -63,23 +63,22 @@ final class RenderCache {
                 && before.model.equals(model)) {
             return new OutputText(template, file.get().text(), before.fingerprint, before.structure);
         }
-        OutputText rendered = render(template, model, record);
+        OutputText text = render(template, model, state);
         if (template.isBuiltin()) {
-            last.put(template, new Last(model, rendered.fingerprint(), rendered.structure()));
+            last.put(template, new Last(model, text.fingerprint(), text.structure()));
         }
-        return rendered;
+        return text;
     }
 
-    private OutputText render(Template template, TemplateModel model, OutputState record)
-            throws TemplateException {
+    private OutputText render(Template template, TemplateModel model, OutputState state) throws TemplateException {
         Texts kept = texts.computeIfAbsent(
                 template,
                 first -> new Texts(
                         new PerServiceRenderedTextCache(), new PerServiceRenderedTextCache(), new KeyedMemoizer<>()));
         String text = renderer.render(template.input(), model, kept.whole());
         String fingerprint = FileContent.of(text).fingerprint();
-        boolean asBefore = record.written().equals(Optional.of(fingerprint));
-        Optional<String> known = asBefore ? record.structure() : Optional.empty();
+        boolean asBefore = state.written().equals(Optional.of(fingerprint));
+        Optional<String> known = asBefore ? state.structure() : Optional.empty();
         String structure = known.or(() -> structure(template, model, kept)).orElse(fingerprint);
         return new OutputText(template, text, fingerprint, structure);
     }

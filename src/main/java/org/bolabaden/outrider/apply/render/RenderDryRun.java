@@ -17,9 +17,9 @@ import org.bolabaden.outrider.apply.render.check.ValidateResult;
 import org.bolabaden.outrider.apply.render.engine.Renderer;
 import org.bolabaden.outrider.apply.render.engine.TemplateException;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
-import org.bolabaden.outrider.apply.render.store.OutputText;
 import org.bolabaden.outrider.apply.render.store.OutputState;
 import org.bolabaden.outrider.apply.render.store.OutputStateStore;
+import org.bolabaden.outrider.apply.render.store.OutputText;
 import org.bolabaden.outrider.apply.render.text.ErrorText;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.support.files.DirectoryListing;
@@ -41,8 +41,8 @@ record RenderDryRun(
                 TemplateModel model = completing.complete(
                         template, models.apply(template), FileContent.read(template.output()), false);
                 texts.put(template, renderer.render(template.input(), model));
-            } catch (TemplateException mistake) {
-                problems.put(template, List.of(String.valueOf(mistake.getMessage())));
+            } catch (TemplateException error) {
+                problems.put(template, List.of(String.valueOf(error.getMessage())));
             } catch (IOException toldBelow) {
                 // The existing file cannot be read, which the preview reports below.
             }
@@ -74,10 +74,10 @@ record RenderDryRun(
         if (store.isClosed(template.output())) {
             return Optional.empty();
         }
-        OutputState record = completing.withUsersEdit(template, store.record(template.output()), file);
-        OutputText rendered =
+        OutputState state = completing.withUsersEdit(template, store.record(template.output()), file);
+        OutputText outputText =
                 new OutputText(template, text, FileContent.of(text).fingerprint(), "");
-        return FileOverwriteDecision.of(rendered, record, file, false, disk -> checking.lost(rendered, disk))
+        return FileOverwriteDecision.of(outputText, state, file, false, disk -> checking.lost(outputText, disk))
                         instanceof FileOverwriteDecision.Held held
                 ? OutputUpdateResult.held(held).reason()
                 : Optional.empty();
@@ -115,8 +115,7 @@ record RenderDryRun(
      * Adds the problems that the users' validate commands find in the candidates that passed. The commands run in
      * parallel, so the wait is at most one time limit.
      */
-    private Map<Template, List<String>> judged(
-            List<CandidateOutput> candidates, Map<Template, List<String>> found) {
+    private Map<Template, List<String>> judged(List<CandidateOutput> candidates, Map<Template, List<String>> found) {
         Map<Template, List<String>> problems = new HashMap<>(found);
         Map<Template, CompletableFuture<ValidateResult>> verdicts = new HashMap<>();
         candidates.stream()

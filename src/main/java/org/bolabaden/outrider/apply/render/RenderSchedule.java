@@ -36,8 +36,8 @@ public record RenderSchedule(
     static final Duration FOR_FIRST_CHECKS = Duration.ofMillis(300);
 
     /**
-     * What each service adds to that wait. Among thousands, a verdict takes longer to reach a plan, and a file that missed it would be
-     * rendered and checked a second time.
+     * What each service adds to that wait. Among thousands, a verdict takes longer to reach a plan, and a file that
+     * missed it would be rendered and checked a second time.
      */
     private static final Duration FOR_EACH_SERVICE = Duration.ofNanos(200_000);
 

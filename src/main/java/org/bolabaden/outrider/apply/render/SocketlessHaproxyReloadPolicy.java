@@ -15,7 +15,10 @@ import org.bolabaden.outrider.apply.render.store.OutputText;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.support.files.DirectoryListing;
 
-/** Adapts a round to a HAProxy without a runtime socket: it puts writes off by {@link ReloadRateLimit}, and asks for reloads that no write causes. Not thread-safe. */
+/**
+ * Adapts a round to a HAProxy without a runtime socket: it puts writes off by {@link ReloadRateLimit}, and asks for
+ * reloads that no write causes. Not thread-safe.
+ */
 final class SocketlessHaproxyReloadPolicy {
     private final InstantSource clock;
     private final ReloadRateLimit pace = new ReloadRateLimit();
@@ -40,21 +43,21 @@ final class SocketlessHaproxyReloadPolicy {
         return switch (action) {
             case FileOverwriteDecision.Due next -> waits(next, model, hurried) ? Optional.empty() : Optional.of(next);
             case FileOverwriteDecision.Settled settled
-            when reloadsAgain(settled.rendered().output(), model) ->
+            when reloadsAgain(settled.text().output(), model) ->
                 Optional.of(new FileOverwriteDecision.Settled(
-                        settled.rendered(), settled.record().live(Optional.empty())));
+                        settled.text(), settled.state().live(Optional.empty())));
             case FileOverwriteDecision.Settled _, FileOverwriteDecision.Held _ -> Optional.of(action);
         };
     }
 
     private boolean waits(FileOverwriteDecision.Due next, TemplateModel model, boolean hurried) {
-        OutputText rendered = next.rendered();
-        ReloadRateLimit.Inputs inputs = ReloadRateLimit.Inputs.of(rendered.structure(), model);
-        due.put(rendered.output(), inputs);
-        certificates.computeIfAbsent(rendered.output(), _ -> certificates(model.haproxy()));
+        OutputText text = next.text();
+        ReloadRateLimit.Inputs inputs = ReloadRateLimit.Inputs.of(text.structure(), model);
+        due.put(text.output(), inputs);
+        certificates.computeIfAbsent(text.output(), _ -> certificates(model.haproxy()));
         boolean waits = !hurried
                 && next.origin() == FileOverwriteDecision.Origin.US
-                && pace.waits(rendered.output(), inputs, clock.instant());
+                && pace.waits(text.output(), inputs, clock.instant());
         unfinished |= waits;
         return waits;
     }
@@ -87,8 +90,7 @@ final class SocketlessHaproxyReloadPolicy {
 
     /** Notes the files that this round has written, just before their reload. */
     void wrote(List<WrittenOutput> written) {
-        List<Path> outputs =
-                written.stream().map(one -> one.rendered().output()).toList();
+        List<Path> outputs = written.stream().map(one -> one.text().output()).toList();
         pace.wrote(outputs, due, clock.instant());
         unfinished |= outputs.stream().anyMatch(pace::owesRepeat);
     }

@@ -30,14 +30,14 @@ record UserConfigSectionsMerger(OutputStateStore store, OutputValidator checking
      * Accepts an edit that touches only the user's part of a rendered file. By the returned record, the edited file
      * still counts as written by Outrider.
      */
-    OutputState withUsersEdit(Template template, OutputState record, Optional<FileContent> disk) {
-        if (disk.isEmpty() || !record.known() || record.wrote(disk.get())) {
-            return record;
+    OutputState withUsersEdit(Template template, OutputState state, Optional<FileContent> disk) {
+        if (disk.isEmpty() || !state.known() || state.wrote(disk.get())) {
+            return state;
         }
-        return store.newest(template.output(), record, OutputHistoryEntry::ours)
+        return store.newest(template.output(), state, OutputHistoryEntry::ours)
                 .filter(ours ->
                         checking.sameButForUsersPart(template, ours.content().text(), disk.get()))
-                .map(ours -> record.edited(disk.get()))
-                .orElse(record);
+                .map(ours -> state.edited(disk.get()))
+                .orElse(state);
     }
 }

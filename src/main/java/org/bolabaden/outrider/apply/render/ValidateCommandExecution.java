@@ -17,11 +17,11 @@ import org.bolabaden.outrider.support.files.AtomicFile;
 record ValidateCommandExecution(
         FileOverwriteDecision.Due due, AtomicFile.Pending file, CompletableFuture<ValidateResult> verdict) {
     Template template() {
-        return due.rendered().template();
+        return due.text().template();
     }
 
     Path output() {
-        return due.rendered().output();
+        return due.text().output();
     }
 
     CandidateOutput candidate() {
@@ -30,6 +30,6 @@ record ValidateCommandExecution(
 
     static CandidateOutput candidate(FileOverwriteDecision.Due due, AtomicFile.Pending file) {
         return new CandidateOutput(
-                due.rendered().template(), file.path(), due.rendered().text());
+                due.text().template(), file.path(), due.text().text());
     }
 }

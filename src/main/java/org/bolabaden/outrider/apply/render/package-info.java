@@ -4,8 +4,8 @@
  * another one.
  *
  * The steps have a package each: {@code model} is what templates see, {@code engine} fills them in, {@code check}
- * judges the result, and {@code store} keeps what was written. {@link org.bolabaden.outrider.apply.render.OutputUpdater}
- * takes each file through them.
+ * judges the result, and {@code store} keeps what was written.
+ * {@link org.bolabaden.outrider.apply.render.OutputUpdater} takes each file through them.
  */
 @NullMarked
 package org.bolabaden.outrider.apply.render;

@@ -13,8 +13,8 @@ import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 
 /**
- * The user's TCP routers that keep some clients away from a server name. Traefik prefers an HTTPS router that names the host to any TCP
- * router, so a router of Outrider's for that host would let these clients in. Pure.
+ * The user's TCP routers that keep some clients away from a server name. Traefik prefers an HTTPS router that names the
+ * host to any TCP router, so a router of Outrider's for that host would let these clients in. Pure.
  *
  * @param ours the entry points at which Outrider's routers serve HTTPS
  */
@@ -54,7 +54,9 @@ record AccessRestrictedTcpRouters(TraefikConfig config, Set<String> ours) {
                         .orElse(true);
     }
 
-    /** Converts the TCP router's server names and patterns into an HTTP rule; empty if the router is only a catch-all. */
+    /**
+     * Converts the TCP router's server names and patterns into an HTTP rule; empty if the router is only a catch-all.
+     */
     private static Optional<String> hostRule(Router router) {
         Rule rule = Rule.readOrGuess(router.ruleText());
         List<String> parts = Stream.concat(

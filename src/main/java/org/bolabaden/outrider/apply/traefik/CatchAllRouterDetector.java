@@ -3,7 +3,10 @@ package org.bolabaden.outrider.apply.traefik;
 import java.util.List;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 
-/** Recognises a catch-all of the user's by the requests that its rule takes, since there are many ways to write one. Pure. */
+/**
+ * Recognises a catch-all of the user's by the requests that its rule takes, since there are many ways to write one.
+ * Pure.
+ */
 final class CatchAllRouterDetector {
     private static final List<String> HOSTS = List.of("no-such-host.invalid", "nosuchhost.example.com");
     private static final List<String> PATHS = List.of("/", "/no-such/path.html");

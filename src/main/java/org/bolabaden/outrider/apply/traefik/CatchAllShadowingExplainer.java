@@ -31,7 +31,7 @@ import org.bolabaden.outrider.support.observe.PrintableText;
  */
 final class CatchAllShadowingExplainer {
     private static final int MAX_NAMED = 3;
-    private static final int LONGEST_NAME = 200;
+    private static final int MAX_NAME = 200;
 
     private final Template template;
     private final MemoizedResult<List<Cause>> last = new MemoizedResult<>();
@@ -44,8 +44,8 @@ final class CatchAllShadowingExplainer {
             Supplier<String> rendered,
             NodeSettings settings,
             Collection<Service> services,
-            UserTraefikConfiguration around) {
-        if (template.isBuiltin() && catchAlls(around).findAny().isEmpty()) {
+            UserTraefikConfiguration userConfig) {
+        if (template.isBuiltin() && catchAlls(userConfig).findAny().isEmpty()) {
             return List.of();
         }
         String text = rendered.get();
@@ -56,24 +56,24 @@ final class CatchAllShadowingExplainer {
         DynamicConfigFileReader.beside(template.output(), settings.stateDir())
                 .forEach(file -> beside.put(file, text(file)));
         return last.of(
-                List.of(text, beside, settings, services, around),
-                () -> find(text, beside, settings.traefik(), services, around));
+                List.of(text, beside, settings, services, userConfig),
+                () -> find(text, beside, settings.traefik(), services, userConfig));
     }
 
     private List<Cause> find(
             String text,
             Map<Path, String> beside,
-            NodeSettings.Traefik settings,
+            NodeSettings.Traefik traefik,
             Collection<Service> services,
-            UserTraefikConfiguration around) {
+            UserTraefikConfiguration userConfig) {
         TraefikConfig files = beside.entrySet().stream()
                 .map(file -> FileConfigParser.read(file.getKey().toString(), file.getValue()))
                 .reduce(FileConfigParser.read(template.output().toString(), text), TraefikConfig::with);
-        UserTraefikConfiguration inFiles = UserTraefikConfiguration.of(files, Optional.empty(), settings, false);
+        UserTraefikConfiguration inFiles = UserTraefikConfiguration.of(files, Optional.empty(), traefik, false);
         SitesShadowedByCatchAll sites = new SitesShadowedByCatchAll(inFiles.routers(), services);
         // A built-in template leaves a router out only on purpose, and says why.
         List<String> unrouted = template.isBuiltinOrCopy() ? List.of() : sites.withoutRouter();
-        return catchAlls(around.all() ? around : inFiles)
+        return catchAlls(userConfig.all() ? userConfig : inFiles)
                 .flatMap(router -> Stream.of(Stream.concat(sites.below(router).stream(), unrouted.stream())
                                 .distinct()
                                 .toList())
@@ -101,7 +101,7 @@ final class CatchAllShadowingExplainer {
     private static Cause cause(UserDefinedRouter router, List<String> taken, String next) {
         boolean certain = router.overlap() == Overlap.ALL;
         int more = taken.size() - MAX_NAMED;
-        String title = PrintableText.line(router.shown(), LONGEST_NAME) + (certain ? " takes" : " may take")
+        String title = PrintableText.line(router.shown(), MAX_NAME) + (certain ? " takes" : " may take")
                 + " the requests for "
                 + String.join(", ", taken.stream().limit(MAX_NAMED).toList())
                 + (more > 0 ? " and " + more + " more" : "");

@@ -17,20 +17,20 @@ import org.bolabaden.outrider.fleet.traefik.model.RuleHostCoverage;
  * API, labels are not seen; then it is lifted only if the catch-all hides them wherever the service's routers listen.
  */
 final class CatchAllShadowingResolver {
-    private final UserTraefikConfiguration around;
+    private final UserTraefikConfiguration userConfig;
     private final int floor;
     private final List<UserDefinedRouter> others;
     private final Set<HostPattern> discovered;
 
-    CatchAllShadowingResolver(UserTraefikConfiguration around, Collection<Service> services) {
-        this.around = around;
-        floor = around.routers().stream()
-                .filter(this::isFirstByMistake)
+    CatchAllShadowingResolver(UserTraefikConfiguration userConfig, Collection<Service> services) {
+        this.userConfig = userConfig;
+        floor = userConfig.routers().stream()
+                .filter(this::isFirstByError)
                 .mapToInt(router -> router.priority() + 1)
                 .max()
                 .orElse(0);
-        others = around.routers().stream()
-                .filter(router -> isPassed(router.priority(), 0) && !isFirstByMistake(router))
+        others = userConfig.routers().stream()
+                .filter(router -> isPassed(router.priority(), 0) && !isFirstByError(router))
                 .toList();
         discovered = services.stream()
                 .filter(service -> floor > 0 && service.route().isPresent())
@@ -38,17 +38,20 @@ final class CatchAllShadowingResolver {
                 .collect(Collectors.toSet());
     }
 
-    private boolean isFirstByMistake(UserDefinedRouter router) {
+    private boolean isFirstByError(UserDefinedRouter router) {
         return router.isRankedByLength()
                 && router.isCatchAll()
-                && !around.guards(router)
-                && (router.overlap() == Overlap.ALL || (router.overlap() == Overlap.SOME && around.all()));
+                && !userConfig.guards(router)
+                && (router.overlap() == Overlap.ALL || (router.overlap() == Overlap.SOME && userConfig.all()));
     }
 
-    /** Returns the priority to which a router for these hosts is lifted from {@code rank}; 0 if it need not or must not be. */
+    /**
+     * Returns the priority to which a router for these hosts is lifted from {@code rank}; 0 if it need not or must not
+     * be.
+     */
     int above(Collection<String> hosts, int rank) {
         return rank >= floor
-                        || isPassed(around.entrances().lowestRedirect(), rank)
+                        || isPassed(userConfig.entryPoints().lowestRedirect(), rank)
                         || hosts.stream().anyMatch(host -> hasRival(host, rank))
                 ? 0
                 : floor;

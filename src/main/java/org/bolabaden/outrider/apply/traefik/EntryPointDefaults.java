@@ -25,8 +25,8 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
  * @param names all entry points, if a router that names none would not listen at all of them; else none
  * @param secure the entry points at which a router that refuses HTTPS requests has to listen; none for the default ones
  * @param lowestRedirect the lowest priority of an entry point's redirection
- * @param httpsEntryPoint the entry point at which each of Outrider's routers needs a copy with TLS; empty if they need none, or if
- *     that is not known
+ * @param httpsEntryPoint the entry point at which each of Outrider's routers needs a copy with TLS; empty if they need
+ *     none, or if that is not known
  * @param tls what decides the TLS of a host at each entry point; none if the API has never answered
  */
 record EntryPointDefaults(
@@ -48,8 +48,8 @@ record EntryPointDefaults(
             Optional.empty(),
             List.of());
 
-    static EntryPointDefaults of(TraefikConfig config, NodeSettings.Traefik settings) {
-        Optional<EntryPoint> secure = settings.httpsEntryPoint().map(config.entryPoints()::get);
+    static EntryPointDefaults of(TraefikConfig config, NodeSettings.Traefik traefik) {
+        Optional<EntryPoint> secure = traefik.httpsEntryPoint().map(config.entryPoints()::get);
         List<EntryPoint> all =
                 config.entryPoints().values().stream().filter(one -> !one.udp()).toList();
         return new EntryPointDefaults(
@@ -66,13 +66,13 @@ record EntryPointDefaults(
                 all.stream().anyMatch(EntryPoint::asDefault)
                         ? all.stream().map(EntryPoint::name).toList()
                         : List.of(),
-                secure(config, settings),
+                secure(config, traefik),
                 all.stream()
                         .flatMapToLong(one -> one.redirectPriority().stream())
                         .mapToInt(priority -> Math.clamp(priority, Integer.MIN_VALUE, Integer.MAX_VALUE))
                         .min()
                         .orElse(Integer.MAX_VALUE),
-                HttpsEntryPoint.of(config, settings),
+                HttpsEntryPoint.of(config, traefik),
                 EntryPointTls.of(config));
     }
 
@@ -80,14 +80,14 @@ record EntryPointDefaults(
      * Returns the entry points that serve HTTPS. If neither the API nor watcher.yaml tells of one, a label may use any
      * of the default ones, and these are taken unless the files show a TCP router that would suffer.
      */
-    private static List<String> secure(TraefikConfig config, NodeSettings.Traefik settings) {
+    private static List<String> secure(TraefikConfig config, NodeSettings.Traefik traefik) {
         List<String> known = Stream.concat(
-                        settings.httpsEntryPoint().stream(), EntryPointsForTlsRouters.servingHttps(config).stream())
+                        traefik.httpsEntryPoint().stream(), EntryPointsForTlsRouters.servingHttps(config).stream())
                 .distinct()
                 .toList();
         boolean plainTcp = config.tcp().routers().values().stream()
                 .anyMatch(router -> router.tlsOptions().isEmpty());
-        if (config.entryPoints().isEmpty() && settings.httpsEntryPoint().isEmpty() && !plainTcp) {
+        if (config.entryPoints().isEmpty() && traefik.httpsEntryPoint().isEmpty() && !plainTcp) {
             return List.of();
         }
         return known.isEmpty() && plainTcp ? List.of(EntryPointsForTlsRouters.USUAL) : known;

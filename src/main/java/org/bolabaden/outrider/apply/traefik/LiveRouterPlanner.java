@@ -18,8 +18,8 @@ import org.bolabaden.outrider.apply.render.model.RouterPlanner;
 import org.bolabaden.outrider.apply.traefik.RouterCoexistencePlanner.Decision;
 import org.bolabaden.outrider.apply.traefik.RouterCoexistencePlanner.Note;
 import org.bolabaden.outrider.apply.traefik.check.TraefikDialect;
-import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.RegistrySection;
+import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
@@ -37,8 +37,8 @@ import org.bolabaden.outrider.support.time.Deadline;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Plans Outrider's routers beside those that the Traefik on this node has from elsewhere, by the snapshots of the {@link TraefikPoller}.
- * Rendering waits for Traefik only at the start.
+ * Plans Outrider's routers beside those that the Traefik on this node has from elsewhere, by the snapshots of the
+ * {@link TraefikPoller}. Rendering waits for Traefik only at the start.
  */
 public final class LiveRouterPlanner implements RouterPlanner {
     // The first rendering waits this long for Traefik's files. Otherwise it would be written as if Traefik had no other
@@ -57,7 +57,7 @@ public final class LiveRouterPlanner implements RouterPlanner {
 
     private final CountDownLatch read = new CountDownLatch(1);
     private final CountDownLatch settled = new CountDownLatch(1);
-    private volatile UserTraefikConfiguration around = UserTraefikConfiguration.UNKNOWN;
+    private volatile UserTraefikConfiguration userConfig = UserTraefikConfiguration.UNKNOWN;
     private volatile @Nullable Planned planned;
     private volatile Optional<Deadline> firstAsked = Optional.empty();
     // Only the poller's thread uses this field.
@@ -70,9 +70,9 @@ public final class LiveRouterPlanner implements RouterPlanner {
     private final FaultTracker<Note> reportedNotes = new FaultTracker<>();
     private final FaultTracker<String> heldServices = new FaultTracker<>();
 
-    private record Taken(TraefikSnapshot snapshot, NodeSettings.Traefik settings) {}
+    private record Taken(TraefikSnapshot snapshot, NodeSettings.Traefik traefik) {}
 
-    private record PlannerInput(NodeSettings settings, String registry, UserTraefikConfiguration around) {}
+    private record PlannerInput(NodeSettings settings, String registry, UserTraefikConfiguration userConfig) {}
 
     private record Planned(PlannerInput input, Decision decision) {}
 
@@ -105,31 +105,30 @@ public final class LiveRouterPlanner implements RouterPlanner {
     }
 
     /**
-     * Reads Traefik once, for a command: it emits no events and writes nothing. Only the sidecar can use Outrider's own router to the
-     * API, so a command relies on the guards that the sidecar has remembered.
+     * Reads Traefik once, for a command: it emits no events and writes nothing. Only the sidecar can use Outrider's own
+     * router to the API, so a command relies on the guards that the sidecar has remembered.
      */
     public static LiveRouterPlanner asked(NodeSettings settings) {
         ApiHealth health = new ApiHealth(event -> {});
         TraefikSnapshot snapshot = TraefikSnapshot.readOnce(settings, health);
-        LiveRouterPlanner traefik =
-                new LiveRouterPlanner(() -> settings, health, () -> {}, event -> {}, false);
-        traefik.take(snapshot, false);
-        return traefik;
+        LiveRouterPlanner routerPlanner = new LiveRouterPlanner(() -> settings, health, () -> {}, event -> {}, false);
+        routerPlanner.take(snapshot, false);
+        return routerPlanner;
     }
 
     /** Takes a reading of Traefik, as {@link TraefikPoller.Planning} does. Only the poller's thread may call it. */
     public void take(TraefikSnapshot snapshot, boolean pending) {
-        UserTraefikConfiguration before = around;
+        UserTraefikConfiguration before = userConfig;
         Taken now = new Taken(snapshot, settings.get().traefik());
         if (!taken.equals(Optional.of(now))) {
             taken = Optional.of(now);
-            around = UserTraefikConfiguration.of(snapshot, now.settings());
+            userConfig = UserTraefikConfiguration.of(snapshot, now.traefik());
         }
         read.countDown();
         if (!pending) {
             settled.countDown();
         }
-        if (!around.equals(before)) {
+        if (!userConfig.equals(before)) {
             changed.run();
         }
     }
@@ -141,12 +140,12 @@ public final class LiveRouterPlanner implements RouterPlanner {
 
     /** Returns Traefik's release, as its API reported it. */
     public Optional<TraefikVersion> version() {
-        return around.version();
+        return userConfig.version();
     }
 
     /** Returns the release and rule syntax with which Traefik reads files. */
     public TraefikDialect dialect() {
-        UserTraefikConfiguration now = around;
+        UserTraefikConfiguration now = userConfig;
         return new TraefikDialect(
                 settings.get()
                         .traefik()
@@ -168,7 +167,8 @@ public final class LiveRouterPlanner implements RouterPlanner {
             return RouterCoexistenceRules.ALONE;
         }
         awaitFirstSnapshot(services);
-        return decide(new PlannerInput(configured, registry, around), services).routers();
+        return decide(new PlannerInput(configured, registry, userConfig), services)
+                .routers();
     }
 
     private synchronized Decision decide(PlannerInput input, Collection<Service> services) {
@@ -177,13 +177,13 @@ public final class LiveRouterPlanner implements RouterPlanner {
             return before.decision();
         }
         UserTraefikConfiguration known = new UserTraefikConfiguration(
-                input.around().version().or(memory::version),
-                input.around().oldRules().or(memory::oldRules),
-                input.around().routers(),
-                input.around().middlewares(),
-                input.around().all(),
-                entrances(input),
-                input.around().takenNames());
+                input.userConfig().version().or(memory::version),
+                input.userConfig().oldRules().or(memory::oldRules),
+                input.userConfig().routers(),
+                input.userConfig().middlewares(),
+                input.userConfig().all(),
+                entryPoints(input),
+                input.userConfig().takenNames());
         Decision decision =
                 RouterCoexistencePlanner.decide(services, input.settings().traefik(), known, memory.guards());
         planned = new Planned(input, decision);
@@ -192,8 +192,8 @@ public final class LiveRouterPlanner implements RouterPlanner {
                         known.version(),
                         known.oldRules(),
                         decision.remembered(),
-                        known.entrances().options(),
-                        known.entrances().tls()),
+                        known.entryPoints().options(),
+                        known.entryPoints().tls()),
                 input.settings());
         reportNotes(decision.notes());
         return decision;
@@ -203,12 +203,12 @@ public final class LiveRouterPlanner implements RouterPlanner {
      * Returns the entry points' settings. While the API is silent, the HTTPS entry point keeps its remembered TLS
      * options, unless there is no way to the API that could ever correct them.
      */
-    private EntryPointDefaults entrances(PlannerInput input) {
+    private EntryPointDefaults entryPoints(PlannerInput input) {
         NodeSettings configured = input.settings();
         boolean asked = configured.discovery().isPresent()
                 || TraefikApi.address(configured.traefik()).isPresent();
-        EntryPointDefaults seen = input.around().entrances();
-        return asked && !input.around().all() ? seen.remembering(memory) : seen;
+        EntryPointDefaults seen = input.userConfig().entryPoints();
+        return asked && !input.userConfig().all() ? seen.remembering(memory) : seen;
     }
 
     private void remember(SavedTraefikState next, NodeSettings configured) {
@@ -242,14 +242,14 @@ public final class LiveRouterPlanner implements RouterPlanner {
         boolean mayBypass = services.stream()
                 .anyMatch(service -> service.section() == RegistrySection.HTTP
                         && service.route().isEmpty());
-        Duration forAnswer =
-                mayBypass ? ApiHealth.FIRST_ANSWER : memory().oldRules().isEmpty() ? FIRST_READ : Duration.ZERO;
+        Duration forResponse =
+                mayBypass ? ApiHealth.FIRST_RESPONSE : memory().oldRules().isEmpty() ? FIRST_READ : Duration.ZERO;
         Duration forFiles = mayBypass ? FIRST_READ_FOR_SITES : FIRST_READ;
         Deadline began = firstAsked.orElseGet(Deadline::now);
         firstAsked = Optional.of(began);
         try {
             var _ = read.await(began.plus(forFiles).remaining().toNanos(), TimeUnit.NANOSECONDS)
-                    && settled.await(began.plus(forAnswer).remaining().toNanos(), TimeUnit.NANOSECONDS);
+                    && settled.await(began.plus(forResponse).remaining().toNanos(), TimeUnit.NANOSECONDS);
         } catch (InterruptedException stop) {
             Thread.currentThread().interrupt();
         }
@@ -259,12 +259,15 @@ public final class LiveRouterPlanner implements RouterPlanner {
         return ProxyKind.of(template) == ProxyKind.TRAEFIK && template.isBuiltinOrCopy();
     }
 
-    /** Leaves a built-in template's file out if Traefik's API answers. The front door then judges what Traefik has loaded. */
+    /**
+     * Leaves a built-in template's file out if Traefik's API answers. The front door then judges what Traefik has
+     * loaded.
+     */
     @Override
     public List<Cause> catchAlls(NodeSettings configured, Collection<Service> services) {
         catchAlls.keySet().retainAll(configured.templates());
         return configured.templates().stream()
-                .filter(template -> !(around.all() && isOurs(template)))
+                .filter(template -> !(userConfig.all() && isOurs(template)))
                 .flatMap(template ->
                         catchAlls(template, () -> CatchAllShadowingExplainer.text(template.output()), services)
                                 .stream())
@@ -279,7 +282,7 @@ public final class LiveRouterPlanner implements RouterPlanner {
         return DynamicConfigFileReader.isProvided(template.output())
                 ? catchAlls
                         .computeIfAbsent(template, CatchAllShadowingExplainer::new)
-                        .of(text, settings.get(), services, around)
+                        .of(text, settings.get(), services, userConfig)
                 : List.of();
     }
 

@@ -19,25 +19,25 @@ import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPointsForTlsRouters;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
-import org.bolabaden.outrider.fleet.traefik.model.RouterChainResolver;
 import org.bolabaden.outrider.fleet.traefik.model.RouterChain;
 import org.bolabaden.outrider.fleet.traefik.model.RouterChain.Step;
+import org.bolabaden.outrider.fleet.traefik.model.RouterChainResolver;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 
 /**
- * Flattens the user's routers for the planner. A router gets the middlewares of its services too. A child router becomes a router of its
- * own, with its parents' rules and middlewares.
+ * Flattens the user's routers for the planner. A router gets the middlewares of its services too. A child router
+ * becomes a router of its own, with its parents' rules and middlewares.
  */
 public final class NestedRouterFlattener {
     private final TraefikConfig config;
-    private final NodeSettings.Traefik settings;
+    private final NodeSettings.Traefik traefik;
     private final List<EntryPoint> ours;
     private final Map<String, Set<String>> listening = new HashMap<>();
 
-    private NestedRouterFlattener(TraefikConfig config, NodeSettings.Traefik settings) {
+    private NestedRouterFlattener(TraefikConfig config, NodeSettings.Traefik traefik) {
         this.config = config;
-        this.settings = settings;
-        this.ours = entryPointsOfOurs(config, settings);
+        this.traefik = traefik;
+        this.ours = entryPointsOfOurs(config, traefik);
         config.http()
                 .routers()
                 .values()
@@ -46,10 +46,10 @@ public final class NestedRouterFlattener {
                         .addAll(router.entryPoints()));
     }
 
-    public static List<UserDefinedRouter> of(TraefikConfig config, NodeSettings.Traefik settings) {
-        NestedRouterFlattener http = new NestedRouterFlattener(config, settings);
+    public static List<UserDefinedRouter> of(TraefikConfig config, NodeSettings.Traefik traefik) {
+        NestedRouterFlattener http = new NestedRouterFlattener(config, traefik);
         Set<String> secure = http.ours.isEmpty()
-                ? Set.of(settings.httpsEntryPoint().orElse(EntryPointsForTlsRouters.USUAL))
+                ? Set.of(traefik.httpsEntryPoint().orElse(EntryPointsForTlsRouters.USUAL))
                 : http.ours.stream().map(EntryPoint::name).collect(Collectors.toSet());
         return Stream.concat(
                         http.all().stream(),
@@ -61,9 +61,9 @@ public final class NestedRouterFlattener {
      * Returns the entry points at which Outrider's routers serve: the one that the settings name, or else the default
      * ones.
      */
-    private static List<EntryPoint> entryPointsOfOurs(TraefikConfig config, NodeSettings.Traefik settings) {
+    private static List<EntryPoint> entryPointsOfOurs(TraefikConfig config, NodeSettings.Traefik traefik) {
         boolean marked = config.entryPoints().values().stream().anyMatch(EntryPoint::asDefault);
-        Optional<String> named = settings.httpsEntryPoint().or(settings::httpEntryPoint);
+        Optional<String> named = traefik.httpsEntryPoint().or(traefik::httpEntryPoint);
         return config.entryPoints().values().stream()
                 .filter(one -> named.map(one.name()::equals)
                         .orElseGet(() -> marked
@@ -81,27 +81,27 @@ public final class NestedRouterFlattener {
                         && router.parentRefs().isEmpty())
                 .flatMap(root -> (root.entryPoints().isEmpty() ? List.of("") : root.entryPoints())
                         .stream().flatMap(entryPoint -> resolver.passages(root, entryPoint).stream()))
-                .flatMap(passage ->
-                        IntStream.rangeClosed(1, passage.routers().size()).mapToObj(depth -> upTo(depth, passage)))
+                .flatMap(chain ->
+                        IntStream.rangeClosed(1, chain.routers().size()).mapToObj(depth -> upTo(depth, chain)))
                 .forEach(router -> routers.merge(router.name(), router, NestedRouterFlattener::both));
         // Add the child routers whose parent is at a provider that Outrider cannot see. Their own rules may still name
         // the hosts that they guard.
         config.http().routers().values().stream()
                 .filter(child -> !config.http().routers().keySet().containsAll(child.parentRefs()))
                 .flatMap(child -> resolver.passages(child, "").stream())
-                .map(passage -> upTo(passage.routers().size(), passage))
+                .map(chain -> upTo(chain.routers().size(), chain))
                 .filter(router -> !router.takesEveryHost())
                 .forEach(router -> routers.merge(router.name(), router, NestedRouterFlattener::both));
         return List.copyOf(routers.values());
     }
 
     /** Merges the first {@code depth} routers of a chain of parent and child routers into one router. */
-    private UserDefinedRouter upTo(int depth, RouterChain passage) {
-        List<Router> routers = passage.routers().subList(0, depth);
+    private UserDefinedRouter upTo(int depth, RouterChain chain) {
+        List<Router> routers = chain.routers().subList(0, depth);
         List<String> names = routers.stream().map(Router::name).toList();
         Router root = routers.getFirst();
-        boolean whole = depth == passage.routers().size();
-        List<Step> steps = passage.steps().stream()
+        boolean whole = depth == chain.routers().size();
+        List<Step> steps = chain.steps().stream()
                 .filter(step -> switch (step.source()) {
                     case ENTRY_POINT -> mayGuard(step.middleware()) && isBypassedByOurs(step, root);
                     case ROUTER -> names.contains(step.owner());
@@ -111,7 +111,7 @@ public final class NestedRouterFlattener {
         Stream<ConfigElement> passed = Stream.<Stream<? extends ConfigElement>>of(
                         routers.stream(),
                         steps.stream().map(Step::middleware).filter(middleware -> !middleware.guards()),
-                        passage.services().stream()
+                        chain.services().stream()
                                 .filter(service -> whole && !service.type().equals("internal")))
                 .flatMap(elements -> elements);
         List<String> middlewares = Stream.concat(
@@ -120,17 +120,13 @@ public final class NestedRouterFlattener {
                 .toList();
 
         UserDefinedRouter merged = UserDefinedRouter.of(
-                String.join(" > ", names),
-                rule(routers, passage),
-                middlewares,
-                root.hasOwnTlsOptions(),
-                root.priority());
+                String.join(" > ", names), rule(routers, chain), middlewares, root.hasOwnTlsOptions(), root.priority());
         return merged.isCatchAll() ? merged.with(overlap(root, steps)) : merged;
     }
 
     private Overlap overlap(Router root, List<Step> steps) {
         boolean tls = root.tlsOptions().isPresent();
-        Optional<String> named = settings.httpsEntryPoint().or(settings::httpEntryPoint);
+        Optional<String> named = traefik.httpsEntryPoint().or(traefik::httpEntryPoint);
         if (named.isPresent()) {
             return root.entryPoints().isEmpty() || root.entryPoints().contains(named.get())
                     ? overlapByTls(tls)
@@ -141,7 +137,7 @@ public final class NestedRouterFlattener {
                 || (!ours.isEmpty() && ours.stream().map(EntryPoint::name).allMatch(at::contains))) {
             return overlapByTls(tls);
         }
-        // The usual redirection from port 80 sends visitors on to Outrider's routers.
+        // The usual redirection from port 80 sends clients on to Outrider's routers.
         return at.size() == 1
                         && steps.stream().anyMatch(step -> step.middleware().redirects())
                 ? Overlap.NONE
@@ -150,7 +146,7 @@ public final class NestedRouterFlattener {
 
     /** An entry point may give TLS to a router that has none. Only the API shows that. */
     private Overlap overlapByTls(boolean tls) {
-        if (tls == settings.httpsEntryPoint().isPresent()) {
+        if (tls == traefik.httpsEntryPoint().isPresent()) {
             return Overlap.ALL;
         }
         return tls || ours.isEmpty() ? Overlap.SOME : Overlap.NONE;
@@ -165,7 +161,7 @@ public final class NestedRouterFlattener {
     }
 
     /**
-     * Returns true if Outrider's routers would let visitors bypass a middleware that the user's router gets from its
+     * Returns true if Outrider's routers would let clients bypass a middleware that the user's router gets from its
      * entry point. They would if they listen at an entry point that has neither that middleware nor that router.
      */
     private boolean isBypassedByOurs(Step step, Router root) {
@@ -180,11 +176,11 @@ public final class NestedRouterFlattener {
      * Joins the rules of a chain of parent and child routers with {@code &&}. It stops after a router that rewrites
      * paths, since later rules say nothing about the path that the client sent.
      */
-    private static String rule(List<Router> routers, RouterChain passage) {
+    private static String rule(List<Router> routers, RouterChain chain) {
         List<String> rules = new ArrayList<>();
         for (Router router : routers) {
             rules.add(router.ruleText());
-            if (passage.steps().stream()
+            if (chain.steps().stream()
                     .anyMatch(step -> step.owner().equals(router.name())
                             && step.middleware().rewritesPath())) {
                 break;

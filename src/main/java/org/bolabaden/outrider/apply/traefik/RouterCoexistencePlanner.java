@@ -15,8 +15,8 @@ import org.bolabaden.outrider.apply.render.model.HostMatcherSyntaxSelector;
 import org.bolabaden.outrider.apply.render.model.RouterCoexistenceRules;
 import org.bolabaden.outrider.apply.render.model.RouterCoexistenceRules.OfService;
 import org.bolabaden.outrider.apply.render.model.TraefikRules;
-import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.RegistrySection;
+import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
@@ -45,8 +45,8 @@ final class RouterCoexistencePlanner {
     // The highest priority of a router that is meant to come last. Outrider's router for unknown hosts has 1.
     static final int LAST = 2;
 
-    private final NodeSettings.Traefik settings;
-    private final UserTraefikConfiguration existing;
+    private final NodeSettings.Traefik traefik;
+    private final UserTraefikConfiguration userConfig;
 
     private final TraefikRules rules;
     private final CatchAllShadowingResolver floor;
@@ -56,19 +56,19 @@ final class RouterCoexistencePlanner {
     private final Map<String, UserDefinedRouter> remembered = new LinkedHashMap<>();
 
     private RouterCoexistencePlanner(
-            NodeSettings.Traefik settings,
-            UserTraefikConfiguration existing,
+            NodeSettings.Traefik traefik,
+            UserTraefikConfiguration userConfig,
             List<UserDefinedRouter> before,
             Collection<Service> services) {
         this.rules = new TraefikRules(services);
-        this.floor = new CatchAllShadowingResolver(existing, services);
-        this.settings = settings;
-        this.existing = existing;
+        this.floor = new CatchAllShadowingResolver(userConfig, services);
+        this.traefik = traefik;
+        this.userConfig = userConfig;
 
         Set<String> present =
-                existing.routers().stream().map(UserDefinedRouter::name).collect(Collectors.toSet());
+                userConfig.routers().stream().map(UserDefinedRouter::name).collect(Collectors.toSet());
         Stream.concat(
-                        existing.routers().stream(),
+                        userConfig.routers().stream(),
                         before.stream()
                                 .filter(router -> !present.contains(router.name()))
                                 .map(UserDefinedRouter::away))
@@ -102,13 +102,13 @@ final class RouterCoexistencePlanner {
      */
     static Decision decide(
             Collection<Service> services,
-            NodeSettings.Traefik settings,
-            UserTraefikConfiguration existing,
+            NodeSettings.Traefik traefik,
+            UserTraefikConfiguration userConfig,
             List<UserDefinedRouter> before) {
-        RouterCoexistencePlanner planner = new RouterCoexistencePlanner(settings, existing, before, services);
-        HostMatcherSyntaxSelector forms = new HostMatcherSyntaxSelector(
-                existing.entrances().tls(), existing.version().or(settings::version));
-        RouterTlsOptionsPlanner tls = new RouterTlsOptionsPlanner(existing, forms, settings, planner.notes::add);
+        RouterCoexistencePlanner planner = new RouterCoexistencePlanner(traefik, userConfig, before, services);
+        HostMatcherSyntaxSelector syntax = new HostMatcherSyntaxSelector(
+                userConfig.entryPoints().tls(), userConfig.version().or(traefik::version));
+        RouterTlsOptionsPlanner tls = new RouterTlsOptionsPlanner(userConfig, syntax, traefik, planner.notes::add);
         Map<ServiceName, OfService> routers = new HashMap<>();
         services.stream()
                 .filter(service -> service.section() == RegistrySection.HTTP
@@ -116,26 +116,27 @@ final class RouterCoexistencePlanner {
                 .forEach(service -> routers.put(service.name(), tls.complete(service, planner.of(service))));
         return new Decision(
                 new RouterCoexistenceRules(
-                        settings.version().or(existing::version),
-                        existing.oldRules().map(old -> !old).orElse(false),
-                        existing.routers().stream().noneMatch(UserDefinedRouter::takesWhatIsLeft),
-                        existing.routers().stream()
+                        traefik.version().or(userConfig::version),
+                        userConfig.oldRules().map(old -> !old).orElse(false),
+                        userConfig.routers().stream().noneMatch(UserDefinedRouter::takesWhatIsLeft),
+                        userConfig.routers().stream()
                                 .mapToInt(UserDefinedRouter::priority)
-                                .reduce(existing.entrances().lowestRedirect(), Math::min),
+                                .reduce(userConfig.entryPoints().lowestRedirect(), Math::min),
                         routers,
                         planner::isGuarded,
                         host -> planner.floor.above(List.of(host), ("Host(`" + host + "`)").length()),
-                        existing.entrances().names(),
-                        existing.entrances().secure(),
-                        existing.takenNames(),
-                        twins(services, existing),
-                        forms),
+                        userConfig.entryPoints().names(),
+                        userConfig.entryPoints().secure(),
+                        userConfig.takenNames(),
+                        copies(services, userConfig),
+                        syntax),
                 planner.notes,
                 List.copyOf(planner.remembered.values()));
     }
 
-    private static Map<ServiceName, String> twins(Collection<Service> services, UserTraefikConfiguration existing) {
-        return existing.entrances()
+    private static Map<ServiceName, String> copies(Collection<Service> services, UserTraefikConfiguration userConfig) {
+        return userConfig
+                .entryPoints()
                 .httpsEntryPoint()
                 .map(httpsEntryPoint -> services.stream()
                         .filter(service -> service.section() == RegistrySection.HTTP
@@ -167,7 +168,7 @@ final class RouterCoexistencePlanner {
     }
 
     private boolean isGuard(UserDefinedRouter router) {
-        return existing.guards(router);
+        return userConfig.guards(router);
     }
 
     private boolean isGuarded(String host) {
@@ -181,11 +182,11 @@ final class RouterCoexistencePlanner {
             at(host).forEach(router -> taking.merge(router, router.rule().reach(host), RuleHostCoverage::or));
         }
         List<String> middlewares = Stream.concat(
-                        settings.middlewares().stream(),
+                        traefik.middlewares().stream(),
                         service.middlewares().stream().flatMap(List::stream))
                 .distinct()
                 .toList();
-        boolean login = existing.guards(qualified(middlewares))
+        boolean login = userConfig.guards(qualified(middlewares))
                 || service.site().access().users().isPresent()
                 || service.site().access().forward().isPresent();
         boolean decided = login || service.middlewares().filter(List::isEmpty).isPresent();
@@ -203,7 +204,7 @@ final class RouterCoexistencePlanner {
                 .anyMatch(entry -> entry.getValue() == RuleHostCoverage.ALL
                         && entry.getKey().present()
                         && !isGuard(entry.getKey())
-                        && !existing.redirects(entry.getKey().middlewares()));
+                        && !userConfig.redirects(entry.getKey().middlewares()));
         Optional<UserDefinedRouter> guard = taking.entrySet().stream()
                 .filter(entry -> guardsAll(entry.getKey(), entry.getValue(), open))
                 .map(Map.Entry::getKey)
@@ -227,7 +228,7 @@ final class RouterCoexistencePlanner {
     private boolean guardsAll(UserDefinedRouter router, RuleHostCoverage reach, boolean open) {
         boolean guard = isGuard(router);
         return (guard && reach == RuleHostCoverage.ALL)
-                || (reach == RuleHostCoverage.SOME && !open && !existing.redirects(router.middlewares()))
+                || (reach == RuleHostCoverage.SOME && !open && !userConfig.redirects(router.middlewares()))
                 || (guard && !isExcludable(router));
     }
 
@@ -270,7 +271,7 @@ final class RouterCoexistencePlanner {
                 .rule(rules.ofNames(service))
                 .length();
         RouterPriorityPlanner.Rank rank =
-                new RouterPriorityPlanner(service, hosts, taking, existing, notes::add).rank(length);
+                new RouterPriorityPlanner(service, hosts, taking, userConfig, notes::add).rank(length);
         int priority = Math.max(rank.priority(), floor.above(hosts, rank.priority() == 0 ? length : rank.priority()));
         return new OfService(true, guarding.isEmpty(), harmless && rank.alone(), priority, except, middlewares);
     }
@@ -301,7 +302,7 @@ final class RouterCoexistencePlanner {
         // If services.yaml guards some paths of the host, requests for them are refused, since the user's router lacks
         // that guard.
         boolean refused =
-                new RouterPriorityPlanner(service, hosts(service), List.of(), existing, notes::add).guardsPaths();
+                new RouterPriorityPlanner(service, hosts(service), List.of(), userConfig, notes::add).guardsPaths();
         notes.add(new Note(
                 service.name().value(),
                 true,
@@ -319,7 +320,7 @@ final class RouterCoexistencePlanner {
      * there.
      */
     private boolean isGone(UserDefinedRouter router) {
-        return !router.present() && (existing.all() || router.name().endsWith("@" + FileConfigParser.PROVIDER));
+        return !router.present() && (userConfig.all() || router.name().endsWith("@" + FileConfigParser.PROVIDER));
     }
 
     private static String remedy(UserDefinedRouter router) {
@@ -353,7 +354,7 @@ final class RouterCoexistencePlanner {
 
     private void missing(Service service, List<String> middlewares) {
         qualified(middlewares).stream()
-                .filter(name -> existing.all() && !existing.middlewares().containsKey(name))
+                .filter(name -> userConfig.all() && !userConfig.middlewares().containsKey(name))
                 .forEach(name -> notes.add(new Note(
                         service.name().value(),
                         true,

@@ -28,7 +28,7 @@ record RouterPriorityPlanner(
         Service service,
         Set<String> hosts,
         Collection<UserDefinedRouter> taking,
-        UserTraefikConfiguration around,
+        UserTraefikConfiguration userConfig,
         Consumer<Note> notes) {
     // Priorities read from Traefik are capped at this value, so a router that has it may really rank higher.
     private static final int HUGE = Integer.MAX_VALUE / 2;
@@ -76,8 +76,9 @@ record RouterPriorityPlanner(
         // Rank below the user's routers. The exception: a service that is limited to paths does not give way to an
         // unguarded router for the whole host.
         return first(present()
-                        .filter(router ->
-                                service.site().reach().paths().isEmpty() || around.guards(router) || !takesAll(router)))
+                        .filter(router -> service.site().reach().paths().isEmpty()
+                                || userConfig.guards(router)
+                                || !takesAll(router)))
                 .map(router -> new Rank(router.priority() <= length ? router.priority() - 1 : 0, false))
                 .orElse(new Rank(0, true));
     }
@@ -97,12 +98,12 @@ record RouterPriorityPlanner(
 
     private boolean isGuarded() {
         return service.site().isGuarded()
-                || around.guards(
+                || userConfig.guards(
                         RouterCoexistencePlanner.qualified(service.middlewares().orElse(List.of())));
     }
 
     private boolean servesAllUnguarded(UserDefinedRouter router) {
-        return takesAll(router) && !around.guards(router) && !around.redirects(router.middlewares());
+        return takesAll(router) && !userConfig.guards(router) && !userConfig.redirects(router.middlewares());
     }
 
     private boolean takesAll(UserDefinedRouter router) {

@@ -17,22 +17,22 @@ import org.bolabaden.outrider.config.registry.values.HostPattern;
  * because Traefik looks up TLS options by exact host name only.
  */
 record RouterTlsOptionsPlanner(
-        UserTraefikConfiguration around,
-        HostMatcherSyntaxSelector forms,
-        NodeSettings.Traefik settings,
+        UserTraefikConfiguration userConfig,
+        HostMatcherSyntaxSelector syntax,
+        NodeSettings.Traefik traefik,
         Consumer<Note> notes) {
     OfService complete(Service service, OfService planned) {
-        EntryPointDefaults entrances = around.entrances();
-        Optional<String> own = service.site().entrance().options();
-        if (own.isEmpty() && !entrances.unknownKeys().isEmpty()) {
+        EntryPointDefaults entryPoints = userConfig.entryPoints();
+        Optional<String> own = service.site().entryPoint().options();
+        if (own.isEmpty() && !entryPoints.unknownKeys().isEmpty()) {
             hold(
                     service,
-                    "is not served: its routers would lose the setting " + String.join(", ", entrances.unknownKeys())
+                    "is not served: its routers would lose the setting " + String.join(", ", entryPoints.unknownKeys())
                             + " of the HTTPS entry point, which Outrider does not know; upgrade Outrider, or remove"
                             + " traefik.https_entrypoint from watcher.yaml so that they inherit the entry point's TLS");
             return new OfService(false, false, false, planned.priority(), List.of(), List.of());
         }
-        Optional<String> demanding = own.or(entrances::options).filter(entrances::mayDemandCertificate);
+        Optional<String> demanding = own.or(entryPoints::options).filter(entryPoints::mayDemandCertificate);
         if (planned.open()) {
             noteOtherOptions(service, own.or(() -> demanding).orElse(""));
         }
@@ -41,7 +41,7 @@ record RouterTlsOptionsPlanner(
 
     private void noteOtherOptions(Service service, String named) {
         for (HostPattern host : service.hosts()) {
-            forms.lackedByTheUser(host.text(), named, settings)
+            syntax.lackedByTheUser(host.text(), named, traefik)
                     .ifPresent(options -> notes.accept(new Note(
                             service.name().value(),
                             false,
@@ -61,7 +61,7 @@ record RouterTlsOptionsPlanner(
             return Patterns.REFUSED;
         }
         boolean alike =
-                planned.priority() == 0 && service.site().entrance().options().isEmpty();
+                planned.priority() == 0 && service.site().entryPoint().options().isEmpty();
         return alike && TraefikRules.sharesOneRate(service) && !hasRouterForEveryHost()
                 ? Patterns.WITH_NAMES
                 : Patterns.OWN_ROUTER;
@@ -72,7 +72,7 @@ record RouterTlsOptionsPlanner(
      * these shared the low-priority router of its wildcard hosts.
      */
     private boolean hasRouterForEveryHost() {
-        return around.routers().stream()
+        return userConfig.routers().stream()
                 .anyMatch(router -> router.takesEveryHost() && router.priority() >= RouterCoexistencePlanner.LAST);
     }
 

@@ -28,8 +28,9 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
  * @param routers the user's
  * @param middlewares by full name
  * @param all true if Traefik's API told it, so that nothing is missing
- * @param entrances what its entry points mean for Outrider's routers
- * @param takenNames the names in the user's files that Outrider's file could have too: see {@link RouterCoexistenceRules#takenNames}
+ * @param entryPoints what its entry points mean for Outrider's routers
+ * @param takenNames the names in the user's files that Outrider's file could have too: see
+ *     {@link RouterCoexistenceRules#takenNames}
  */
 public record UserTraefikConfiguration(
         Optional<TraefikVersion> version,
@@ -37,7 +38,7 @@ public record UserTraefikConfiguration(
         List<UserDefinedRouter> routers,
         Map<String, Middleware> middlewares,
         boolean all,
-        EntryPointDefaults entrances,
+        EntryPointDefaults entryPoints,
         Set<String> takenNames) {
     static final UserTraefikConfiguration UNKNOWN = new UserTraefikConfiguration(
             Optional.empty(), Optional.empty(), List.of(), Map.of(), false, EntryPointDefaults.UNKNOWN, Set.of());
@@ -48,22 +49,22 @@ public record UserTraefikConfiguration(
     }
 
     /** Combines the configuration that the API showed with the further definitions in the user's files. */
-    public static UserTraefikConfiguration of(TraefikSnapshot snapshot, NodeSettings.Traefik settings) {
-        UserTraefikConfiguration files = of(snapshot.files(), Optional.empty(), settings, false);
+    public static UserTraefikConfiguration of(TraefikSnapshot snapshot, NodeSettings.Traefik traefik) {
+        UserTraefikConfiguration files = of(snapshot.files(), Optional.empty(), traefik, false);
         return snapshot.running()
-                .map(api -> files.certain().with(of(api, snapshot.version(), settings, true)))
+                .map(api -> files.certain().with(of(api, snapshot.version(), traefik, true)))
                 .orElse(files);
     }
 
     static UserTraefikConfiguration of(
-            TraefikConfig config, Optional<TraefikVersion> version, NodeSettings.Traefik settings, boolean all) {
+            TraefikConfig config, Optional<TraefikVersion> version, NodeSettings.Traefik traefik, boolean all) {
         return new UserTraefikConfiguration(
                 version,
                 config.oldRules(),
-                NestedRouterFlattener.of(config, settings),
+                NestedRouterFlattener.of(config, traefik),
                 config.http().middlewares(),
                 all,
-                EntryPointDefaults.of(config, settings),
+                EntryPointDefaults.of(config, traefik),
                 // The API also shows the middlewares that Outrider itself has defined under these names.
                 all ? Set.of() : takenNames(config));
     }
@@ -90,7 +91,7 @@ public record UserTraefikConfiguration(
                 routers.stream().filter(router -> !router.isGuessed()).toList(),
                 middlewares,
                 all,
-                entrances,
+                entryPoints,
                 takenNames);
     }
 
@@ -109,7 +110,7 @@ public record UserTraefikConfiguration(
                 List.copyOf(both.values()),
                 defined,
                 all || other.all,
-                other.entrances,
+                other.entryPoints,
                 takenNames);
     }
 

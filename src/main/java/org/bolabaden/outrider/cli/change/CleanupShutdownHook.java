@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
  * the program ends once that thread has closed it.
  */
 final class CleanupShutdownHook implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     private final Thread worker = Thread.currentThread();
     private final CountDownLatch ended = new CountDownLatch(1);
@@ -24,7 +24,7 @@ final class CleanupShutdownHook implements AutoCloseable {
         asked = true;
         worker.interrupt();
         try {
-            ended.await(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+            ended.await(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException hurried) {
             Thread.currentThread().interrupt();
         }

@@ -8,7 +8,10 @@ import org.bolabaden.outrider.health.drain.DrainRequest;
 import org.bolabaden.outrider.report.api.json.DrainsJson;
 import org.bolabaden.outrider.report.overview.RedeployAlertSuppression;
 
-/** The drains that failed or interrupted redeployments have left on this node. They outlast a container that has crashed. Pure. */
+/**
+ * The drains that failed or interrupted redeployments have left on this node. They outlast a container that has
+ * crashed. Pure.
+ */
 record DrainsLeftByFailedRedeploys(List<DrainsJson.Drain> all) {
 
     static DrainsLeftByFailedRedeploys of(List<DrainsJson.Drain> drains, NodeName self) {
@@ -23,13 +26,18 @@ record DrainsLeftByFailedRedeploys(List<DrainsJson.Drain> all) {
                 .toList());
     }
 
-    /** Returns the reason for a failed release. It has the name that the user typed, which Traefik forgets with the container. */
+    /**
+     * Returns the reason for a failed release. It has the name that the user typed, which Traefik forgets with the
+     * container.
+     */
     static String reason(String name) {
         String reason = RedeployAlertSuppression.BROKEN_RELEASE + " of " + name;
-        return reason.substring(0, Math.min(reason.length(), DrainRequest.LONGEST_TEXT));
+        return reason.substring(0, Math.min(reason.length(), DrainRequest.MAX_TEXT));
     }
 
-    /** Returns the drained backends of that name or those services, and the others that failed in the same redeployment. */
+    /**
+     * Returns the drained backends of that name or those services, and the others that failed in the same redeployment.
+     */
     List<String> backends(String name, Set<String> services) {
         return targets("backend", name, services);
     }

@@ -10,7 +10,10 @@ import org.bolabaden.outrider.config.registry.yaml.DurationText;
 import org.bolabaden.outrider.health.drain.SiteHold;
 import org.bolabaden.outrider.report.api.RedeploysResource;
 
-/** Holds and releases the requests of a redeploy's sites that have no other copy, and tells the operator what became of them. */
+/**
+ * Holds and releases the requests of a redeploy's sites that have no other copy, and tells the operator what became of
+ * them.
+ */
 final class HeldRequests {
     private final Terminal terminal;
     private final RedeployLease lease;
@@ -84,7 +87,9 @@ final class HeldRequests {
         return requests + (requests == 1 ? " request" : " requests");
     }
 
-    /** Returns true unless the replacement itself may have failed requests, which then say nothing of the new release. */
+    /**
+     * Returns true unless the replacement itself may have failed requests, which then say nothing of the new release.
+     */
     boolean hasSparedAll() {
         return complete;
     }
@@ -98,7 +103,10 @@ final class HeldRequests {
         return !lease.held().isEmpty();
     }
 
-    /** Returns the sites to keep closed after a bad release. Closing reloads HAProxy, so the sidecar first reads its counts. */
+    /**
+     * Returns the sites to keep closed after a bad release. Closing reloads HAProxy, so the sidecar first reads its
+     * counts.
+     */
     List<String> toClose() {
         lease.renewNow();
         return lease.closable();

@@ -6,10 +6,10 @@ import java.time.Duration;
  * How much longer {@code redeploy} waits for a new container. The time in which Docker calls the container starting
  * does not count against the patience: its first health check comes only after a whole interval, which may be longer.
  *
- * @param patience what is left of the time for a container that is not starting
+ * @param timeout what is left of the time for a container that is not starting
  * @param total what is left of the time for any container
  */
-record ReadinessDeadline(Duration patience, Duration total) {
+record ReadinessDeadline(Duration timeout, Duration total) {
     /**
      * The limit without {@code --timeout}. It runs out well before the drain expires, even for a container that keeps
      * restarting.
@@ -22,10 +22,10 @@ record ReadinessDeadline(Duration patience, Duration total) {
     }
 
     ReadinessDeadline after(Duration waited, boolean starting) {
-        return new ReadinessDeadline(starting ? patience : patience.minus(waited), total.minus(waited));
+        return new ReadinessDeadline(starting ? timeout : timeout.minus(waited), total.minus(waited));
     }
 
     boolean isOver() {
-        return !patience.isPositive() || !total.isPositive();
+        return !timeout.isPositive() || !total.isPositive();
     }
 }

@@ -20,7 +20,8 @@ import org.bolabaden.outrider.support.time.Deadline;
  * Waits until the new container of a redeployment answers: the sidecar's checks pass, so does Docker's health check
  * if the container has one, and its page works.
  *
- * @param hurried true if requests are waiting. A healthy container's next check may be ten seconds away, which is then too long
+ * @param hurried true if requests are waiting. A healthy container's next check may be ten seconds away, which is then
+ *     too long
  */
 record ReadinessWait(
         SidecarClient sidecar,

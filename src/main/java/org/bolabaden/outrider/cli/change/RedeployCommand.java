@@ -20,7 +20,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code outrider redeploy NAME -- COMMAND} replaces a container while other nodes serve its clients, or while their requests wait. */
+/**
+ * {@code outrider redeploy NAME -- COMMAND} replaces a container while other nodes serve its clients, or while their
+ * requests wait.
+ */
 @Command(
         name = "redeploy",
         customSynopsis = "outrider redeploy [--anyway] [--hold=TIME] [--timeout=TIME] NAME -- COMMAND...",

@@ -7,7 +7,7 @@ import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.support.observe.Traffic;
 
 /**
- * Tells from the counters of this node's proxies whether visitors have failed during a redeployment.
+ * Tells from the counters of this node's proxies whether clients have failed during a redeployment.
  *
  * @param before the totals at its beginning; empty if no proxy counts the services' requests
  */

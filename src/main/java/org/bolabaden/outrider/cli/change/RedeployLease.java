@@ -12,7 +12,10 @@ import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.report.api.RedeploysResource;
 import org.bolabaden.outrider.report.stages.RedeployHolds;
 
-/** A redeploy's lock and hold in the sidecar. A thread renews them until this is closed, so that they end if the program is killed. */
+/**
+ * A redeploy's lock and hold in the sidecar. A thread renews them until this is closed, so that they end if the program
+ * is killed.
+ */
 final class RedeployLease implements AutoCloseable {
     private static final String PATH = "/api/v1/redeploys";
     private static final Duration RENEWING = RedeployHolds.LEASE.dividedBy(5);

@@ -12,7 +12,10 @@ import org.bolabaden.outrider.report.api.CopiesResource;
 import org.bolabaden.outrider.report.api.json.ServiceJson;
 import org.bolabaden.outrider.support.time.Deadline;
 
-/** Has the sidecar ask a redeployed container for the pages that it uses to verify a site. An open port does not show that a release works. */
+/**
+ * Has the sidecar ask a redeployed container for the pages that it uses to verify a site. An open port does not show
+ * that a release works.
+ */
 final class RedeploySmokeCheck {
     private static final Duration PAUSE = Duration.ofSeconds(2);
 
@@ -22,7 +25,7 @@ final class RedeploySmokeCheck {
     private Deadline next = Deadline.after(Duration.ZERO);
     private Optional<String> fault = Optional.empty();
 
-    /** Asks the old container first, to learn of which sites an answer can be expected. */
+    /** Asks the old container first, to learn of which sites a response can be expected. */
     RedeploySmokeCheck(SidecarClient sidecar, RedeployAffectedBackends target) {
         this.sidecar = sidecar;
         sites = target.services().stream()
@@ -34,7 +37,10 @@ final class RedeploySmokeCheck {
                 .collect(Collectors.toSet());
     }
 
-    /** Returns true if the new container serves. It asks at most every two seconds, since the application may be starting. */
+    /**
+     * Returns true if the new container serves. It asks at most every two seconds, since the application may be
+     * starting.
+     */
     boolean passes() {
         return next.hasPassed() ? passesNow() : fault.isEmpty();
     }
@@ -46,7 +52,7 @@ final class RedeploySmokeCheck {
         return fault.isEmpty();
     }
 
-    /** Returns what was wrong with the last answer. */
+    /** Returns what was wrong with the last response. */
     Optional<String> fault() {
         return fault;
     }
@@ -60,9 +66,9 @@ final class RedeploySmokeCheck {
 
     private CopiesResource.CopyTrial ask(String site) {
         try {
-            JsonNode answer = sidecar.post("/api/v1/copies/" + SidecarClient.encode(site) + "/trials");
+            JsonNode response = sidecar.post("/api/v1/copies/" + SidecarClient.encode(site) + "/trials");
             return new CopiesResource.CopyTrial(
-                    answer.path("outcome").asText(), answer.path("text").asText());
+                    response.path("outcome").asText(), response.path("text").asText());
         } catch (IOException restartingOrOlder) {
             return new CopiesResource.CopyTrial("unknown", String.valueOf(restartingOrOlder.getMessage()));
         }

@@ -24,12 +24,12 @@ import org.bolabaden.outrider.support.observe.Traffic;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**
- * Replaces one container: drains it or holds its requests, runs the command, and waits for the new one. At the end it undoes its drains, or
- * prints how to undo them.
+ * Replaces one container: drains it or holds its requests, runs the command, and waits for the new one. At the end it
+ * undoes its drains, or prints how to undo them.
  */
 final class Redeployment {
     /** The drain expires after this time, so that the container gets clients again even if this program is killed. */
-    private static final String LONGEST_DRAIN = "30m";
+    private static final String MAX_DRAIN = "30m";
 
     /**
      * The time for a drain to reach Traefik: Outrider writes the file at most every 2 s, and Traefik loads it at most
@@ -65,8 +65,8 @@ final class Redeployment {
      * @param wrapped whether the installer's wrapper prints a container's log
      */
     record Manner(boolean anyway, boolean throughTraefik, ReadinessDeadline limit, boolean wrapped) {
-        Duration patience() {
-            return limit.patience();
+        Duration timeout() {
+            return limit.timeout();
         }
     }
 
@@ -143,7 +143,7 @@ final class Redeployment {
                     JsonNodeFactory.instance
                             .objectNode()
                             .put("reason", RedeployAlertSuppression.REDEPLOY)
-                            .put("for", LONGEST_DRAIN)
+                            .put("for", MAX_DRAIN)
                             .put("move_primary", true));
             drained.add(backend);
         } catch (SidecarClient.RefusedException refused) {
@@ -165,14 +165,14 @@ final class Redeployment {
     }
 
     private boolean awaitEmpty() throws IOException, InterruptedException {
-        Deadline end = Deadline.after(options.patience());
+        Deadline deadline = Deadline.after(options.timeout());
         List<Drain> busy = busy();
-        while (!busy.isEmpty() && !end.hasPassed()) {
+        while (!busy.isEmpty() && !deadline.hasPassed()) {
             Thread.sleep(POLL);
             busy = busy();
         }
         busy.forEach(drain -> terminal.say(drain.target() + ": " + DrainText.left(drain) + " after "
-                + options.patience().toSeconds() + " s; continuing"));
+                + options.timeout().toSeconds() + " s; continuing"));
         if (options.throughTraefik()
                 && target.services().stream()
                         .anyMatch(service -> service.section().equals("http"))) {
@@ -190,8 +190,8 @@ final class Redeployment {
     }
 
     private int replace(List<String> command, String typed) throws Exception {
-        RedeployFailedRequestsCheck visitors = RedeployFailedRequestsCheck.fromNow(sidecar, target);
-        ReadinessWait answer = new ReadinessWait(
+        RedeployFailedRequestsCheck clients = RedeployFailedRequestsCheck.fromNow(sidecar, target);
+        ReadinessWait response = new ReadinessWait(
                 sidecar, target, containers, new RedeploySmokeCheck(sidecar, target), requests.areHeld());
         Optional<String> goodImage = containers
                 .image()
@@ -206,7 +206,7 @@ final class Redeployment {
         }
 
         Optional<Duration> failedAfter = ProgressSpinner.during(
-                terminal, "waiting until " + name + " answers", () -> answer.failsAfter(options.limit()));
+                terminal, "waiting until " + name + " answers", () -> response.failsAfter(options.limit()));
         drained.addAll(target.leftOut());
         if (failedAfter.isEmpty()) {
             undrain();
@@ -215,10 +215,10 @@ final class Redeployment {
             terminal.say(terminal.good(name + " answers" + (wasOut ? ", and is back" : "")));
             requests.release();
             boolean judged = requests.hasSparedAll() && target.names().stream().noneMatch(closed::includes);
-            return judged && haveFailed(visitors) && exit == 0 ? BaseCommand.UNHEALTHY : exit;
+            return judged && haveFailed(clients) && exit == 0 ? BaseCommand.UNHEALTHY : exit;
         }
         terminal.say(terminal.bad(
-                name + " does not answer after " + failedAfter.get().toSeconds() + " s: " + answer.trouble()));
+                name + " does not answer after " + failedAfter.get().toSeconds() + " s: " + response.trouble()));
         keepOut();
         List<String> shut = keepClosed();
         requests.release();
@@ -294,16 +294,16 @@ final class Redeployment {
         }
     }
 
-    /** The new container's first visitors count too. */
-    private boolean haveFailed(RedeployFailedRequestsCheck visitors) throws Exception {
-        if (visitors.before().isEmpty()) {
+    /** The new container's first clients count too. */
+    private boolean haveFailed(RedeployFailedRequestsCheck clients) throws Exception {
+        if (clients.before().isEmpty()) {
             terminal.say("no proxy of this node counts the requests for " + name
                     + ", so Outrider cannot tell whether any failed");
             return false;
         }
         Optional<Traffic> failed = ProgressSpinner.during(terminal, "watching the first requests for errors", () -> {
             Thread.sleep(options.throughTraefik() ? TRAEFIK_COUNTS : HAPROXY_COUNTS);
-            return visitors.failed();
+            return clients.failed();
         });
         failed.ifPresent(traffic ->
                 terminal.say(terminal.bad(traffic.errors() + " of " + traffic.requests() + " requests for " + name
@@ -339,7 +339,7 @@ final class Redeployment {
     private void printStillDrained(String why) {
         terminal.say(terminal.bad(why));
         if (!drained.isEmpty()) {
-            terminal.say("it stays drained on this node for at most " + LONGEST_DRAIN + "; once it is healthy, run: "
+            terminal.say("it stays drained on this node for at most " + MAX_DRAIN + "; once it is healthy, run: "
                     + undrainCommands(drained));
         }
     }

@@ -27,7 +27,7 @@ import org.bolabaden.outrider.support.time.Deadline;
  */
 record ReloadResultPrinter(Terminal terminal, boolean json, boolean registry) {
     // A validate command may take 30 s. Acting on its result takes a second or two more, or a proxy's reload.
-    private static final Duration LONGEST_CHECK = Duration.ofSeconds(45);
+    private static final Duration MAX_CHECK = Duration.ofSeconds(45);
     private static final Duration POLL = Duration.ofMillis(250);
 
     /**
@@ -71,9 +71,9 @@ record ReloadResultPrinter(Terminal terminal, boolean json, boolean registry) {
         if (!json) {
             print(first, printed, false);
         }
-        Deadline end = Deadline.after(LONGEST_CHECK);
+        Deadline deadline = Deadline.after(MAX_CHECK);
         Round last = first;
-        while (last.isChecking() && !end.hasPassed()) {
+        while (last.isChecking() && !deadline.hasPassed()) {
             last = later.next();
         }
         String error = registry ? last.error() : "";

@@ -45,10 +45,10 @@ public final class RollbackCommand extends JsonOutputBaseCommand {
     @Override
     public Integer call() throws Exception {
         Terminal terminal = terminal();
-        ConfigurationDirectory files = SidecarHaproxySocketLookup.addedTo(files());
-        NodeSettings settings = files.settings();
+        ConfigurationDirectory directory = SidecarHaproxySocketLookup.addedTo(files());
+        NodeSettings settings = directory.settings();
         RegistryHistory history = new RegistryHistory(
-                files,
+                directory,
                 settings.stateDir(),
                 event -> terminal.remark(event.reason().orElse(event.name())));
         if (list) {
@@ -75,9 +75,7 @@ public final class RollbackCommand extends JsonOutputBaseCommand {
                     .registry();
             OfflinePlan offline = OfflinePlan.of(new LoadedConfiguration(settings, pinned));
             return printer.print(ProgressSpinner.during(
-                    terminal,
-                    "rendering, checking and reloading",
-                    () -> offline.delivery(OutputUpdater.Mode.NORMAL)));
+                    terminal, "rendering, checking and reloading", () -> offline.delivery(OutputUpdater.Mode.NORMAL)));
         }
     }
 

@@ -8,8 +8,8 @@ import java.util.TreeMap;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 
 /**
- * The directory of Traefik's file provider, into which Outrider writes. It is the one that Traefik has, if that is on the host. Otherwise
- * Traefik gets a directory of Outrider's, and the user's single files are mounted into that.
+ * The directory of Traefik's file provider, into which Outrider writes. It is the one that Traefik has, if that is on
+ * the host. Otherwise Traefik gets a directory of Outrider's, and the user's single files are mounted into that.
  *
  * @param onHost where it is on the host, now or once Traefik has what it lacks
  * @param mounted the host's files that Traefik sees in it by mounts of their own, by their path below it
@@ -19,26 +19,26 @@ record FileProviderDirectory(Path onHost, Map<Path, Path> mounted) {
     private static final Path NEW = Path.of("/outrider");
 
     /**
-     * Chooses the directory for Outrider's files, and adds to {@code lacks} what Traefik needs to read it.
+     * Chooses the directory for Outrider's files, and adds to {@code changes} what Traefik needs to read it.
      *
      * @param spare the directory on the host to use if Traefik has none there
      */
     static FileProviderDirectory find(
-            TraefikContainer traefik, TraefikConfigTree settings, Path spare, RequiredTraefikChanges lacks)
+            TraefikContainer traefik, TraefikConfigTree settings, Path spare, RequiredTraefikChanges changes)
             throws TraefikInspectionException {
         TraefikConfigTree provider = settings.at("providers", "file");
         String directory = provider.at("directory").text();
         FileProviderDirectory found = directory.isEmpty()
-                ? ofFile(traefik, provider.at("filename").text(), spare, lacks)
-                : ofDirectory(traefik, traefik.resolve(directory), spare, lacks);
+                ? ofFile(traefik, provider.at("filename").text(), spare, changes)
+                : ofDirectory(traefik, traefik.resolve(directory), spare, changes);
         if (provider.at("watch").text().matches("(?i)0|f|false")) {
-            lacks.settings.add(RequiredTraefikSetting.on("providers", "file", "watch"));
+            changes.settings.add(RequiredTraefikSetting.on("providers", "file", "watch"));
         }
         return found;
     }
 
     private static FileProviderDirectory ofDirectory(
-            TraefikContainer traefik, Path directory, Path spare, RequiredTraefikChanges lacks)
+            TraefikContainer traefik, Path directory, Path spare, RequiredTraefikChanges changes)
             throws TraefikInspectionException {
         Map<Path, Path> mounted = new TreeMap<>();
         traefik.mounts().stream()
@@ -50,9 +50,9 @@ record FileProviderDirectory(Path onHost, Map<Path, Path> mounted) {
             return new FileProviderDirectory(onHost(traefik, directory), mounted);
         }
         if (mounted.isEmpty()) {
-            lacks.before.add("docker cp " + traefik + ":" + directory + "/. " + spare);
+            changes.before.add("docker cp " + traefik + ":" + directory + "/. " + spare);
         }
-        lacks.mounts.add(spare + ":" + directory);
+        changes.mounts.add(spare + ":" + directory);
         return new FileProviderDirectory(spare, mounted);
     }
 
@@ -62,22 +62,22 @@ record FileProviderDirectory(Path onHost, Map<Path, Path> mounted) {
      * files that are not for Traefik.
      */
     private static FileProviderDirectory ofFile(
-            TraefikContainer traefik, String filename, Path spare, RequiredTraefikChanges lacks)
+            TraefikContainer traefik, String filename, Path spare, RequiredTraefikChanges changes)
             throws TraefikInspectionException {
-        lacks.settings.add(RequiredTraefikSetting.text(NEW.toString(), "providers", "file", "directory"));
-        lacks.mounts.add(spare + ":" + NEW);
+        changes.settings.add(RequiredTraefikSetting.text(NEW.toString(), "providers", "file", "directory"));
+        changes.mounts.add(spare + ":" + NEW);
         if (filename.isEmpty()) {
             return new FileProviderDirectory(spare, Map.of());
         }
-        lacks.removals.add(List.of("providers", "file", "filename"));
+        changes.removals.add(List.of("providers", "file", "filename"));
         Path file = traefik.resolve(filename);
         if (traefik.mountOf(file).isEmpty()) {
-            lacks.before.add("docker cp " + traefik + ":" + file + " " + spare);
+            changes.before.add("docker cp " + traefik + ":" + file + " " + spare);
             return new FileProviderDirectory(spare, Map.of());
         }
         Path name = Optional.ofNullable(file.getFileName()).orElse(file);
         Path source = onHost(traefik, file);
-        lacks.mounts.add(source + ":" + NEW.resolve(name) + ":ro");
+        changes.mounts.add(source + ":" + NEW.resolve(name) + ":ro");
         return new FileProviderDirectory(spare, Map.of(name, source));
     }
 

@@ -10,7 +10,7 @@ import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.support.names.HostName;
 
 /**
- * The entry points that visitors use, and the host's port at which the other nodes reach the first of them.
+ * The entry points that clients use, and the host's port at which the other nodes reach the first of them.
  *
  * @param secure that for HTTPS
  * @param plain that for plain HTTP; at least one of the two is present
@@ -20,12 +20,12 @@ record PublicEntryPoints(Optional<EntryPoint> secure, Optional<EntryPoint> plain
     static final int HTTP = 80;
 
     /**
-     * Finds Traefik's entry points for visitors, and the port at which other nodes reach them.
+     * Finds Traefik's entry points for clients, and the port at which other nodes reach them.
      *
      * @param address this node's address
      */
     static PublicEntryPoints find(
-            TraefikContainer traefik, Map<String, EntryPoint> all, String address, RequiredTraefikChanges lacks)
+            TraefikContainer traefik, Map<String, EntryPoint> all, String address, RequiredTraefikChanges changes)
             throws TraefikInspectionException {
         Optional<EntryPoint> secure = behind(HTTPS, "websecure", traefik, all);
         Optional<EntryPoint> plain = behind(HTTP, "web", traefik, all).filter(one -> !secure.equals(Optional.of(one)));
@@ -34,7 +34,7 @@ record PublicEntryPoints(Optional<EntryPoint> secure, Optional<EntryPoint> plain
                         new TraefikInspectionException(traefik + " has no recognisable public entry point: expected"
                                 + " one at port 443 or 80, or one named websecure or web"));
         int usual = secure.isPresent() ? HTTPS : HTTP;
-        return new PublicEntryPoints(secure, plain, reached(first, usual, traefik, address, lacks));
+        return new PublicEntryPoints(secure, plain, reached(first, usual, traefik, address, changes));
     }
 
     /**
@@ -49,12 +49,12 @@ record PublicEntryPoints(Optional<EntryPoint> secure, Optional<EntryPoint> plain
                 .findFirst();
         boolean elsewhere = all.containsKey(usual)
                 && inside.filter(one -> one != all.get(usual).port()).isPresent();
-        return EntryPoint.forVisitors(inside.orElse(port), elsewhere ? "" : usual, all)
+        return EntryPoint.forClients(inside.orElse(port), elsewhere ? "" : usual, all)
                 .map(all::get);
     }
 
     private static int reached(
-            EntryPoint entryPoint, int usual, TraefikContainer traefik, String address, RequiredTraefikChanges lacks)
+            EntryPoint entryPoint, int usual, TraefikContainer traefik, String address, RequiredTraefikChanges changes)
             throws TraefikInspectionException {
         if (traefik.isInHostNetwork()) {
             if (!isAt(entryPoint.host(), address)) {
@@ -69,7 +69,7 @@ record PublicEntryPoints(Optional<EntryPoint> secure, Optional<EntryPoint> plain
                 .map(Port::published)
                 .toList();
         if (published.isEmpty()) {
-            lacks.ports.add(bracketed(address) + ":" + usual + ":" + entryPoint.port());
+            changes.ports.add(bracketed(address) + ":" + usual + ":" + entryPoint.port());
         }
         return published.isEmpty() || published.contains(usual) ? usual : published.getFirst();
     }

@@ -7,13 +7,13 @@ import java.util.List;
 
 /** Says what a Traefik lacks, as lines to copy, in the form in which the user has written the rest. */
 record RequiredTraefikChangesText(
-        TraefikContainer traefik, StaticConfiguration settings, RequiredTraefikChanges lacks) {
+        TraefikContainer traefik, StaticConfiguration settings, RequiredTraefikChanges changes) {
     static final String COMPOSE_FILES = "com.docker.compose.project.config_files";
 
     List<String> lines() {
         List<String> lines = new ArrayList<>();
         lines.add("Traefik runs in the container " + traefik + ", and takes its settings from " + source() + ".");
-        if (lacks.isEmpty()) {
+        if (changes.isEmpty()) {
             lines.add(
                     settings.changed()
                             ? "That file has all required settings, but it has changed since Traefik started: docker restart "
@@ -21,17 +21,17 @@ record RequiredTraefikChangesText(
                             : "Nothing is missing.");
             return lines;
         }
-        section(lines, "First copy Traefik's own files out of its container", lacks.before);
+        section(lines, "First copy Traefik's own files out of its container", changes.before);
         section(lines, (settings.form().isFile() ? "Merge into " : "Add to ") + placeOfSettings(), settingLines(false));
         section(lines, "Change in " + placeOfSettings(), settingLines(true));
         section(
                 lines,
                 "Remove from " + placeOfSettings(),
-                lacks.removals.stream()
+                changes.removals.stream()
                         .map(keys -> settings.form().name(settings.spelt(keys)))
                         .toList());
-        section(lines, "Add to " + place("volumes"), items("-v ", lacks.mounts));
-        section(lines, "Add to " + place("ports"), items("-p ", lacks.ports));
+        section(lines, "Add to " + place("volumes"), items("-v ", changes.mounts));
+        section(lines, "Add to " + place("ports"), items("-p ", changes.ports));
         lines.addAll(List.of("", lastStep()));
         return lines;
     }
@@ -72,7 +72,7 @@ record RequiredTraefikChangesText(
 
     private List<String> settingLines(boolean written) {
         List<String> lines = settings.form()
-                .lines(lacks.settings.stream()
+                .lines(changes.settings.stream()
                         .filter(setting -> settings.has(setting.keys()) == written)
                         .map(setting -> new RequiredTraefikSetting(settings.spelt(setting.keys()), setting.value()))
                         .sorted(Comparator.comparing(setting -> String.join(" ", setting.keys())))
@@ -103,7 +103,7 @@ record RequiredTraefikChangesText(
     }
 
     private String lastStep() {
-        if (settings.form().isFile() && lacks.mounts.isEmpty() && lacks.ports.isEmpty()) {
+        if (settings.form().isFile() && changes.mounts.isEmpty() && changes.ports.isEmpty()) {
             return "Then restart Traefik: docker restart " + traefik;
         }
         return isOfCompose() ? "Then run your usual docker compose up -d." : "Then recreate the container.";

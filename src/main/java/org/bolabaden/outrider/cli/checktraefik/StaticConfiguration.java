@@ -19,7 +19,8 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /**
- * The static configuration that a Traefik really uses: the first file that it finds, else its flags, else its environment.
+ * The static configuration that a Traefik really uses: the first file that it finds, else its flags, else its
+ * environment.
  *
  * @param tree with the keys as the user has spelt them
  * @param file its path in the container, if the form is a file

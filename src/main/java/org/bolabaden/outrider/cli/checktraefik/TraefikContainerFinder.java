@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Finds the Traefik for visitors among a host's containers. */
+/** Finds the Traefik for clients among a host's containers. */
 final class TraefikContainerFinder {
     private static final int HTTPS = 443;
 

@@ -29,7 +29,10 @@ public record TraefikInspector(DockerInspection docker) {
                 traefik, settings, openApi(traefik, settings).flatMap(TraefikInspector::version), fleet, spare);
     }
 
-    /** Where {@code api.insecure} answers. The host reaches a container's own address also at ports that are not published. */
+    /**
+     * Where {@code api.insecure} answers. The host reaches a container's own address also at ports that are not
+     * published.
+     */
     private static Optional<URI> openApi(TraefikContainer traefik, StaticConfiguration settings) {
         if (!settings.tree().at("api", "insecure").exists()) {
             return Optional.empty();

@@ -15,7 +15,7 @@ public final class TraefikRequirements {
     // challenges meant for other nodes themselves.
     private static final TraefikVersion SHARES_CHALLENGES = new TraefikVersion(3, 6, 10);
 
-    private final RequiredTraefikChanges lacks = new RequiredTraefikChanges();
+    private final RequiredTraefikChanges changes = new RequiredTraefikChanges();
     private final TraefikContainer traefik;
     private final StaticConfiguration settings;
     private final Optional<TraefikVersion> version;
@@ -47,31 +47,31 @@ public final class TraefikRequirements {
         }
         fleet.checkSubnet(traefik);
         if (!settings.tree().at("api").exists()) {
-            lacks.settings.add(RequiredTraefikSetting.section("api"));
+            changes.settings.add(RequiredTraefikSetting.section("api"));
         }
-        directory = FileProviderDirectory.find(traefik, settings.tree(), spare, lacks);
+        directory = FileProviderDirectory.find(traefik, settings.tree(), spare, changes);
         Map<String, EntryPoint> entryPoints = settings.entryPoints();
-        ports = PublicEntryPoints.find(traefik, entryPoints, address, lacks);
-        ports.ofHops().forEach(entryPoint -> fleet.check(entryPoint, lacks));
-        resolver = AcmeResolverCheck.check(settings.tree(), entryPoints, ports.secure(), lacks);
+        ports = PublicEntryPoints.find(traefik, entryPoints, address, changes);
+        ports.ofHops().forEach(entryPoint -> fleet.check(entryPoint, changes));
+        resolver = AcmeResolverCheck.check(settings.tree(), entryPoints, ports.secure(), changes);
         warnOfRelease();
     }
 
     private void warnOfRelease() {
         if (version.isEmpty()) {
-            lacks.warnings.add(
+            changes.warnings.add(
                     "the image of " + traefik + " does not show Traefik's version; Outrider needs Traefik 3");
         }
         if (version.filter(known -> !known.isAtLeast(SHARES_CHALLENGES)).isPresent()
                 && settings.tree().at("certificatesResolvers").items().stream()
                         .anyMatch(one -> one.at("acme", "httpChallenge").exists())) {
-            lacks.warnings.add("certificates by HTTP-01 need Traefik " + SHARES_CHALLENGES + " or newer in a fleet");
+            changes.warnings.add("certificates by HTTP-01 need Traefik " + SHARES_CHALLENGES + " or newer in a fleet");
         }
     }
 
     /** Returns true if the running Traefik has everything. */
     public boolean areMet() {
-        return lacks.isEmpty() && !settings.changed();
+        return changes.isEmpty() && !settings.changed();
     }
 
     public Optional<TraefikVersion> version() {
@@ -79,15 +79,18 @@ public final class TraefikRequirements {
     }
 
     public List<String> warnings() {
-        return List.copyOf(lacks.warnings);
+        return List.copyOf(changes.warnings);
     }
 
     /** Returns the lines that tell the user what to change in Traefik. */
     public List<String> text() {
-        return new RequiredTraefikChangesText(traefik, settings, lacks).lines();
+        return new RequiredTraefikChangesText(traefik, settings, changes).lines();
     }
 
-    /** The lines for helm-free-deploy/lib/beside.sh, as KEY=VALUE. A key may repeat, and one without a value is left out. */
+    /**
+     * The lines for helm-free-deploy/lib/beside.sh, as KEY=VALUE. A key may repeat, and one without a value is left
+     * out.
+     */
     public List<String> facts() {
         List<String> facts = new ArrayList<>(List.of(
                 "CONTAINER=" + traefik.name(),
@@ -114,7 +117,7 @@ public final class TraefikRequirements {
      * resolver is used, or if discovery would guess another entry point.
      */
     private String named(Optional<EntryPoint> entryPoint, int port, String usual) {
-        Optional<String> guessed = EntryPoint.forVisitors(port, usual, settings.entryPoints());
+        Optional<String> guessed = EntryPoint.forClients(port, usual, settings.entryPoints());
         return entryPoint
                 .map(EntryPoint::name)
                 .filter(name -> resolver.isPresent() || !guessed.equals(Optional.of(name)))

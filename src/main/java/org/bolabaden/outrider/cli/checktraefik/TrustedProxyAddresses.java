@@ -16,25 +16,25 @@ import org.bolabaden.outrider.support.names.HostName;
  */
 public record TrustedProxyAddresses(String own, List<String> nodes, Optional<String> subnet) {
     /**
-     * Adds to {@code lacks} the changes that the entry point needs to learn a visitor's address by either hop. The
+     * Adds to {@code changes} the changes that the entry point needs to learn a client's address by either hop. The
      * addresses that it already trusts are kept.
      */
-    void check(EntryPoint entryPoint, RequiredTraefikChanges lacks) {
+    void check(EntryPoint entryPoint, RequiredTraefikChanges changes) {
         String name = entryPoint.name();
         Optional<RequiredTraefikSetting> proxy = trusting(name, "proxyProtocol", entryPoint.proxyProtocol());
-        proxy.ifPresent(lacks.settings::add);
+        proxy.ifPresent(changes.settings::add);
         // A Traefik that takes the PROXY hop works without this, so "outrider lint" is left to tell of it there.
         if (proxy.isPresent() && !entryPoint.forwardedHeaders().insecure()) {
-            trusting(name, "forwardedHeaders", entryPoint.forwardedHeaders()).ifPresent(lacks.settings::add);
+            trusting(name, "forwardedHeaders", entryPoint.forwardedHeaders()).ifPresent(changes.settings::add);
         }
         if (entryPoint.proxyProtocol().insecure()) {
-            lacks.removals.add(List.of("entryPoints", name, "proxyProtocol", "insecure"));
-            lacks.warnings.add("the entry point " + name + " trusts every client's PROXY header,"
+            changes.removals.add(List.of("entryPoints", name, "proxyProtocol", "insecure"));
+            changes.warnings.add("the entry point " + name + " trusts every client's PROXY header,"
                     + " so remove proxyProtocol.insecure. If a load balancer is in"
                     + " front of Traefik, add the load balancer's address to trustedIPs too");
         }
         if (entryPoint.notAppendXForwardedFor()) {
-            lacks.removals.add(List.of("entryPoints", name, "forwardedHeaders", "notAppendXForwardedFor"));
+            changes.removals.add(List.of("entryPoints", name, "forwardedHeaders", "notAppendXForwardedFor"));
         }
     }
 

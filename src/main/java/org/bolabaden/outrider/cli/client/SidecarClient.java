@@ -34,8 +34,8 @@ import org.bolabaden.outrider.support.secret.SecretFile;
  */
 public final class SidecarClient {
     private static final int TIMEOUT_MS = 2_000;
-    private static final int LONGEST_TOKEN = 4_096;
-    private static final int LONGEST_REFUSAL = 4_096;
+    private static final int MAX_TOKEN = 4_096;
+    private static final int MAX_REFUSAL = 4_096;
     private static final int FOLLOW_FOREVER = 0;
     // Changes get a long timeout, because the sidecar answers a reload only after it has verified the result.
     private static final int CHANGE_TIMEOUT_MS = 60_000;
@@ -99,7 +99,7 @@ public final class SidecarClient {
         return ApiJsonMapper.read(get(path), as);
     }
 
-    /** Gets an answer for which the sidecar first asks another program. */
+    /** Gets a response for which the sidecar first asks another program. */
     public <T> T await(String path, Class<T> as) throws IOException {
         return ApiJsonMapper.read(ask(new Request(HttpMethod.GET, path, "application/json", "", 4 * TIMEOUT_MS)), as);
     }
@@ -109,11 +109,11 @@ public final class SidecarClient {
     }
 
     /** Returns the lines of a text that the filter accepts. */
-    public List<String> lines(String path, Predicate<String> wanted) throws IOException {
-        try (HttpExchange answer = answer(new Request(HttpMethod.GET, path, "text/plain", "", TIMEOUT_MS))) {
-            return new String(answer.readAllBytes(), StandardCharsets.UTF_8)
+    public List<String> lines(String path, Predicate<String> desired) throws IOException {
+        try (HttpExchange exchange = answer(new Request(HttpMethod.GET, path, "text/plain", "", TIMEOUT_MS))) {
+            return new String(exchange.readAllBytes(), StandardCharsets.UTF_8)
                     .lines()
-                    .filter(wanted)
+                    .filter(desired)
                     .toList();
         }
     }
@@ -145,8 +145,9 @@ public final class SidecarClient {
 
     /** Passes the JSON of each server-sent event to the listener, until the sidecar ends the stream. */
     public void follow(String path, Consumer<JsonNode> listener) throws IOException {
-        try (HttpExchange answer = answer(new Request(HttpMethod.GET, path, "text/event-stream", "", FOLLOW_FOREVER));
-                BufferedReader in = new BufferedReader(new InputStreamReader(answer, StandardCharsets.UTF_8))) {
+        try (HttpExchange exchange =
+                        answer(new Request(HttpMethod.GET, path, "text/event-stream", "", FOLLOW_FOREVER));
+                BufferedReader in = new BufferedReader(new InputStreamReader(exchange, StandardCharsets.UTF_8))) {
             for (String read = in.readLine(); read != null; read = in.readLine()) {
                 if (read.startsWith("data:")) {
                     listener.accept(JsonTrees.parse(read.substring("data:".length())));
@@ -156,8 +157,8 @@ public final class SidecarClient {
     }
 
     private JsonNode ask(Request request) throws IOException {
-        try (HttpExchange answer = answer(request)) {
-            return JsonTrees.parse(answer);
+        try (HttpExchange exchange = answer(request)) {
+            return JsonTrees.parse(exchange);
         }
     }
 
@@ -198,7 +199,7 @@ public final class SidecarClient {
                 status == HttpResponseStatus.UNAUTHORIZED.code() || status == HttpResponseStatus.FORBIDDEN.code();
         return new RefusedException(
                 status,
-                PrintableText.line(problem.path("detail").asText("the sidecar answered " + status), LONGEST_REFUSAL)
+                PrintableText.line(problem.path("detail").asText("the sidecar answered " + status), MAX_REFUSAL)
                         + (forRights && !unix ? remedy() : ""));
     }
 
@@ -249,7 +250,7 @@ public final class SidecarClient {
     private String token(Path file, SidecarTcpConnection connection) throws IOException {
         String token;
         try {
-            token = SecretFile.line(file, LONGEST_TOKEN).strip();
+            token = SecretFile.line(file, MAX_TOKEN).strip();
         } catch (IOException unreadable) {
             throw new IOException(unreadable.getMessage() + remedy(), unreadable);
         }

@@ -1,4 +1,4 @@
-/** Asks the running sidecar over its socket or its port, and reads the answers into records. It prints nothing. */
+/** Asks the running sidecar over its socket or its port, and reads the responses into records. It prints nothing. */
 @NullMarked
 package org.bolabaden.outrider.cli.client;
 

@@ -40,7 +40,10 @@ public abstract class BaseCommand implements Callable<Integer> {
         return spec().root().findOption("--config").getValue();
     }
 
-    /** Returns the configuration directory. {@code --config} may also name one of the files that Outrider looks for in it. */
+    /**
+     * Returns the configuration directory. {@code --config} may also name one of the files that Outrider looks for in
+     * it.
+     */
     public Path directory() {
         Path given = configOption();
         if (ConfigFileKind.named(given).isPresent() && !Files.isDirectory(given)) {

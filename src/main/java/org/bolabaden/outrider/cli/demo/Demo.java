@@ -16,10 +16,13 @@ import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.time.Deadline;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the demo: starts three nodes on this machine, gives the tour, shows who answers while the user plays, and stops them. */
+/**
+ * Runs the demo: starts three nodes on this machine, gives the tour, shows who answers while the user plays, and stops
+ * them.
+ */
 public final class Demo {
     /** How long an application that was slowed down needs for a page. */
-    public static final Duration SLOW_ANSWER = Duration.ofMillis(250);
+    public static final Duration SLOW_RESPONSE = Duration.ofMillis(250);
 
     private static final Duration ROUND = Duration.ofMillis(500);
 
@@ -31,7 +34,8 @@ public final class Demo {
     /**
      * What the user has asked for.
      *
-     * @param directory where the files go; null for a temporary directory, which is removed in the end unless a step failed
+     * @param directory where the files go; null for a temporary directory, which is removed in the end unless a step
+     *     failed
      * @param seconds how long the demo runs at most; 0 for no limit
      * @param proxy the nodes' proxy; null for Traefik if this machine has it, else HAProxy
      * @param once whether the demo ends after the tour
@@ -56,8 +60,10 @@ public final class Demo {
 
     /** Runs the demo until it ends. Its processes are stopped when this program exits. */
     public Outcome run() throws IOException, InterruptedException {
-        Path wanted = options.directory();
-        Path directory = (wanted == null ? ScratchDirectory.create("outrider-demo-") : Files.createDirectories(wanted))
+        Path desired = options.directory();
+        Path directory = (desired == null
+                        ? ScratchDirectory.create("outrider-demo-")
+                        : Files.createDirectories(desired))
                 .toAbsolutePath();
         Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(() -> end(directory)));
         InstalledPrograms programs = InstalledPrograms.find();
@@ -98,28 +104,28 @@ public final class Demo {
 
     private Outcome show(RunningDemo demo, InstalledPrograms programs, Path directory)
             throws IOException, InterruptedException {
-        Deadline end = Deadline.after(
+        Deadline deadline = Deadline.after(
                 options.seconds() == 0 ? ChronoUnit.FOREVER.getDuration() : Duration.ofSeconds(options.seconds()));
-        boolean passed = new Tour(demo, out, end).run(programs);
+        boolean passed = new Tour(demo, out, deadline).run(programs);
         Path logs = directory.resolve("node*/*.log");
-        if (!passed && !end.hasPassed()) {
+        if (!passed && !deadline.hasPassed()) {
             keepsFiles = true;
             out.print("\nThe tour has failed. The logs stay in " + logs + ".");
         }
         if (options.once()) {
             return passed ? Outcome.FINE : Outcome.TOUR_FAILED;
         }
-        if (!end.hasPassed()) {
+        if (!deadline.hasPassed()) {
             processes.startKilled();
             out.print("\n" + demo.invitation() + "\nLogs are in " + logs + ". Ctrl-C stops everything.\n");
-            watch(demo, end);
+            watch(demo, deadline);
         }
         return Outcome.FINE;
     }
 
-    private void watch(RunningDemo demo, Deadline end) throws InterruptedException {
+    private void watch(RunningDemo demo, Deadline deadline) throws InterruptedException {
         String last = "";
-        while (!end.hasPassed()) {
+        while (!deadline.hasPassed()) {
             String table = demo.answers().text();
             // The pause comes first, so that the requests that Ctrl-C has broken are not shown.
             Thread.sleep(ROUND);

@@ -4,14 +4,17 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
-/** The demo's three nodes, whose visitors all reach a Traefik or all reach a HAProxy. */
+/** The demo's three nodes, whose clients all reach a Traefik or all reach a HAProxy. */
 sealed interface DemoFleet permits HaproxyDemoFleet, TraefikDemoFleet {
     List<DemoNode> nodes();
 
     /** The ports that each node needs at its address. */
     List<Integer> ports();
 
-    /** Writes the files, with a service for the Redis if there is one, and starts the proxies, Outriders and applications. */
+    /**
+     * Writes the files, with a service for the Redis if there is one, and starts the proxies, Outriders and
+     * applications.
+     */
     void start(DemoProcesses processes, Optional<DemoRedis> redis) throws IOException;
 
     /** Tells the user what runs. */
@@ -20,7 +23,7 @@ sealed interface DemoFleet permits HaproxyDemoFleet, TraefikDemoFleet {
     /** Returns commands for the user that work only with this proxy. */
     String thingsToTry(DemoProcesses processes);
 
-    /** Returns the host names that the demo's simulated visitor should request now. */
+    /** Returns the host names that the demo's simulated client should request now. */
     List<String> hosts();
 
     /** Returns what a node calls its process of the site that has two copies. */

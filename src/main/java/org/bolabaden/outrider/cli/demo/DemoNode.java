@@ -43,8 +43,8 @@ record DemoNode(int number, Path directory) {
     }
 
     /**
-     * Linux gives every connection to a loopback address the source 127.0.0.1. The HTTP interfaces listen there, so that the nodes know
-     * that address as each other's.
+     * Linux gives every connection to a loopback address the source 127.0.0.1. The HTTP interfaces listen there, so
+     * that the nodes know that address as each other's.
      */
     Endpoint api() {
         return new Endpoint("127.0.0.1", API_PORTS + number);
@@ -84,7 +84,10 @@ record DemoNode(int number, Path directory) {
         return directory.resolve(backend + ".slow");
     }
 
-    /** Removes what the programs of an earlier demo have stored. Outrider would rightly refuse the first primary as a stale one. */
+    /**
+     * Removes what the programs of an earlier demo have stored. Outrider would rightly refuse the first primary as a
+     * stale one.
+     */
     void forgetEarlierRun(String slowBackend) throws IOException {
         for (String stored : List.of("state", DemoRedis.NAME, "conf.d/outrider.cfg", "dynamic/outrider.yaml")) {
             DemoFiles.remove(directory.resolve(stored));

@@ -4,7 +4,10 @@ import java.io.PrintWriter;
 import java.time.LocalTime;
 import java.time.ZoneId;
 
-/** Prints for the user of the demo. After the last line it prints nothing, so the end of the processes is not taken for a failure. */
+/**
+ * Prints for the user of the demo. After the last line it prints nothing, so the end of the processes is not taken for
+ * a failure.
+ */
 final class DemoOutput {
     private final PrintWriter out;
     private boolean ended;

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 
 /** Starts the demo's processes, starts again those that die after a pause, and stops all of them in the end. */
 final class DemoProcesses implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
     // Ctrl-C reaches all processes of the terminal, and some have ended before the demo hears of it.
     private static final Duration SIGNAL_DELAY = Duration.ofSeconds(1);
 
@@ -135,7 +135,7 @@ final class DemoProcesses implements AutoCloseable {
         running.forEach(Process::destroy);
         for (Process process : running) {
             try {
-                if (!process.waitFor(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
+                if (!process.waitFor(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
                     process.descendants().forEach(ProcessHandle::destroyForcibly);
                     process.destroyForcibly();
                 }

@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
-/** A Redis and a Sentinel on each node, with the settings of docs/reference/services.md#redis. The first node begins as the primary. */
+/**
+ * A Redis and a Sentinel on each node, with the settings of docs/reference/services.md#redis. The first node begins as
+ * the primary.
+ */
 final class DemoRedis {
     static final String NAME = "redis";
     // Not the usual ports, which a Redis of this machine may have on all addresses.

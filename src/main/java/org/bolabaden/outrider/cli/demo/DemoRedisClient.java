@@ -8,7 +8,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.bolabaden.outrider.support.names.Endpoint;
 
-/** The demo's writing client. It counts up one key through each node's HAProxy, and so notices when a confirmed write is lost. */
+/**
+ * The demo's writing client. It counts up one key through each node's HAProxy, and so notices when a confirmed write is
+ * lost.
+ */
 final class DemoRedisClient {
     private final List<DemoNode> nodes;
     private final String password;
@@ -20,7 +23,10 @@ final class DemoRedisClient {
         this.password = password;
     }
 
-    /** Writes through that node, and asks the server on the same connection where it runs. Call it once at a time for a node. */
+    /**
+     * Writes through that node, and asks the server on the same connection where it runs. Call it once at a time for a
+     * node.
+     */
     DemoResponse write(DemoNode via) {
         List<String> reply = ask(via, DemoRedis.PORT, "INCR writes:" + via.name() + "\r\nCONFIG GET bind");
         Optional<DemoNode> server =
@@ -55,8 +61,8 @@ final class DemoRedisClient {
                         && Collections.frequency(askSentinel(node, "REPLICAS"), "ok") == others);
     }
 
-    private List<String> askSentinel(DemoNode node, String question) {
-        return ask(node, DemoRedis.SENTINEL_PORT, "SENTINEL " + question + " " + DemoRedis.NAME);
+    private List<String> askSentinel(DemoNode node, String request) {
+        return ask(node, DemoRedis.SENTINEL_PORT, "SENTINEL " + request + " " + DemoRedis.NAME);
     }
 
     /** Returns the lines of the replies, without that of the login. */

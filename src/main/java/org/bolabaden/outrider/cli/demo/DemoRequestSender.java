@@ -33,7 +33,9 @@ final class DemoRequestSender {
         return exchange(server, request, false);
     }
 
-    /** With {@code halfClose}, the client tells by the end of its stream that the server shall close after its answer. */
+    /**
+     * With {@code halfClose}, the client tells by the end of its stream that the server shall close after its response.
+     */
     static String exchange(Endpoint server, String request, boolean halfClose) {
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(server.host(), server.port()), TIMEOUT_MS);

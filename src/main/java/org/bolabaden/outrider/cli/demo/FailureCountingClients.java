@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 /** One client for each node. Each repeats a request until it is closed, and counts what fails. */
 final class FailureCountingClients implements AutoCloseable {
     private static final Duration PAUSE = Duration.ofMillis(100);
-    /** One good answer proves little while a proxy still takes turns with a dead server. */
+    /** One good response proves little while a proxy still takes turns with a dead server. */
     private static final int IN_A_ROW = 10;
 
     private final List<Thread> threads;
@@ -22,7 +22,10 @@ final class FailureCountingClients implements AutoCloseable {
     private int failed;
     private volatile boolean closed;
 
-    /** A client's good answers since its last failure: how many, the first one's {@link System#nanoTime}, and the last one's node. */
+    /**
+     * A client's good responses since its last failure: how many, the first one's {@link System#nanoTime}, and the last
+     * one's node.
+     */
     private record Streak(int length, long since, String server) {}
 
     FailureCountingClients(List<DemoNode> nodes, Function<DemoNode, DemoResponse> request) {
@@ -38,12 +41,12 @@ final class FailureCountingClients implements AutoCloseable {
         }
     }
 
-    private synchronized void count(DemoNode node, DemoResponse answer) {
+    private synchronized void count(DemoNode node, DemoResponse response) {
         sent++;
-        if (answer.served()) {
+        if (response.served()) {
             streaks.merge(
                     node,
-                    new Streak(1, System.nanoTime(), answer.text()),
+                    new Streak(1, System.nanoTime(), response.text()),
                     (old, next) -> new Streak(old.length() + 1, old.since(), next.server()));
         } else {
             failed++;
@@ -56,12 +59,15 @@ final class FailureCountingClients implements AutoCloseable {
         return streaks.size() == threads.size();
     }
 
-    /** Has {@link #steadySince} consider only the answers from now on. */
+    /** Has {@link #steadySince} consider only the responses from now on. */
     synchronized void startOver() {
         streaks.clear();
     }
 
-    /** Returns the {@link System#nanoTime} from which all clients were served, or empty if they are not served steadily yet. */
+    /**
+     * Returns the {@link System#nanoTime} from which all clients were served, or empty if they are not served steadily
+     * yet.
+     */
     synchronized Optional<Long> steadySince() {
         if (!areServed() || streaks.values().stream().anyMatch(streak -> streak.length() < IN_A_ROW)) {
             return Optional.empty();

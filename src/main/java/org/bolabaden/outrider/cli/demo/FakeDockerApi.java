@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Answers the few questions that Traefik's Docker provider asks of Docker, so that a real Traefik reads the labels. It changes nothing. */
+/**
+ * Answers the few requests that Traefik's Docker provider asks of Docker, so that a real Traefik reads the labels. It
+ * changes nothing.
+ */
 final class FakeDockerApi {
     private static final String API_VERSION = "1.44";
     // A minimal Docker "container start" event, which is enough to make Traefik list all containers again.

@@ -12,7 +12,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.cli.demo.RequestStats.Visit;
 
-/** Visitors who arrive at a steady rate, whether or not earlier ones have their answers. Each request is timed. */
+/** Clients who arrive at a steady rate, whether or not earlier ones have their responses. Each request is timed. */
 final class FixedRateClients implements AutoCloseable {
     static final int PER_SECOND = 60;
     private static final long GAP_NANOS = Duration.ofSeconds(1).toNanos() / PER_SECOND;
@@ -20,7 +20,7 @@ final class FixedRateClients implements AutoCloseable {
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final ConcurrentNavigableMap<Long, CompletableFuture<Visit>> byArrival = new ConcurrentSkipListMap<>();
 
-    /** No visitor arrives while so many wait, so that a machine that is short of CPU can catch up. */
+    /** No client arrives while so many wait, so that a machine that is short of CPU can catch up. */
     private final Semaphore room = new Semaphore(PER_SECOND / 2);
 
     private final CompletableFuture<Void> arrivals;
@@ -42,9 +42,9 @@ final class FixedRateClients implements AutoCloseable {
 
     private Visit visit(Supplier<DemoResponse> request) {
         long began = System.nanoTime();
-        DemoResponse answer = request.get();
+        DemoResponse response = request.get();
         room.release();
-        return new Visit(answer, Duration.ofNanos(System.nanoTime() - began));
+        return new Visit(response, Duration.ofNanos(System.nanoTime() - began));
     }
 
     /** Returns the visits that begin from now on for so long. */
@@ -53,7 +53,10 @@ final class FixedRateClients implements AutoCloseable {
         return between(now, now + span.toNanos());
     }
 
-    /** Returns the visits that begin between two values of {@link System#nanoTime}. It waits for all, or the slow ones would be missing. */
+    /**
+     * Returns the visits that begin between two values of {@link System#nanoTime}. It waits for all, or the slow ones
+     * would be missing.
+     */
     RequestStats between(long from, long to) {
         while (to - System.nanoTime() > 0) {
             LockSupport.parkNanos(to - System.nanoTime());

@@ -45,8 +45,8 @@ record InstalledPrograms(Optional<Path> traefik, Optional<Path> haproxy, Optiona
     }
 
     private static boolean isTraefik3(Path program) {
-        try (ProcessRunner commands = new ProcessRunner()) {
-            return commands.run(List.of(program.toString(), "version"), Map.of(), Duration.ofSeconds(30))
+        try (ProcessRunner runner = new ProcessRunner()) {
+            return runner.run(List.of(program.toString(), "version"), Map.of(), Duration.ofSeconds(30))
                             instanceof ProcessRunner.Result.Ended ended
                     && ended.output().matches("(?s)Version: +v?[3-9].*");
         }

@@ -15,7 +15,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.support.json.JsonTrees;
 
-/** Reads what one node's Outrider and HAProxy say. An answer is empty while they do not say it, or do not answer. */
+/** Reads what one node's Outrider and HAProxy say. A response is empty while they do not say it, or do not answer. */
 record NodeStatusReader(DemoNode node) {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
@@ -35,7 +35,10 @@ record NodeStatusReader(DemoNode node) {
         }
     }
 
-    /** Returns the last event since then whose line, "NAME SERVICE BACKEND: CHANGE OR REASON", begins with a match of the pattern. */
+    /**
+     * Returns the last event since then whose line, "NAME SERVICE BACKEND: CHANGE OR REASON", begins with a match of
+     * the pattern.
+     */
     Optional<String> event(Instant since, String pattern) {
         try {
             return JsonTrees.parse(get("/api/v1/events?limit=200"))
@@ -92,7 +95,7 @@ record NodeStatusReader(DemoNode node) {
     }
 
     private String get(String path) {
-        DemoResponse answer = DemoRequestSender.get(node.api(), node.api().toString(), path);
-        return answer.served() ? answer.text() : "[]";
+        DemoResponse response = DemoRequestSender.get(node.api(), node.api().toString(), path);
+        return response.served() ? response.text() : "[]";
     }
 }

@@ -3,21 +3,22 @@ package org.bolabaden.outrider.cli.demo;
 import java.time.Duration;
 import java.util.List;
 
-/** What the visitors got in one span of time. */
+/** What the clients got in one span of time. */
 record RequestStats(List<Visit> all) {
-    record Visit(DemoResponse answer, Duration took) {}
+    record Visit(DemoResponse response, Duration took) {}
 
     long percentServedBy(String node) {
         long served = all.stream()
-                .map(Visit::answer)
+                .map(Visit::response)
                 .filter(new DemoResponse(true, node)::equals)
                 .count();
         return Math.round(100.0 * served / Math.max(1, all.size()));
     }
 
-    /** Tells the mean time of the good answers, that node's share, and the failures. */
+    /** Tells the mean time of the good responses, that node's share, and the failures. */
     String summary(String node) {
-        List<Visit> good = all.stream().filter(visit -> visit.answer().served()).toList();
+        List<Visit> good =
+                all.stream().filter(visit -> visit.response().served()).toList();
         double mean = good.stream()
                 .mapToLong(visit -> visit.took().toMillis())
                 .average()

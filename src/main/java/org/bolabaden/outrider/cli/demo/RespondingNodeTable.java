@@ -19,18 +19,18 @@ record RespondingNodeTable(String text, boolean allServed) {
         for (String name : names) {
             StringBuilder line = new StringBuilder("    %-13s ".formatted(name));
             for (DemoNode node : nodes) {
-                List<DemoResponse> answers = Stream.generate(() -> request.apply(node, name))
+                List<DemoResponse> responses = Stream.generate(() -> request.apply(node, name))
                         .limit(REQUESTS)
                         .toList();
-                allServed &= answers.stream().allMatch(DemoResponse::served);
-                line.append("via %s: %-11s  ".formatted(node.name(), different(answers)));
+                allServed &= responses.stream().allMatch(DemoResponse::served);
+                line.append("via %s: %-11s  ".formatted(node.name(), different(responses)));
             }
             lines.add(line.toString().stripTrailing());
         }
         return new RespondingNodeTable(String.join("\n", lines), allServed);
     }
 
-    private static String different(List<DemoResponse> answers) {
-        return answers.stream().map(DemoResponse::text).distinct().sorted().collect(Collectors.joining(" "));
+    private static String different(List<DemoResponse> responses) {
+        return responses.stream().map(DemoResponse::text).distinct().sorted().collect(Collectors.joining(" "));
     }
 }

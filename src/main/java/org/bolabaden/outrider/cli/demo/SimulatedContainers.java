@@ -12,7 +12,10 @@ import java.util.Map;
 import java.util.Set;
 import org.bolabaden.outrider.cli.demo.FakeDockerApi.Container;
 
-/** Does Docker's work on one node: runs a backend for each file of labels, at an address of its own, and lists those that listen. */
+/**
+ * Does Docker's work on one node: runs a backend for each file of labels, at an address of its own, and lists those
+ * that listen.
+ */
 final class SimulatedContainers {
     static final int PORT = 8081;
     private static final Duration PACE = Duration.ofMillis(200);
@@ -53,11 +56,11 @@ final class SimulatedContainers {
     }
 
     private void follow() throws IOException {
-        Map<String, Map<String, String>> wanted = ContainerLabelFileReader.read(node);
+        Map<String, Map<String, String>> desired = ContainerLabelFileReader.read(node);
         Set<String> removed = new HashSet<>(addresses.keySet());
-        removed.removeAll(wanted.keySet());
+        removed.removeAll(desired.keySet());
         List<Container> running = new ArrayList<>();
-        for (Map.Entry<String, Map<String, String>> file : wanted.entrySet()) {
+        for (Map.Entry<String, Map<String, String>> file : desired.entrySet()) {
             String address = addressOf(file.getKey());
             if (listens(address)) {
                 running.add(new Container(file.getKey(), address, file.getValue()));

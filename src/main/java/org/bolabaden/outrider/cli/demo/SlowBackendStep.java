@@ -10,12 +10,15 @@ import org.bolabaden.outrider.cli.demo.NodeStatusReader.Weights;
 import org.bolabaden.outrider.cli.demo.TourConditionWaiter.MissedException;
 import org.bolabaden.outrider.support.time.Deadline;
 
-/** Slows the first node's backend down, and times the witness' visitors before that, until its weight falls, and afterwards. */
+/**
+ * Slows the first node's backend down, and times the witness' clients before that, until its weight falls, and
+ * afterwards.
+ */
 final class SlowBackendStep {
     private static final String SITE = DemoService.SITE.name();
     private static final Duration SPAN = Duration.ofSeconds(2);
 
-    /** Of two backends, one that serves so many percent of the visitors has about its full share. */
+    /** Of two backends, one that serves so many percent of the clients has about its full share. */
     private static final int FULL_SHARE = 40;
 
     private final RunningDemo demo;
@@ -40,37 +43,37 @@ final class SlowBackendStep {
     void run() throws MissedException, IOException {
         tell.accept("%d requests per second go to %s for %s."
                 .formatted(FixedRateClients.PER_SECOND, witness.node().name(), SITE));
-        try (FixedRateClients visitors = new FixedRateClients(() -> demo.ask(witness.node(), SITE))) {
+        try (FixedRateClients clients = new FixedRateClients(() -> demo.ask(witness.node(), SITE))) {
             // The first answers of a cold backend may cost it some weight.
             tellVisits(
                     "before: ",
                     wait.forValue(
                             "both backends to share the traffic",
-                            () -> Optional.of(visitors.next(SPAN))
+                            () -> Optional.of(clients.next(SPAN))
                                     .filter(visits -> hasFullShare(victim, visits) && hasFullShare(other, visits))));
-            Evidence evidence = slowDown(visitors);
+            Evidence evidence = slowDown(clients);
             tellVisits(
                     "after:  ",
                     wait.forValue(
                             "the traffic to follow the weights",
-                            () -> Optional.of(visitors.next(SPAN))
+                            () -> Optional.of(clients.next(SPAN))
                                     .filter(visits -> !hasFullShare(victim, visits) && hasFullShare(other, visits))));
             tell.accept("event:  " + evidence.event());
             tell.accept("metric: " + evidence.metric());
         }
     }
 
-    private Evidence slowDown(FixedRateClients visitors) throws MissedException, IOException {
+    private Evidence slowDown(FixedRateClients clients) throws MissedException, IOException {
         Weights before =
                 wait.forValue("equal weights in HAProxy", () -> weights().filter(Weights::areEqual));
         Instant since = Instant.now();
         Files.writeString(victim.slowFile(demo.fleet().siteJob()), "");
         long began = System.nanoTime();
         tell.accept("%s on %s now needs %d ms for a page. Its health check stays fast ..."
-                .formatted(SITE, victim.name(), Demo.SLOW_ANSWER.toMillis()));
+                .formatted(SITE, victim.name(), Demo.SLOW_RESPONSE.toMillis()));
         wait.forValue("a lower weight in HAProxy", () -> weights().filter(Weights::hasFallen));
         long fell = System.nanoTime();
-        tellVisits("during: ", visitors.between(began, fell));
+        tellVisits("during: ", clients.between(began, fell));
         // The weight falls in steps.
         Deadline settled = Deadline.after(SPAN);
         wait.until("the weight to settle", settled::hasPassed);

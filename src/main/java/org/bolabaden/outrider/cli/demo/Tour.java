@@ -11,8 +11,9 @@ import org.bolabaden.outrider.cli.demo.TourConditionWaiter.MissedException;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**
- * Breaks things while clients use every node, and tells what happens. A step passes only when the clients and the witness both
- * show its result. The last node is the witness: it has no copy of the site, so its proxy chooses between those of the other two.
+ * Breaks things while clients use every node, and tells what happens. A step passes only when the clients and the
+ * witness both show its result. The last node is the witness: it has no copy of the site, so its proxy chooses between
+ * those of the other two.
  */
 final class Tour {
     private static final String SITE = DemoService.SITE.name();
@@ -29,15 +30,18 @@ final class Tour {
         void run() throws MissedException, IOException;
     }
 
-    Tour(RunningDemo demo, DemoOutput out, Deadline end) {
+    Tour(RunningDemo demo, DemoOutput out, Deadline deadline) {
         this.demo = demo;
         this.out = out;
-        wait = new TourConditionWaiter(end);
+        wait = new TourConditionWaiter(deadline);
         victim = demo.nodes().getFirst();
         witness = new NodeStatusReader(demo.nodes().getLast());
     }
 
-    /** Runs the steps that these programs allow. Returns false at the first one that fails. What it has killed stays dead. */
+    /**
+     * Runs the steps that these programs allow. Returns false at the first one that fails. What it has killed stays
+     * dead.
+     */
     boolean run(InstalledPrograms programs) throws IOException {
         out.print("Clients ask every node, and never retry. Weights, events and metrics are read from "
                 + witness.node().name() + ".");

@@ -10,7 +10,7 @@ import org.bolabaden.outrider.support.time.Deadline;
 /** Waits for what a step of the tour expects. */
 final class TourConditionWaiter {
     /** A busy machine needs a minute to start the JVMs, and a Sentinel that was kept waiting pauses for 30 s. */
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     private static final Duration PAUSE = Duration.ofMillis(200);
 
@@ -31,15 +31,15 @@ final class TourConditionWaiter {
 
     /** Looks until there is a value, and returns it. {@code expected} completes the words "waited for". */
     <T> T forValue(String expected, Supplier<Optional<T>> look) throws MissedException {
-        Deadline end = Deadline.after(PATIENCE);
+        Deadline deadline = Deadline.after(TIMEOUT);
         while (!endOfDemo.hasPassed()) {
             Optional<T> seen = look.get();
             if (seen.isPresent()) {
                 return seen.get();
             }
-            if (end.hasPassed()) {
+            if (deadline.hasPassed()) {
                 throw new MissedException(
-                        "FAILED: the demo waited " + PATIENCE.toMinutes() + " minutes for " + expected + ".");
+                        "FAILED: the demo waited " + TIMEOUT.toMinutes() + " minutes for " + expected + ".");
             }
             LockSupport.parkNanos(PAUSE.toNanos());
         }

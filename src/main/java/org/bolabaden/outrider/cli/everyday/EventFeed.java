@@ -80,12 +80,12 @@ final class EventFeed {
         }
     }
 
-    private synchronized void pass(JsonNode event, boolean wanted) {
+    private synchronized void pass(JsonNode event, boolean desired) {
         if (seen.add(event.toString())) {
             if (seen.size() > REMEMBERED) {
                 seen.remove(seen.iterator().next());
             }
-            if (wanted) {
+            if (desired) {
                 listener.accept(event);
             }
         }

@@ -40,7 +40,9 @@ import org.bolabaden.outrider.report.api.json.StatusJson;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code outrider explain HOST} shows which backends serve a host name or service, and the steps that a visitor takes. */
+/**
+ * {@code outrider explain HOST} shows which backends serve a host name or service, and the steps that a client takes.
+ */
 @Command(name = "explain", description = "Shows which backends serve a host name or service on this node, and why.")
 public final class ExplainRoutingCommand extends JsonOutputBaseCommand {
     @Parameters(arity = "1", paramLabel = "HOST", description = "A service, or a host name with or without a path")
@@ -87,7 +89,9 @@ public final class ExplainRoutingCommand extends JsonOutputBaseCommand {
         });
     }
 
-    /** Returns a visitor's steps; empty for a service without a host name, and from the sidecar of an earlier release. */
+    /**
+     * Returns a client's steps; empty for a service without a host name, and from the sidecar of an earlier release.
+     */
     private Optional<NameJson> steps(SidecarClient sidecar) throws IOException {
         try {
             return Optional.of(

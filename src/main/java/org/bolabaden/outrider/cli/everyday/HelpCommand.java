@@ -7,7 +7,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** {@code outrider help node add} prints the same as {@code outrider node add --help}. Picocli's own command goes only one level deep. */
+/**
+ * {@code outrider help node add} prints the same as {@code outrider node add --help}. Picocli's own command goes only
+ * one level deep.
+ */
 @Command(name = "help", description = "Explains a command, as in 'outrider help status'.")
 public final class HelpCommand extends BaseCommand {
     @Parameters(

@@ -12,15 +12,15 @@ import java.util.TreeSet;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.load.warnings.InsecureAccessWarnings;
-import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.DistributionSettings;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.support.secret.FileOwnership;
 import org.bolabaden.outrider.support.secret.PathWritableByOtherUsers;
 
 /**
- * Checks this machine for files, sockets and listeners that are open to too many users. {@link InsecureAccessWarnings} has the
- * rules.
+ * Checks this machine for files, sockets and listeners that are open to too many users. {@link InsecureAccessWarnings}
+ * has the rules.
  */
 final class InsecureAccessAudit {
     private InsecureAccessAudit() {}
@@ -31,16 +31,16 @@ final class InsecureAccessAudit {
      * @param where the directory or file being checked; a single file may lie anywhere, so only sockets are checked for
      *     it
      */
-    static List<String> lines(Path where, ConfigurationDirectory files, NodeSettings settings, Registry registry)
+    static List<String> lines(Path where, ConfigurationDirectory directory, NodeSettings settings, Registry registry)
             throws ConfigurationException {
         List<String> lines = new ArrayList<>();
         if (Files.isDirectory(where)) {
             Set<Integer> trusted = groups(settings.stateDir());
-            Set<Path> read = new TreeSet<>(files.watched());
+            Set<Path> read = new TreeSet<>(directory.watched());
             read.removeIf(Files::notExists);
             read.add(where);
             lines.addAll(InsecureAccessWarnings.of(
-                    settings, registry, files.distribution().orElse(DistributionSettings.NONE)));
+                    settings, registry, directory.distribution().orElse(DistributionSettings.NONE)));
             lines.addAll(InsecureAccessWarnings.ofFiles(settings, registry, read, path -> writers(path, trusted)));
         }
         lines.addAll(InsecureAccessWarnings.ofSockets(

@@ -42,9 +42,9 @@ import org.bolabaden.outrider.config.registry.load.warnings.MissingHaproxySocket
 import org.bolabaden.outrider.config.registry.load.warnings.MissingKeyWarnings;
 import org.bolabaden.outrider.config.registry.load.warnings.NodeNameWarnings;
 import org.bolabaden.outrider.config.registry.running.RegistryHistory;
+import org.bolabaden.outrider.config.registry.settings.DistributionSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
-import org.bolabaden.outrider.config.registry.settings.DistributionSettings;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationError;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.health.drain.Drains;
@@ -58,7 +58,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code outrider lint} prints every mistake in the configuration, one per line. Advice that is not a mistake goes to
+ * {@code outrider lint} prints every error in the configuration, one per line. Advice that is not an error goes to
  * standard error after {@code warning:}, and changes neither the exit code nor the JSON.
  */
 @Command(name = "lint", description = "Validates the configuration files and prints every error and warning.")
@@ -76,13 +76,14 @@ public final class LintCommand extends JsonOutputBaseCommand {
     public Integer call() throws Exception {
         Path where = given != null ? given : configOption();
         ConfigurationDirectory named = LintPathResolver.of(where, configOption());
-        ConfigurationDirectory files = where.equals(configOption()) ? SidecarHaproxySocketLookup.addedTo(named) : named;
+        ConfigurationDirectory directory =
+                where.equals(configOption()) ? SidecarHaproxySocketLookup.addedTo(named) : named;
         List<Registry> read = new ArrayList<>();
-        List<ConfigurationError> errors = new ArrayList<>(files.lint(read::add));
+        List<ConfigurationError> errors = new ArrayList<>(directory.lint(read::add));
         if (errors.isEmpty()) {
-            errors.addAll(outputs(where, files, read.stream().findFirst()));
+            errors.addAll(outputs(where, directory, read.stream().findFirst()));
             for (Registry registry : read) {
-                errors.addAll(unreachable(where, files, registry));
+                errors.addAll(unreachable(where, directory, registry));
             }
         }
         ArrayNode rows = JsonNodeFactory.instance.arrayNode();
@@ -93,7 +94,7 @@ public final class LintCommand extends JsonOutputBaseCommand {
                 .put("message", error.message()));
         tell(rows, errors.isEmpty(), terminal -> {
             errors.forEach(terminal::remark);
-            if (where.equals(configOption()) && ConfigFileKind.named(where).isEmpty() && files.isEmpty()) {
+            if (where.equals(configOption()) && ConfigFileKind.named(where).isEmpty() && directory.isEmpty()) {
                 terminal.remark("outrider: " + GettingStartedHint.text(where));
             }
             if (errors.isEmpty()) {
@@ -104,15 +105,15 @@ public final class LintCommand extends JsonOutputBaseCommand {
     }
 
     /**
-     * Reports an API address that peers cannot reach. With discovery this is a mistake, because no other node would
+     * Reports an API address that peers cannot reach. With discovery this is an error, because no other node would
      * serve this node's containers. Without discovery only drains are not shared, so it is a warning. {@code outrider
      * run} starts in both cases.
      */
-    private List<ConfigurationError> unreachable(Path where, ConfigurationDirectory files, Registry registry)
+    private List<ConfigurationError> unreachable(Path where, ConfigurationDirectory directory, Registry registry)
             throws ConfigurationException {
-        NodeSettings settings = files.settings();
+        NodeSettings settings = directory.settings();
         // When only a services.yaml is checked, the node's settings are unknown.
-        List<String> lines = Files.isDirectory(where) || where.equals(files.watcherFile())
+        List<String> lines = Files.isDirectory(where) || where.equals(directory.watcherFile())
                 ? ApiListenAddressWarning.of(settings, registry).stream().toList()
                 : List.of();
         if (settings.discovery().isEmpty()) {
@@ -120,22 +121,22 @@ public final class LintCommand extends JsonOutputBaseCommand {
             return List.of();
         }
         return lines.stream()
-                .map(line -> new ConfigurationError(files.watcherFile(), 1, 1, line))
+                .map(line -> new ConfigurationError(directory.watcherFile(), 1, 1, line))
                 .toList();
     }
 
-    /** Returns the mistakes in the files that would be rendered, as far as they can be checked on this machine. */
-    private List<ConfigurationError> outputs(Path where, ConfigurationDirectory files, Optional<Registry> fetched)
+    /** Returns the errors in the files that would be rendered, as far as they can be checked on this machine. */
+    private List<ConfigurationError> outputs(Path where, ConfigurationDirectory directory, Optional<Registry> fetched)
             throws Exception {
-        NodeSettings settings = files.settings();
+        NodeSettings settings = directory.settings();
         if (fetched.isEmpty()) {
             boolean pulled =
-                    files.distribution().flatMap(DistributionSettings::git).isPresent();
+                    directory.distribution().flatMap(DistributionSettings::git).isPresent();
             warn(List.of("services.yaml is not checked: "
                     + (pulled
                             ? "no commit was fetched from the git repository yet; 'outrider run' fetches it"
                             : settings.source() + " does not exist")));
-            warn(InsecureAccessAudit.lines(where, files, settings, Registry.EMPTY));
+            warn(InsecureAccessAudit.lines(where, directory, settings, Registry.EMPTY));
             return List.of();
         }
         List<Template> templates = settings.templates().stream()
@@ -147,8 +148,7 @@ public final class LintCommand extends JsonOutputBaseCommand {
                 settings.templates(), System.getenv().getOrDefault("PATH", "")));
         Registry registry = fetched.get();
         warn(
-                OfflinePlan.shrunk(
-                                settings, registry, new RegistryHistory(files, settings.stateDir(), event -> {}))
+                OfflinePlan.shrunk(settings, registry, new RegistryHistory(directory, settings.stateDir(), event -> {}))
                         .stream()
                         .toList());
         warn(ConfigurationWarnings.of(settings, registry));
@@ -164,30 +164,31 @@ public final class LintCommand extends JsonOutputBaseCommand {
         warn(haproxy.map(actual ->
                         HealthCheckSuggestions.of(actual, registry.services().values()))
                 .orElse(List.of()));
-        warn(InsecureAccessAudit.lines(where, files, settings, registry));
+        warn(InsecureAccessAudit.lines(where, directory, settings, registry));
         warn(PasswordlessSentinelCheck.lines(registry));
         warn(PublicTcpPortCheck.lines(settings, registry));
         warn(SecretFileLintCheck.lines(settings, registry));
-        warn(files.conflicts().stream()
+        warn(directory.conflicts().stream()
                 .map(copy -> copy + " is a conflict copy and is not read: two nodes changed the same file;"
                         + " merge them, then delete the copy")
                 .toList());
         Plan plan = BackendHealthSnapshot.of(registry, Optional.empty()).plan(settings, registry, Drains.NONE);
-        LiveRouterPlanner traefik = LiveRouterPlanner.asked(settings);
-        Function<Template, TemplateModel> models = TemplateModelBuilder.of(settings, registry.version(), plan, traefik);
-        warn(traefik.notes());
+        LiveRouterPlanner routerPlanner = LiveRouterPlanner.asked(settings);
+        Function<Template, TemplateModel> models =
+                TemplateModelBuilder.of(settings, registry.version(), plan, routerPlanner);
+        warn(routerPlanner.notes());
         templates.stream()
                 .filter(template -> template.kind().equals("builtin:traefik-http"))
                 .findFirst()
                 .ifPresent(template -> warn(RateLimitWarnings.of(models.apply(template))));
-        warn(discoveryAdvice(settings));
-        warn(releaseWarnings(haproxy, traefik));
+        warn(discoveryRemedy(settings));
+        warn(releaseWarnings(haproxy, routerPlanner));
         List<RenderPreview> previews =
-                OutputUpdaterFactory.forLint(settings, traefik).preview(templates, models);
+                OutputUpdaterFactory.forLint(settings, routerPlanner).preview(templates, models);
         previews.forEach(preview -> warn(preview.held().stream().toList()));
         warn(previews.stream()
                 .flatMap(
-                        preview -> traefik
+                        preview -> routerPlanner
                                 .catchAlls(
                                         preview.template(),
                                         () -> preview.text().orElse(""),
@@ -206,7 +207,7 @@ public final class LintCommand extends JsonOutputBaseCommand {
     /**
      * Asks the sidecar for discovery's warnings, because only it has the key to Traefik's API and the peers' routes.
      */
-    private static List<String> discoveryAdvice(NodeSettings settings) {
+    private static List<String> discoveryRemedy(NodeSettings settings) {
         if (settings.discovery().isEmpty()) {
             return List.of();
         }
@@ -223,7 +224,9 @@ public final class LintCommand extends JsonOutputBaseCommand {
         }
     }
 
-    /** Only the running sidecar knows whether the socket is missing or closed to it. Every caller sees the same level. */
+    /**
+     * Only the running sidecar knows whether the socket is missing or closed to it. Every caller sees the same level.
+     */
     private static List<String> socketWarnings(NodeSettings settings, Optional<ActualState> haproxy) {
         Optional<String> socket = settings.haproxy().socket();
         if (socket.isEmpty() || settings.haproxy().observed()) {
@@ -253,13 +256,12 @@ public final class LintCommand extends JsonOutputBaseCommand {
     }
 
     /** Returns a warning for the running HAProxy and for the running Traefik if its release is unsafe. */
-    private static List<String> releaseWarnings(
-            Optional<ActualState> haproxy, LiveRouterPlanner traefik) {
+    private static List<String> releaseWarnings(Optional<ActualState> haproxy, LiveRouterPlanner routerPlanner) {
         VulnerableProxyVersions known = VulnerableProxyVersions.read();
         return Stream.of(
                         haproxy.flatMap(
                                 actual -> known.doubt("HAProxy", actual.worker().version())),
-                        traefik.version().flatMap(version -> known.doubt("Traefik", version.toString())))
+                        routerPlanner.version().flatMap(version -> known.doubt("Traefik", version.toString())))
                 .flatMap(Optional::stream)
                 .toList();
     }

@@ -17,8 +17,8 @@ final class LintPathResolver {
     private LintPathResolver() {}
 
     /**
-     * Returns the files to check. An included file, a template or a secret means something only as a part of its configuration, so
-     * that whole configuration is checked.
+     * Returns the files to check. An included file, a template or a secret means something only as a part of its
+     * configuration, so that whole configuration is checked.
      *
      * @param configured the value of {@code --config}
      */
@@ -34,7 +34,7 @@ final class LintPathResolver {
         return Stream.concat(Stream.of(configured), above)
                 .filter(place -> Stream.of(ConfigFileKind.values()).anyMatch(kind -> Files.exists(kind.in(place))))
                 .map(LintPathResolver::directory)
-                .filter(files -> hasPart(files, given))
+                .filter(directory -> hasPart(directory, given))
                 .findFirst()
                 .orElseGet(() -> alone(given));
     }
@@ -51,17 +51,17 @@ final class LintPathResolver {
         return ConfigurationDirectory.ofFile(file, System.getenv());
     }
 
-    private static boolean hasPart(ConfigurationDirectory files, Path file) {
+    private static boolean hasPart(ConfigurationDirectory directory, Path file) {
         try {
-            NodeSettings settings = files.settings();
-            if (Stream.of(settings.source(), files.watcherFile(), files.distributionFile())
+            NodeSettings settings = directory.settings();
+            if (Stream.of(settings.source(), directory.watcherFile(), directory.distributionFile())
                     .anyMatch(own -> isSame(own, file))) {
                 return false;
             }
-            List<Path> parts = new ArrayList<>(List.of(Path.of(files.location(), "secrets.env")));
-            files.lint(registry ->
+            List<Path> parts = new ArrayList<>(List.of(Path.of(directory.location(), "secrets.env")));
+            directory.lint(registry ->
                     parts.addAll(SecretFilePaths.of(settings, registry).values()));
-            parts.addAll(files.watched());
+            parts.addAll(directory.watched());
             settings.templates().forEach(template -> parts.add(Path.of(template.input())));
             return parts.stream().anyMatch(part -> isSame(part, file));
         } catch (ConfigurationException partsUnknown) {

@@ -16,14 +16,14 @@ import org.bolabaden.outrider.support.files.DurableDirectory;
 final class NonRootStateDirectoryFallback {
     private NonRootStateDirectoryFallback() {}
 
-    static ConfigurationDirectory ifNeeded(ConfigurationDirectory files, Map<String, String> environment)
+    static ConfigurationDirectory ifNeeded(ConfigurationDirectory directory, Map<String, String> environment)
             throws ConfigurationException {
-        NodeSettings settings = files.settings();
+        NodeSettings settings = directory.settings();
         Path usual = NodeSettings.USUAL_STATE_DIR;
         if (!settings.haproxy().followed()
                 || !settings.stateDir().equals(usual)
                 || Files.isWritable(Files.exists(usual) ? usual : usual.resolveSibling(""))) {
-            return files;
+            return directory;
         }
         return ownUid().flatMap(uid -> Stream.of(
                                 Path.of(environment.getOrDefault("XDG_STATE_HOME", ""), "outrider"),
@@ -31,8 +31,8 @@ final class NonRootStateDirectoryFallback {
                                 Path.of("/var/tmp/outrider-" + uid))
                         .filter(place -> place.isAbsolute() && makeOwn(place, uid))
                         .findFirst())
-                .map(place -> files.with("OUTRIDER_STATE_DIR", place.toString()))
-                .orElse(files);
+                .map(place -> directory.with("OUTRIDER_STATE_DIR", place.toString()))
+                .orElse(directory);
     }
 
     private static Optional<Object> ownUid() {

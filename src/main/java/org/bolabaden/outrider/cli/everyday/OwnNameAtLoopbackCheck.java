@@ -13,7 +13,10 @@ import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.names.HostResolver;
 
-/** Warns where the files use this node's name, and /etc/hosts gives it a loopback address as Debian's does, for {@code outrider lint}. */
+/**
+ * Warns where the files use this node's name, and /etc/hosts gives it a loopback address as Debian's does, for
+ * {@code outrider lint}.
+ */
 final class OwnNameAtLoopbackCheck {
     private OwnNameAtLoopbackCheck() {}
 

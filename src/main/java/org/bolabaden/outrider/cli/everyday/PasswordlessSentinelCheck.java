@@ -19,7 +19,7 @@ import org.bolabaden.outrider.support.time.Deadline;
 final class PasswordlessSentinelCheck {
     private static final LoginCredentials INSTALLERS_LOGIN =
             new LoginCredentials(Optional.empty(), Path.of("/run/secrets/redis_password"));
-    private static final Duration PATIENCE = Duration.ofSeconds(1);
+    private static final Duration TIMEOUT = Duration.ofSeconds(1);
     private static final String PONG = "+PONG";
 
     private PasswordlessSentinelCheck() {}
@@ -51,8 +51,8 @@ final class PasswordlessSentinelCheck {
 
     private static boolean answersWithoutLogin(Endpoint sentinel) {
         try (Socket socket = BlockingHappyEyeballs.connect(
-                sentinel.host(), sentinel.port(), Optional.empty(), Deadline.after(PATIENCE))) {
-            socket.setSoTimeout((int) PATIENCE.toMillis());
+                sentinel.host(), sentinel.port(), Optional.empty(), Deadline.after(TIMEOUT))) {
+            socket.setSoTimeout((int) TIMEOUT.toMillis());
             socket.getOutputStream().write("PING\r\n".getBytes(StandardCharsets.US_ASCII));
             return new String(socket.getInputStream().readNBytes(PONG.length()), StandardCharsets.US_ASCII)
                     .equals(PONG);

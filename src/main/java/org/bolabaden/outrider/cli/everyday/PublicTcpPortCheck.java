@@ -38,7 +38,10 @@ final class PublicTcpPortCheck {
                         : "has the public address " + address.getHostAddress());
     }
 
-    /** A plain load balancer is meant to listen at all addresses. A node whose ports come from labels, or that marks some as public, is not. */
+    /**
+     * A plain load balancer is meant to listen at all addresses. A node whose ports come from labels, or that marks
+     * some as public, is not.
+     */
     private static boolean expectsPrivatePorts(NodeSettings settings, Registry registry) {
         return settings.discovery().flatMap(discovery -> discovery.docker()).isPresent()
                 || registry.services().values().stream().anyMatch(Service::hasPublicPort);

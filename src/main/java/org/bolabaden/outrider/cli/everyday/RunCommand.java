@@ -31,13 +31,13 @@ import picocli.CommandLine.Option;
 /**
  * {@code outrider run} runs the sidecar.
  *
- * <p>A mistake in watcher.yaml, or in the registry when there is no earlier one to fall back on, prints one line and
+ * <p>An error in watcher.yaml, or in the registry when there is no earlier one to fall back on, prints one line and
  * ends the command with exit code 2.
  */
 @Command(name = "run", description = "Runs the sidecar. This is the default command.")
 public final class RunCommand extends BaseCommand {
     // A stop may take this long: more than all its steps wait for, and less than Docker's 10 s before it kills.
-    private static final Duration LONGEST_STOP = Duration.ofSeconds(8);
+    private static final Duration MAX_STOP = Duration.ofSeconds(8);
 
     // The original standard error. System.err is later redirected into events, but this command's messages must not be.
     private final PrintStream errors = System.err;
@@ -62,10 +62,11 @@ public final class RunCommand extends BaseCommand {
     @Override
     public Integer call() throws Exception {
         ReloadSignalHandler signals = ReloadSignalHandler.takeOver();
-        ConfigurationDirectory files = NonRootStateDirectoryFallback.ifNeeded(withOptions(files()), System.getenv());
-        NodeSettings settings = files.settings();
-        if (files.isEmpty()
-                && new RegistryHistory(files, settings.stateDir(), event -> {})
+        ConfigurationDirectory directory =
+                NonRootStateDirectoryFallback.ifNeeded(withOptions(files()), System.getenv());
+        NodeSettings settings = directory.settings();
+        if (directory.isEmpty()
+                && new RegistryHistory(directory, settings.stateDir(), event -> {})
                         .generations()
                         .isEmpty()) {
             throw new IllegalStateException(GettingStartedHint.text(directory()));
@@ -77,14 +78,14 @@ public final class RunCommand extends BaseCommand {
         }
         StateDirectoryLock lock = StateDirectoryLock.take(settings.stateDir());
         try {
-            return endingCleanly(errors, stopRequested -> run(files, settings, signals, stopRequested));
+            return endingCleanly(errors, stopRequested -> run(directory, settings, signals, stopRequested));
         } finally {
             lock.close();
         }
     }
 
-    private ConfigurationDirectory withOptions(ConfigurationDirectory files) {
-        ConfigurationDirectory observing = observe ? files.with("OUTRIDER_HAPROXY_OBSERVE", "true") : files;
+    private ConfigurationDirectory withOptions(ConfigurationDirectory directory) {
+        ConfigurationDirectory observing = observe ? directory.with("OUTRIDER_HAPROXY_OBSERVE", "true") : directory;
         if (haproxy == null) {
             return observing;
         }
@@ -134,8 +135,8 @@ public final class RunCommand extends BaseCommand {
     private static void awaitEnd(PrintStream errors, CountDownLatch ended) {
 
         try {
-            if (!ended.await(LONGEST_STOP.toSeconds(), TimeUnit.SECONDS)) {
-                errors.println("outrider: did not end within " + LONGEST_STOP.toSeconds() + " s, forcing exit");
+            if (!ended.await(MAX_STOP.toSeconds(), TimeUnit.SECONDS)) {
+                errors.println("outrider: did not end within " + MAX_STOP.toSeconds() + " s, forcing exit");
             }
         } catch (InterruptedException hurried) {
             Thread.currentThread().interrupt();
@@ -150,7 +151,7 @@ public final class RunCommand extends BaseCommand {
     }
 
     private int run(
-            ConfigurationDirectory files,
+            ConfigurationDirectory directory,
             NodeSettings settings,
             ReloadSignalHandler signals,
             BooleanSupplier stopRequested) {
@@ -172,7 +173,8 @@ public final class RunCommand extends BaseCommand {
             }
         };
         boolean shrinks = force || Boolean.parseBoolean(System.getenv("OUTRIDER_FORCE"));
-        SidecarLaunchInputs.run(files, settings, shrinks, signals, logLine(settings), () -> Quarkus.run(null, ended));
+        SidecarLaunchInputs.run(
+                directory, settings, shrinks, signals, logLine(settings), () -> Quarkus.run(null, ended));
         return exit[0];
     }
 }

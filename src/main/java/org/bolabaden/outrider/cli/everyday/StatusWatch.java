@@ -17,11 +17,11 @@ final class StatusWatch {
 
     private final Terminal terminal;
     private final SidecarClient client;
-    private final Predicate<ServiceJson.Service> wanted;
+    private final Predicate<ServiceJson.Service> desired;
     private @Nullable StatusWatchFrame last;
 
-    StatusWatch(Terminal terminal, SidecarClient client, Predicate<ServiceJson.Service> wanted) {
-        this.wanted = wanted;
+    StatusWatch(Terminal terminal, SidecarClient client, Predicate<ServiceJson.Service> desired) {
+        this.desired = desired;
         this.terminal = terminal;
         this.client = client;
     }
@@ -43,7 +43,7 @@ final class StatusWatch {
             last = new StatusWatchFrame(
                     client.get("/api/v1/status", StatusJson.Status.class),
                     client.list("/api/v1/services", ServiceJson.Service.class).stream()
-                            .filter(wanted)
+                            .filter(desired)
                             .toList(),
                     Instant.now());
         } catch (IOException failed) {

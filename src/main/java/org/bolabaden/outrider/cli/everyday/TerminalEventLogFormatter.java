@@ -19,7 +19,10 @@ import org.bolabaden.outrider.support.observe.RecordedEvent;
  * @param api the settings of the HTTP interface, whose page the log names at the start
  */
 record TerminalEventLogFormatter(Terminal terminal, NodeSettings.Api api) {
-    /** Returns true if standard output is a terminal, and not the log of a container that was given one ({@code docker run -t}). */
+    /**
+     * Returns true if standard output is a terminal, and not the log of a container that was given one ({@code docker
+     * run -t}).
+     */
     static boolean isWanted(Terminal terminal) {
         try {
             return terminal.people() && !Files.isSameFile(Path.of("/proc/self/fd/1"), Path.of("/proc/1/fd/1"));

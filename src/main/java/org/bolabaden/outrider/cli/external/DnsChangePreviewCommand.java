@@ -31,12 +31,12 @@ import picocli.CommandLine.Command;
 final class DnsChangePreviewCommand extends JsonOutputBaseCommand {
     @Override
     public Integer call() throws Exception {
-        ConfigurationDirectory files = files();
-        NodeSettings settings = files.settings();
+        ConfigurationDirectory directory = files();
+        NodeSettings settings = directory.settings();
         DnsSettings dns = settings.dns()
                 .orElseThrow(() -> new IllegalArgumentException(
                         "watcher.yaml has no 'dns:' section, so this node manages no DNS records"));
-        boolean drained = isDrained(files, settings);
+        boolean drained = isDrained(directory, settings);
         DnsStatus status = ProgressSpinner.during(terminal(), "reading the zone", () -> {
             try (CliVertxInstance vertx = new CliVertxInstance()) {
                 return ZoneChangePreview.of(
@@ -52,10 +52,10 @@ final class DnsChangePreviewCommand extends JsonOutputBaseCommand {
     }
 
     /** Returns whether this node is drained according to the saved drains. Unreadable files count as not drained. */
-    private static boolean isDrained(ConfigurationDirectory files, NodeSettings settings) {
+    private static boolean isDrained(ConfigurationDirectory directory, NodeSettings settings) {
         try {
             Drains drains = CurrentDrainsLoader.kept(settings);
-            Registry registry = drains.isEmpty() ? Registry.EMPTY : files.registry(settings);
+            Registry registry = drains.isEmpty() ? Registry.EMPTY : directory.registry(settings);
             return drains.ofNode(name -> registry.isSelf(name, settings.node()));
         } catch (IOException | ConfigurationException unreadable) {
             return false;

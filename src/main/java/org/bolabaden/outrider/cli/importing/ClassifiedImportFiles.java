@@ -48,7 +48,7 @@ public record ClassifiedImportFiles(
     public static ClassifiedImportFiles read(List<SourceFile> files) throws ConfigurationException {
         ClassifiedImportFiles read =
                 new ClassifiedImportFiles(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
-        ErrorCollector mistakes = new ErrorCollector();
+        ErrorCollector errors = new ErrorCollector();
         for (SourceFile file : files) {
             String name = String.valueOf(file.path().getFileName());
             String text = TextFileDecoder.ofAscii(file.bytes());
@@ -56,14 +56,14 @@ public record ClassifiedImportFiles(
             if (COMPOSE.matcher(flush).find()) {
                 read.others.add(file);
             } else if (isTraefik(text, flush)) {
-                tree(file, text, mistakes).ifPresent(tree -> read.add(name, tree));
+                tree(file, text, errors).ifPresent(tree -> read.add(name, tree));
             } else if (isHaproxy(file)) {
                 read.found.addAll(new HaproxyConfigImporter(name, ProxySection.of(text, read.found.isEmpty())).read());
             } else {
                 read.others.add(file);
             }
         }
-        mistakes.throwIfAny();
+        errors.throwIfAny();
         return read;
     }
 
@@ -104,21 +104,21 @@ public record ClassifiedImportFiles(
                 .stripIndent();
     }
 
-    private static Optional<TraefikConfigTree> tree(SourceFile file, String text, ErrorCollector mistakes) {
+    private static Optional<TraefikConfigTree> tree(SourceFile file, String text, ErrorCollector errors) {
         if (text.lines().anyMatch(line -> line.contains("{{") && !line.strip().startsWith("#"))) {
-            mistakes.add(
+            errors.add(
                     SourcePosition.startOf(file.path()),
                     "has Go templates ('{{'), expected the rendered file, or --traefik with the API of the Traefik"
                             + " that reads it");
             return Optional.empty();
         }
         if (YAML.matcher(unindented(text)).find()) {
-            return yaml(file, mistakes);
+            return yaml(file, errors);
         }
         try {
             return Optional.of(FileConfigParser.toml(text));
         } catch (JsonProcessingException broken) {
-            mistakes.add(
+            errors.add(
                     new SourcePosition(
                             file.path(),
                             broken.getLocation() == null
@@ -131,10 +131,10 @@ public record ClassifiedImportFiles(
     }
 
     /**
-     * Parses YAML. Outrider's own reader reports mistakes with their place. It refuses multi-line values, which Traefik
+     * Parses YAML. Outrider's own reader reports errors with their place. It refuses multi-line values, which Traefik
      * accepts, so a second parser builds the tree.
      */
-    private static Optional<TraefikConfigTree> yaml(SourceFile file, ErrorCollector mistakes) {
+    private static Optional<TraefikConfigTree> yaml(SourceFile file, ErrorCollector errors) {
         ErrorCollector own = new ErrorCollector();
         try {
             if (new YamlReader(own, key -> true).read(file).isPresent()) {
@@ -144,7 +144,7 @@ public record ClassifiedImportFiles(
         } catch (YamlEngineException duplicateKey) {
             own.add(SourcePosition.startOf(file.path()), "has a key twice, expected a file that Traefik reads");
         }
-        mistakes.addAll(own);
+        errors.addAll(own);
         return Optional.empty();
     }
 }

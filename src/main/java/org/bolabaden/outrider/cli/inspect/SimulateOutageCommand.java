@@ -92,7 +92,7 @@ public final class SimulateOutageCommand extends JsonOutputBaseCommand {
     /** The fleet would pass each turn on by the checks that are simulated. */
     private static Registry withOpenTurns(Registry registry) {
         Map<ServiceName, Service> all = new LinkedHashMap<>(registry.services());
-        all.replaceAll((_, service) -> service.with(service.copies(), Optional.empty(), service.backends()));
+        all.replaceAll((_, service) -> service.with(service.copyPolicy(), Optional.empty(), service.backends()));
         return all.equals(registry.services()) ? registry : registry.with(all, "simulated");
     }
 

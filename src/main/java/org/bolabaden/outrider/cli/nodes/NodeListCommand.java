@@ -13,8 +13,9 @@ import picocli.CommandLine.Command;
 final class NodeListCommand extends JsonOutputBaseCommand {
     @Override
     public Integer call() throws Exception {
-        ConfigurationDirectory files = files();
-        Collection<Node> nodes = files.registry(files.settings()).nodes().values();
+        ConfigurationDirectory directory = files();
+        Collection<Node> nodes =
+                directory.registry(directory.settings()).nodes().values();
         ArrayNode rows = JsonNodeFactory.instance.arrayNode();
         nodes.forEach(node -> rows.addObject().put("node", node.name().value()).put("address", address(node)));
         return tell(

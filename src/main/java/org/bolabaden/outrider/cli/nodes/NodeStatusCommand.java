@@ -8,7 +8,9 @@ import org.bolabaden.outrider.report.api.json.PeerJson;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** Tells the scripts of helm-free-deploy what this node's sidecar knows of another node, as lines of {@code KEY=value}. */
+/**
+ * Tells the scripts of helm-free-deploy what this node's sidecar knows of another node, as lines of {@code KEY=value}.
+ */
 @Command(name = "state", hidden = true, description = "Prints whether a node is reachable, and why it is drained.")
 final class NodeStatusCommand extends BaseCommand {
     @Parameters(paramLabel = "NODE")

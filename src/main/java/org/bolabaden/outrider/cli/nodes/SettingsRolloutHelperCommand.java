@@ -21,7 +21,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The steps of {@code outrider apply} that must understand YAML. helm-free-deploy/lib/apply/plan.sh describes their directory. */
+/**
+ * The steps of {@code outrider apply} that must understand YAML. helm-free-deploy/lib/apply/plan.sh describes their
+ * directory.
+ */
 @Command
 @RegisterForReflection
 abstract class SettingsRolloutHelperCommand extends BaseCommand {

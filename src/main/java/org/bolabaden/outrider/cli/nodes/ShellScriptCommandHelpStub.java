@@ -9,8 +9,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * A command that needs the host's ssh and Docker, which Outrider's container does not have. The {@code outrider} that bootstrap.sh puts on
- * the host runs a script of helm-free-deploy for it. These classes put the command into help and completion, and say where it works.
+ * A command that needs the host's ssh and Docker, which Outrider's container does not have. The {@code outrider} that
+ * bootstrap.sh puts on the host runs a script of helm-free-deploy for it. These classes put the command into help and
+ * completion, and say where it works.
  */
 @Command
 @RegisterForReflection

@@ -16,8 +16,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /**
- * A command that reads a YAML file from standard input for the scripts of helm-free-deploy. It needs no configuration and no sidecar, so
- * the scripts can run it in a container without mounts.
+ * A command that reads a YAML file from standard input for the scripts of helm-free-deploy. It needs no configuration
+ * and no sidecar, so the scripts can run it in a container without mounts.
  */
 @Command
 @RegisterForReflection

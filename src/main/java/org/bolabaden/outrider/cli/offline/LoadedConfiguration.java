@@ -19,32 +19,32 @@ import org.bolabaden.outrider.fleet.routing.RoutingFromSavedState;
  */
 public record LoadedConfiguration(NodeSettings settings, Registry registry) {
     /**
-     * Loads the files. If services.yaml has a mistake, it takes the last good version, as the sidecar does.
+     * Loads the files. If services.yaml has an error, it takes the last good version, as the sidecar does.
      *
-     * @param remark is told of that mistake
-     * @throws ConfigurationException if watcher.yaml has a mistake, or services.yaml has one and no earlier version
+     * @param remark is told of that error
+     * @throws ConfigurationException if watcher.yaml has an error, or services.yaml has one and no earlier version
      */
     public static LoadedConfiguration load(ConfigurationDirectory given, Consumer<String> remark)
             throws ConfigurationException {
-        ConfigurationDirectory files = SidecarHaproxySocketLookup.addedTo(given);
-        NodeSettings settings = files.settings();
+        ConfigurationDirectory directory = SidecarHaproxySocketLookup.addedTo(given);
+        NodeSettings settings = directory.settings();
         try {
-            return new LoadedConfiguration(settings, files.registry(settings))
+            return new LoadedConfiguration(settings, directory.registry(settings))
                     .followed()
                     .discovered();
-        } catch (ConfigurationException mistakes) {
-            RegistryHistory history = new RegistryHistory(files, settings.stateDir(), event -> {});
+        } catch (ConfigurationException errors) {
+            RegistryHistory history = new RegistryHistory(directory, settings.stateDir(), event -> {});
             Registry last = history.pinned(settings)
                     .map(pinned -> pinned.lastGood())
                     .or(() -> history.newest(settings))
-                    .orElseThrow(() -> mistakes)
+                    .orElseThrow(() -> errors)
                     .registry();
-            remark.accept(lastGoodIsUsed(mistakes.errors().getFirst().toString()));
+            remark.accept(lastGoodIsUsed(errors.errors().getFirst().toString()));
             return new LoadedConfiguration(settings, last).followed().discovered();
         }
     }
 
-    /** Returns the remark that an answer is not about the files as they are now. */
+    /** Returns the remark that a response is not about the files as they are now. */
     public static String lastGoodIsUsed(String why) {
         return "warning: this answer is for the last good configuration, not for the current files: "
                 + why.lines().findFirst().orElse("");

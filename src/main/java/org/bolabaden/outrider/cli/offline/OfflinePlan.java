@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import org.bolabaden.outrider.apply.render.OutputStatus;
 import org.bolabaden.outrider.apply.render.OutputUpdater;
 import org.bolabaden.outrider.apply.render.RenderPreview;
-import org.bolabaden.outrider.apply.render.OutputStatus;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
 import org.bolabaden.outrider.apply.traefik.LiveRouterPlanner;
@@ -29,26 +29,25 @@ import org.bolabaden.outrider.support.observe.EventSink;
  * @param configured the configuration in the files, or the one that was rolled back to
  * @param shrunk why the sidecar would refuse the registry as a mass removal; empty if it would accept it
  * @param models the data that fills each template
- * @param traefik the configuration of the local Traefik
+ * @param routerPlanner the configuration of the local Traefik
  */
 public record OfflinePlan(
         LoadedConfiguration configured,
         Optional<String> shrunk,
         Function<Template, TemplateModel> models,
-        LiveRouterPlanner traefik) {
+        LiveRouterPlanner routerPlanner) {
     // Events of the outputs are dropped, because the command prints the state of each output instead.
     private static final EventSink QUIET = event -> {};
 
     /**
      * Makes the plan from the configuration files as they are now.
      *
-     * @throws ConfigurationException when the files have mistakes
+     * @throws ConfigurationException when the files have errors
      */
-    public static OfflinePlan load(ConfigurationDirectory files)
-            throws ConfigurationException, IOException {
-        NodeSettings settings = files.settings();
-        Registry registry = files.registry(settings);
-        RegistryHistory history = new RegistryHistory(files, settings.stateDir(), QUIET);
+    public static OfflinePlan load(ConfigurationDirectory directory) throws ConfigurationException, IOException {
+        NodeSettings settings = directory.settings();
+        Registry registry = directory.registry(settings);
+        RegistryHistory history = new RegistryHistory(directory, settings.stateDir(), QUIET);
         Optional<Registry> rolledBack = history.pinned(settings)
                 .filter(pinned -> pinned.overrides().equals(registry.version()))
                 .map(pinned -> pinned.lastGood().registry());
@@ -84,29 +83,27 @@ public record OfflinePlan(
         return of(configured, Optional.empty());
     }
 
-    private static OfflinePlan of(LoadedConfiguration configured, Optional<String> shrunk)
-            throws IOException {
+    private static OfflinePlan of(LoadedConfiguration configured, Optional<String> shrunk) throws IOException {
         SidecarClient sidecar = new SidecarClient(configured.settings());
         BackendHealthSnapshot known = BackendHealthSnapshot.ask(sidecar, configured.registry());
         Plan plan = known.plan(
                 configured.settings(), configured.registry(), CurrentDrainsLoader.ask(sidecar, configured.settings()));
-        LiveRouterPlanner traefik =
-                LiveRouterPlanner.asked(configured.settings());
+        LiveRouterPlanner routerPlanner = LiveRouterPlanner.asked(configured.settings());
         return new OfflinePlan(
                 configured,
                 shrunk,
                 TemplateModelBuilder.of(
-                        configured.settings(), configured.registry().version(), plan, traefik),
-                traefik);
+                        configured.settings(), configured.registry().version(), plan, routerPlanner),
+                routerPlanner);
     }
 
     public List<RenderPreview> previews() {
-        return OutputUpdaterFactory.outputs(configured.settings(), QUIET, traefik)
+        return OutputUpdaterFactory.outputs(configured.settings(), QUIET, routerPlanner)
                 .preview(configured.settings().templates(), models);
     }
 
     public Delivery delivery(OutputUpdater.Mode mode) {
-        return new Delivery(this, OutputUpdaterFactory.outputs(configured.settings(), QUIET, traefik), mode);
+        return new Delivery(this, OutputUpdaterFactory.outputs(configured.settings(), QUIET, routerPlanner), mode);
     }
 
     /** Writes the output files in rounds, for a command that runs without a sidecar. */

@@ -12,22 +12,22 @@ public final class SidecarHaproxySocketLookup {
     private SidecarHaproxySocketLookup() {}
 
     /** Returns the files with the running sidecar's {@code haproxy.follow}, if they name no proxy themselves. */
-    public static ConfigurationDirectory addedTo(ConfigurationDirectory files) {
+    public static ConfigurationDirectory addedTo(ConfigurationDirectory directory) {
         try {
-            NodeSettings settings = files.settings();
+            NodeSettings settings = directory.settings();
             if (settings.haproxy().socket().isPresent()
                     || !settings.templates().isEmpty()
                     || settings.discovery().isPresent()) {
-                return files;
+                return directory;
             }
             JsonNode socket = new SidecarClient(settings)
                     .get("/api/v1/status")
                     .path("haproxy")
                     .path("followed");
-            return socket.isTextual() ? files.following(socket.asText()) : files;
+            return socket.isTextual() ? directory.following(socket.asText()) : directory;
         } catch (IOException | ConfigurationException unknown) {
-            // The command itself reports a mistake in the files, or that it needs a sidecar.
-            return files;
+            // The command itself reports an error in the files, or that it needs a sidecar.
+            return directory;
         }
     }
 }

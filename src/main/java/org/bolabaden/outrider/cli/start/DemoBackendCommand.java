@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
 public final class DemoBackendCommand extends BaseCommand {
     // Stands for an application's work. Without it, the noise of the machine would decide which backend is the slower
     // one.
-    private static final Duration USUAL_ANSWER = Duration.ofMillis(50);
+    private static final Duration USUAL_RESPONSE = Duration.ofMillis(50);
 
     @Option(names = "--address", required = true)
     private String address = "";
@@ -49,7 +49,7 @@ public final class DemoBackendCommand extends BaseCommand {
     private void servePage(HttpExchange exchange) throws IOException {
         boolean slow = slowFile != null && Files.exists(slowFile);
         try {
-            Thread.sleep(slow ? Demo.SLOW_ANSWER : USUAL_ANSWER);
+            Thread.sleep(slow ? Demo.SLOW_RESPONSE : USUAL_RESPONSE);
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
         }

@@ -85,16 +85,16 @@ public final class ImportCommand extends BaseCommand {
     }
 
     private List<SourceFile> sources() throws IOException, ConfigurationException {
-        ErrorCollector mistakes = new ErrorCollector();
+        ErrorCollector errors = new ErrorCollector();
         List<SourceFile> sources = new ArrayList<>();
         for (Path file : files) {
             if (file.equals(INPUT)) {
-                sources.add(SourceFile.of(Path.of("standard input"), System.in.readNBytes(SourceFile.LARGEST)));
+                sources.add(SourceFile.of(Path.of("standard input"), System.in.readNBytes(SourceFile.MAX)));
             } else {
-                SourceFile.read(file, mistakes).ifPresent(sources::add);
+                SourceFile.read(file, errors).ifPresent(sources::add);
             }
         }
-        mistakes.throwIfAny();
+        errors.throwIfAny();
         return sources;
     }
 }

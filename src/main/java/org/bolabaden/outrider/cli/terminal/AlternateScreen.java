@@ -58,8 +58,8 @@ public final class AlternateScreen implements AutoCloseable {
         }
     }
 
-    public static Size parse(String answer) {
-        Matcher size = STTY.matcher(answer);
+    public static Size parse(String response) {
+        Matcher size = STTY.matcher(response);
         if (!size.matches()) {
             return USUAL;
         }
@@ -74,13 +74,13 @@ public final class AlternateScreen implements AutoCloseable {
             return;
         }
         // Reset the colour, because the previous frame may have been cut off inside coloured text.
-        StringBuilder text = new StringBuilder(terminal.codes().of(HOME) + terminal.faint(""));
+        StringBuilder text = new StringBuilder(terminal.ansi().of(HOME) + terminal.faint(""));
         for (int i = 0; i < Math.min(lines.size(), size.lines()); i++) {
             text.append(i == 0 ? "" : "\r\n")
                     .append(lines.get(i))
-                    .append(terminal.codes().of(AnsiInjectionGuard.REST_OF_LINE));
+                    .append(terminal.ansi().of(AnsiInjectionGuard.REST_OF_LINE));
         }
-        write(text.append(terminal.codes().of(REST_OF_SCREEN)).toString());
+        write(text.append(terminal.ansi().of(REST_OF_SCREEN)).toString());
     }
 
     /**
@@ -116,7 +116,7 @@ public final class AlternateScreen implements AutoCloseable {
     }
 
     private void steer(List<String> codes) {
-        write(codes.stream().map(terminal.codes()::of).collect(Collectors.joining()));
+        write(codes.stream().map(terminal.ansi()::of).collect(Collectors.joining()));
     }
 
     private void write(String text) {

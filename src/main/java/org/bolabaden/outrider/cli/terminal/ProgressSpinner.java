@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
  * erased when the work ends.
  */
 public final class ProgressSpinner {
-    private static final long PATIENCE_MS = 1_000;
+    private static final long TIMEOUT_MS = 1_000;
     private static final long STEP_MS = 200;
     private static final String SYMBOLS = "|/-\\";
 
@@ -38,7 +38,7 @@ public final class ProgressSpinner {
     private static void show(Terminal terminal, String what, CountDownLatch ended) {
         long begin = System.nanoTime();
         try {
-            if (ended.await(PATIENCE_MS, TimeUnit.MILLISECONDS)) {
+            if (ended.await(TIMEOUT_MS, TimeUnit.MILLISECONDS)) {
                 return;
             }
             for (int step = 0; !ended.await(STEP_MS, TimeUnit.MILLISECONDS); step++) {

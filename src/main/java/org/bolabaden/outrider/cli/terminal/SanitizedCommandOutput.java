@@ -15,20 +15,20 @@ import java.nio.charset.StandardCharsets;
  */
 public final class SanitizedCommandOutput extends PrintWriter {
     private final Writer target;
-    private final AnsiInjectionGuard codes;
+    private final AnsiInjectionGuard ansi;
 
-    public SanitizedCommandOutput(OutputStream stream, AnsiInjectionGuard codes) {
-        this(new BufferedWriter(new OutputStreamWriter(stream, StandardCharsets.UTF_8)), codes);
+    public SanitizedCommandOutput(OutputStream stream, AnsiInjectionGuard ansi) {
+        this(new BufferedWriter(new OutputStreamWriter(stream, StandardCharsets.UTF_8)), ansi);
     }
 
-    private SanitizedCommandOutput(Writer target, AnsiInjectionGuard codes) {
-        super(new Printable(target, codes), true);
+    private SanitizedCommandOutput(Writer target, AnsiInjectionGuard ansi) {
+        super(new Printable(target, ansi), true);
         this.target = target;
-        this.codes = codes;
+        this.ansi = ansi;
     }
 
     AnsiInjectionGuard codes() {
-        return codes;
+        return ansi;
     }
 
     /** Writes a file's content without escaping. Use it only when the output is not a terminal. */
@@ -44,21 +44,21 @@ public final class SanitizedCommandOutput extends PrintWriter {
     /** Escapes hidden characters. No buffer precedes this writer, so a control sequence never arrives in two pieces. */
     private static final class Printable extends Writer {
         private final Writer target;
-        private final AnsiInjectionGuard codes;
+        private final AnsiInjectionGuard ansi;
 
-        Printable(Writer target, AnsiInjectionGuard codes) {
+        Printable(Writer target, AnsiInjectionGuard ansi) {
             this.target = target;
-            this.codes = codes;
+            this.ansi = ansi;
         }
 
         @Override
         public void write(char[] text, int offset, int length) throws IOException {
-            target.write(codes.written(new String(text, offset, length)));
+            target.write(ansi.written(new String(text, offset, length)));
         }
 
         @Override
         public void write(String text, int offset, int length) throws IOException {
-            target.write(codes.written(text.substring(offset, offset + length)));
+            target.write(ansi.written(text.substring(offset, offset + length)));
         }
 
         @Override

@@ -18,15 +18,10 @@ import picocli.CommandLine.Model.CommandSpec;
  * @param people whether standard output is a terminal
  * @param errPeople whether standard error is a terminal
  * @param colours whether to colour: on a terminal, unless NO_COLOR is set
- * @param codes the control sequences for the terminal
+ * @param ansi the control sequences for the terminal
  */
 public record Terminal(
-        PrintWriter out,
-        PrintWriter err,
-        boolean people,
-        boolean errPeople,
-        boolean colours,
-        AnsiInjectionGuard codes) {
+        PrintWriter out, PrintWriter err, boolean people, boolean errPeople, boolean colours, AnsiInjectionGuard ansi) {
     public Terminal(PrintWriter out, PrintWriter err, boolean people, boolean errPeople, boolean colours) {
         this(out, err, people, errPeople, colours, AnsiInjectionGuard.PLAIN);
     }
@@ -47,10 +42,13 @@ public record Terminal(
      * Returns a terminal that writes to standard error, for a command that leaves standard output to another program.
      */
     public Terminal aside() {
-        return new Terminal(err, err, errPeople, errPeople, errPeople && !noColour(), codes);
+        return new Terminal(err, err, errPeople, errPeople, errPeople && !noColour(), ansi);
     }
 
-    /** Returns a terminal for colouring text that is printed past {@link SanitizedCommandOutput}. The text must have no hidden characters. */
+    /**
+     * Returns a terminal for colouring text that is printed past {@link SanitizedCommandOutput}. The text must have no
+     * hidden characters.
+     */
     public Terminal withPlainCodes() {
         return new Terminal(out, err, people, errPeople, colours);
     }
@@ -75,11 +73,11 @@ public record Terminal(
     public List<String> wrapped(Consumer<Terminal> printing, int columns) {
         StringWriter text = new StringWriter();
         try (PrintWriter into = new PrintWriter(text)) {
-            printing.accept(new Terminal(into, into, people, errPeople, colours, codes));
+            printing.accept(new Terminal(into, into, people, errPeople, colours, ansi));
         }
         return text.toString()
                 .lines()
-                .flatMap(line -> AlternateScreen.wrap(codes.printable(line), columns).stream())
+                .flatMap(line -> AlternateScreen.wrap(ansi.printable(line), columns).stream())
                 .toList();
     }
 
@@ -104,7 +102,7 @@ public record Terminal(
 
     /** Returns the control sequence that erases the current line and moves to its start. */
     public String anew() {
-        return "\r" + codes.of(AnsiInjectionGuard.REST_OF_LINE);
+        return "\r" + ansi.of(AnsiInjectionGuard.REST_OF_LINE);
     }
 
     public String good(String text) {
@@ -128,6 +126,6 @@ public record Terminal(
     }
 
     private String paint(String code, String text) {
-        return colours ? codes.of(code + "m") + text + codes.of("0m") : text;
+        return colours ? ansi.of(code + "m") + text + ansi.of("0m") : text;
     }
 }

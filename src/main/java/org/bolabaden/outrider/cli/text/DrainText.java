@@ -88,8 +88,8 @@ public final class DrainText {
     }
 
     /**
-     * Returns whether the target has no session in the proxies and can get no new one, on this node and on all peers that
-     * answer.
+     * Returns whether the target has no session in the proxies and can get no new one, on this node and on all peers
+     * that answer.
      */
     public static boolean isEmpty(Drain drain) {
         return drain.sessions().isPresent() && isOut(drain);

@@ -21,18 +21,18 @@ public final class OverviewText {
         terminal.say(terminal.strong(marked(terminal, verdict.condition(), verdict.headline())));
     }
 
-    /** Prints at most {@code most} causes. Drains and notes are printed separately. */
-    public static void printCauses(Terminal terminal, OverviewJson verdict, int most) {
+    /** Prints at most {@code max} causes. Drains and notes are printed separately. */
+    public static void printCauses(Terminal terminal, OverviewJson verdict, int max) {
         List<Cause> causes = verdict.causes().stream()
                 .filter(cause -> cause.condition().isBad() || cause.kind() == CauseKind.UPDATING)
                 .toList();
-        causes.stream().limit(most).forEach(cause -> {
+        causes.stream().limit(max).forEach(cause -> {
             String age = lasting(Duration.between(cause.since(), Instant.now()));
             print(terminal, marked(terminal, cause.condition(), cause.sentence()) + ", for " + age, cause);
         });
-        int rest = Math.max(0, causes.size() - most) + verdict.more();
+        int rest = Math.max(0, causes.size() - max) + verdict.more();
         if (rest > 0) {
-            String command = causes.size() > most && verdict.more() == 0 ? "status --all" : "incidents";
+            String command = causes.size() > max && verdict.more() == 0 ? "status --all" : "incidents";
             terminal.say(terminal.faint(rest + " more: 'outrider " + command + "' lists them"));
         }
     }
@@ -48,7 +48,10 @@ public final class OverviewText {
                 });
     }
 
-    /** Prints one line of what has happened, and one of what to do. Several reasons, such as a file's errors, get a line each. */
+    /**
+     * Prints one line of what has happened, and one of what to do. Several reasons, such as a file's errors, get a line
+     * each.
+     */
     private static void print(Terminal terminal, String title, Cause cause) {
         List<String> reasons = cause.why().lines().toList();
         if (reasons.size() == 1) {

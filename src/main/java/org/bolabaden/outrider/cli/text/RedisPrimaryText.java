@@ -28,7 +28,7 @@ public final class RedisPrimaryText {
                         primary -> terminal.say(terminal.bad("  primary " + primary.state() + ": " + primary.proof())));
     }
 
-    /** Prints the primary, the evidence for it, the answers of Sentinels and servers, and the last failover. */
+    /** Prints the primary, the evidence for it, the responses of Sentinels and servers, and the last failover. */
     public static void explain(Terminal terminal, Service service) {
         service.primary().ifPresent(primary -> explain(terminal, primary));
         List<PrimaryJson.Failover> failovers = service.failovers().orElse(List.of());
@@ -48,7 +48,7 @@ public final class RedisPrimaryText {
         out.println("    " + primary.proof());
         primary.sentinels().forEach(sentinel -> out.println(sentinel(terminal, sentinel)));
         primary.servers().forEach(server -> out.println(server(terminal, server)));
-        if (primary.minReplicas().filter(wanted -> wanted.toWrite() == 0).isPresent()) {
+        if (primary.minReplicas().filter(desired -> desired.toWrite() == 0).isPresent()) {
             out.println("    min-replicas-to-write is 0: a partitioned primary accepts writes that will be lost");
         }
     }

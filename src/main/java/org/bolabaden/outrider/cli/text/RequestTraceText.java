@@ -5,7 +5,7 @@ import org.bolabaden.outrider.report.api.json.NameJson;
 import org.bolabaden.outrider.report.overview.StepResult;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
 
-/** Prints the steps that a visitor of a name takes, each with its result. */
+/** Prints the steps that a client of a name takes, each with its result. */
 public final class RequestTraceText {
 
     private RequestTraceText() {}

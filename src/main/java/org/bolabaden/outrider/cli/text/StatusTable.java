@@ -139,7 +139,7 @@ public final class StatusTable {
                 .ifPresent(commit -> out.println(terminal.faint("commit " + commit + " of branch "
                         + registry.branch().orElse("") + ", fetched "
                         + registry.fetchedAt().map(Instant::toString).orElse("never"))));
-        status.haproxy().steered().ifPresent(steered -> out.println(steered(steered, Math.max(causes, MAX_CAUSES))));
+        status.haproxy().steered().ifPresent(managed -> out.println(managed(managed, Math.max(causes, MAX_CAUSES))));
         status.drains().forEach(drain -> out.println(terminal.strong(DrainText.sentence(drain))));
         status.outputs().stream()
                 .filter(output -> output.state().equals("live"))
@@ -168,14 +168,14 @@ public final class StatusTable {
                 : terminal.bad("does not answer");
     }
 
-    private String steered(Map<String, String> backends, int most) {
+    private String managed(Map<String, String> backends, int max) {
         return (status.haproxy().observed().orElse(false) ? "Observed" : "Managed") + " in HAProxy: "
                 + backends.entrySet().stream()
-                        .limit(most)
+                        .limit(max)
                         .map(one -> one.getKey()
                                 + (one.getKey().equals(one.getValue()) ? "" : " (backend " + one.getValue() + ")"))
                         .collect(Collectors.joining(", "))
-                + (backends.size() > most ? " and " + (backends.size() - most) + " more" : "");
+                + (backends.size() > max ? " and " + (backends.size() - max) + " more" : "");
     }
 
     private static String count(StatusJson.Counts counts) {
@@ -225,7 +225,10 @@ public final class StatusTable {
         return backend.up() && backend.failing().isPresent();
     }
 
-    /** The check of a container behind Traefik mostly asks only a port or its node, so its time does not stand in for the responses'. */
+    /**
+     * The check of a container behind Traefik mostly asks only a port or its node, so its time does not stand in for
+     * the responses'.
+     */
     private static Optional<Double> latency(Service service, Backend backend) {
         return backend.responseMs()
                 .or(() -> backend.lastCheck()

@@ -1,4 +1,4 @@
-/** Prints the sidecar's answers for people, where several commands show the same thing. */
+/** Prints the sidecar's responses for people, where several commands show the same thing. */
 @NullMarked
 package org.bolabaden.outrider.cli.text;
 

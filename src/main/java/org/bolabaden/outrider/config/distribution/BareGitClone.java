@@ -117,9 +117,9 @@ final class BareGitClone {
     }
 
     /** Lists the commit's files below the configured path. */
-    GitTreeListing tree(String commit, DistributionSettings.Git wanted) throws FetchException {
+    GitTreeListing tree(String commit, DistributionSettings.Git git) throws FetchException {
         List<String> arguments = new ArrayList<>(List.of(commit));
-        wanted.path().ifPresent(path -> arguments.addAll(List.of("--", path)));
+        git.path().ifPresent(path -> arguments.addAll(List.of("--", path)));
         String listing =
                 runOnClone("git ls-tree", call, "ls-tree -r -l -z --full-tree", arguments.toArray(String[]::new));
         // The length is compared in bytes, because the output is cut in bytes: half as many characters may already fill
@@ -132,21 +132,21 @@ final class BareGitClone {
         GitTreeListing tree = GitTreeListing.of(listing);
         if (tree.entries().isEmpty()) {
             throw FetchException.refused("has no file"
-                    + wanted.path().map(path -> " in '" + path + "'").orElse("")
+                    + git.path().map(path -> " in '" + path + "'").orElse("")
                     + "; check 'path' in distribution.yaml");
         }
         return tree;
     }
 
     /** Exports the commit's files below the configured {@code path} into a directory, without creating any link. */
-    void export(String commit, DistributionSettings.Git wanted, Path into) throws FetchException {
+    void export(String commit, DistributionSettings.Git git, Path into) throws FetchException {
         Git.Call indexed =
                 call.with("GIT_INDEX_FILE", directory.resolve("export.index").toString());
         runOnClone(
                 "git read-tree",
                 indexed,
                 "read-tree",
-                wanted.path().map(path -> commit + ":" + path).orElse(commit));
+                git.path().map(path -> commit + ":" + path).orElse(commit));
         runOnClone(
                 "git checkout-index",
                 indexed.with("GIT_WORK_TREE", into.toAbsolutePath().toString()),

@@ -13,7 +13,7 @@ final class Git implements AutoCloseable {
     // The limit on git's output, enough to list the maximum number of files in a registry.
     static final int MAX_OUTPUT = 4 << 20;
 
-    private final ProcessRunner commands =
+    private final ProcessRunner runner =
             new ProcessRunner(new ProcessRunner.Manner(false, Duration.ofMillis(500), MAX_OUTPUT));
 
     /** The environment and time limit with which git is called. */
@@ -43,7 +43,7 @@ final class Git implements AutoCloseable {
         all.addAll(arguments);
         Map<String, String> environment = new HashMap<>(call.access().environment());
         environment.putAll(call.besides());
-        Result result = commands.run(all, environment, call.limit());
+        Result result = runner.run(all, environment, call.limit());
         if (result instanceof Result.Ended ended && ended.exit() == 0) {
             return ended.output();
         }
@@ -53,6 +53,6 @@ final class Git implements AutoCloseable {
     /** Stops a git command that is still running. */
     @Override
     public void close() {
-        commands.close();
+        runner.close();
     }
 }

@@ -20,7 +20,7 @@ import org.bolabaden.outrider.support.secret.SecretFile;
  * local checkout, and nothing is remembered in between. Only one thread may use it.
  */
 public final class GitBranchPuller implements AutoCloseable {
-    private static final int LONGEST_TOKEN = 4_096;
+    private static final int MAX_TOKEN = 4_096;
     private static final Pattern LISTED = Pattern.compile("(?m)^([0-9a-f]{40,64})\\s+(\\S+)$");
 
     private final Path home;
@@ -71,13 +71,13 @@ public final class GitBranchPuller implements AutoCloseable {
     }
 
     // Checks the permissions of the token file. ssh checks those of a key file itself.
-    private static void requireKept(DistributionSettings.Git wanted) throws FetchException {
+    private static void requireKept(DistributionSettings.Git git) throws FetchException {
         try {
-            if (wanted.tokenFile().isPresent()) {
-                SecretFile.requireKept(wanted.tokenFile().get());
+            if (git.tokenFile().isPresent()) {
+                SecretFile.requireKept(git.tokenFile().get());
                 // git reads the token itself. Reading it here registers it as a secret, so that it is hidden in git's
                 // error messages.
-                SecretFile.line(wanted.tokenFile().get(), LONGEST_TOKEN);
+                SecretFile.line(git.tokenFile().get(), MAX_TOKEN);
             }
         } catch (NoSuchFileException missing) {
             throw FetchException.failed(
@@ -126,11 +126,11 @@ public final class GitBranchPuller implements AutoCloseable {
     }
 
     private Look fetch(
-            BareGitClone clone, DistributionSettings.Git wanted, Optional<GitCheckoutDirectories.Present> present)
+            BareGitClone clone, DistributionSettings.Git git, Optional<GitCheckoutDirectories.Present> present)
             throws FetchException, IOException {
         boolean used = clone.exists();
         try {
-            return take(clone, wanted, present);
+            return take(clone, git, present);
         } catch (FetchException failed) {
             if (failed.isRefusal() || !used) {
                 throw failed;
@@ -138,19 +138,19 @@ public final class GitBranchPuller implements AutoCloseable {
             // Retry with a fresh clone, because a half-written one fails in too many ways to tell them from the
             // server's failures.
             clone.discard();
-            return take(clone, wanted, present);
+            return take(clone, git, present);
         }
     }
 
     private Look take(
-            BareGitClone clone, DistributionSettings.Git wanted, Optional<GitCheckoutDirectories.Present> present)
+            BareGitClone clone, DistributionSettings.Git git, Optional<GitCheckoutDirectories.Present> present)
             throws FetchException, IOException {
-        String commit = clone.fetch(wanted);
+        String commit = clone.fetch(git);
         try {
-            if (wanted.allowedSignersFile().isPresent()) {
-                clone.verify(commit, wanted.allowedSignersFile().get());
+            if (git.allowedSignersFile().isPresent()) {
+                clone.verify(commit, git.allowedSignersFile().get());
             }
-            Optional<String> fault = clone.tree(commit, wanted).fault();
+            Optional<String> fault = clone.tree(commit, git).fault();
             if (fault.isPresent()) {
                 throw FetchException.refused(fault.get());
             }
@@ -160,10 +160,10 @@ public final class GitBranchPuller implements AutoCloseable {
                     : refused;
         }
         Path into = exports.begin();
-        clone.export(commit, wanted, into);
-        exports.commit(into, commit, wanted);
+        clone.export(commit, git, into);
+        exports.commit(into, commit, git);
         Optional<String> before = present.map(GitCheckoutDirectories.Present::commit);
-        boolean rewound = present.filter(old -> old.isOf(wanted) && !clone.wentOnFrom(old.commit()))
+        boolean rewound = present.filter(old -> old.isOf(git) && !clone.wentOnFrom(old.commit()))
                 .isPresent();
         clone.tidy();
         OwnerOnlyPermissions.closeTree(home);

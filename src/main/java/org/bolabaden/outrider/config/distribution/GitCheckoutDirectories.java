@@ -37,13 +37,13 @@ final class GitCheckoutDirectories {
     /** The current checkout: its commit, where it was pulled from, and since when it is current. */
     record Present(String commit, String source, Instant since) {
         /** Returns whether this checkout is the given commit, pulled with these settings. */
-        boolean is(String other, DistributionSettings.Git wanted) {
-            return commit.equals(other) && isOf(wanted);
+        boolean is(String other, DistributionSettings.Git git) {
+            return commit.equals(other) && isOf(git);
         }
 
         /** Returns whether this checkout came from the source that these settings name. */
-        boolean isOf(DistributionSettings.Git wanted) {
-            return source.equals(sourceOf(wanted));
+        boolean isOf(DistributionSettings.Git git) {
+            return source.equals(sourceOf(git));
         }
     }
 
@@ -74,11 +74,11 @@ final class GitCheckoutDirectories {
      * Makes the written directory the current checkout of the commit. Of the older checkouts, only the previous one is
      * kept.
      */
-    void commit(Path written, String commit, DistributionSettings.Git wanted) throws IOException {
+    void commit(Path written, String commit, DistributionSettings.Git git) throws IOException {
         // Make the files private, because git creates them according to the umask.
         OwnerOnlyPermissions.closeTree(written);
         flush(written);
-        Path target = all.resolve(commit + "-" + sourceOf(wanted));
+        Path target = all.resolve(commit + "-" + sourceOf(git));
         DirectoryListing.delete(target);
         Files.move(written, target, StandardCopyOption.ATOMIC_MOVE);
         DurableDirectory.flush(all);
@@ -111,13 +111,13 @@ final class GitCheckoutDirectories {
      * Hashes the repository, branch, path and signers file, so that a change of any of them gives a new checkout even
      * for the same commit.
      */
-    private static String sourceOf(DistributionSettings.Git wanted) {
+    private static String sourceOf(DistributionSettings.Git git) {
         String all = String.join(
                 "\n",
-                wanted.repo(),
-                wanted.branch(),
-                wanted.path().orElse(""),
-                wanted.allowedSignersFile().map(Path::toString).orElse(""));
+                git.repo(),
+                git.branch(),
+                git.path().orElse(""),
+                git.allowedSignersFile().map(Path::toString).orElse(""));
         return HexFormat.of().formatHex(Sha256.digest().digest(all.getBytes(StandardCharsets.UTF_8)), 0, 4);
     }
 

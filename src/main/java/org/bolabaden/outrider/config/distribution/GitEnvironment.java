@@ -51,7 +51,7 @@ record GitEnvironment(List<String> options, Map<String, String> environment) {
      * @param home the directory in which a host key is saved when it is first seen
      * @param inherited Outrider's own environment
      */
-    static GitEnvironment of(DistributionSettings.Git wanted, Path home, Map<String, String> inherited) {
+    static GitEnvironment of(DistributionSettings.Git git, Path home, Map<String, String> inherited) {
         List<String> options = new ArrayList<>(List.of(
                 "-c", "core.hooksPath=/dev/null",
                 "-c", "core.symlinks=false",
@@ -73,21 +73,21 @@ record GitEnvironment(List<String> options, Map<String, String> environment) {
                 "GIT_ATTR_NOSYSTEM", "1",
                 "GIT_ALLOW_PROTOCOL", "file:git:http:https:ssh",
                 "GIT_SSH_VARIANT", "ssh",
-                "GIT_SSH_COMMAND", ssh(wanted, home)));
-        wanted.tokenFile().ifPresent(file -> {
+                "GIT_SSH_COMMAND", ssh(git, home)));
+        git.tokenFile().ifPresent(file -> {
             options.addAll(List.of("-c", "credential.helper=" + TOKEN_HELPER));
             environment.put(TOKEN_FILE, file.toAbsolutePath().toString());
         });
         return new GitEnvironment(options, environment);
     }
 
-    private static String ssh(DistributionSettings.Git wanted, Path home) {
-        Path hosts = wanted.knownHostsFile().orElse(home.resolve("known_hosts"));
-        String strict = wanted.knownHostsFile().isPresent() ? "yes" : "accept-new";
+    private static String ssh(DistributionSettings.Git git, Path home) {
+        Path hosts = git.knownHostsFile().orElse(home.resolve("known_hosts"));
+        String strict = git.knownHostsFile().isPresent() ? "yes" : "accept-new";
         String command = "ssh -F /dev/null -o BatchMode=yes -o ConnectTimeout=10 -o StrictHostKeyChecking=" + strict
                 + " -o " + quoted("UserKnownHostsFile=\"" + hosts.toAbsolutePath() + "\"")
                 + " -o GlobalKnownHostsFile=/dev/null";
-        return wanted.keyFile()
+        return git.keyFile()
                 .map(key -> command + " -o IdentitiesOnly=yes -i "
                         + quoted(key.toAbsolutePath().toString()))
                 .orElse(command);

@@ -13,7 +13,7 @@ final class GitErrors {
     private static final Pattern TELLING =
             Pattern.compile("(?:fatal|error|ERROR|remote|ssh): .*|.*(?:Permission denied|verification failed).*");
     private static final Pattern TIME_TAKEN = Pattern.compile(" after [0-9]+ (ms|milliseconds)");
-    private static final int LONGEST = 300;
+    private static final int MAX = 300;
 
     private static final List<Map.Entry<Pattern, String>> REMEDIES = List.of(
             Map.entry(
@@ -81,7 +81,7 @@ final class GitErrors {
                 .findFirst()
                 .or(() -> lines.stream().filter(line -> !line.isEmpty()).reduce((first, last) -> last))
                 .orElse("ended with exit code " + ended.exit());
-        return PrintableText.line(ProgramOutputRedactor.ofAny().shown(said), LONGEST);
+        return PrintableText.line(ProgramOutputRedactor.ofAny().shown(said), MAX);
     }
 
     private static Optional<String> remedy(Result.Ended ended) {

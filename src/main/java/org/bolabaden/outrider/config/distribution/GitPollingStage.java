@@ -30,14 +30,14 @@ import org.bolabaden.outrider.support.time.Deadline;
  */
 public final class GitPollingStage implements Stage {
     /** How long a caller waits for a requested fetch. It is shorter than the time that clients of the API wait. */
-    static final Duration LONGEST_FETCH = Duration.ofSeconds(20);
+    static final Duration MAX_FETCH = Duration.ofSeconds(20);
 
     private static final Duration SLICE = Duration.ofSeconds(5);
     // The thread counts as stuck if one round takes longer. A fetch runs up to twenty git commands of up to ten minutes
     // each.
-    private static final Duration LONGEST_TURN = Duration.ofHours(4);
+    private static final Duration MAX_TURN = Duration.ofHours(4);
 
-    private final ConfigurationDirectory files;
+    private final ConfigurationDirectory directory;
     private final GitBranchPuller pull;
     private final Runnable changed;
     private final EventSink events;
@@ -67,15 +67,15 @@ public final class GitPollingStage implements Stage {
      * @param changed is run on the stage's thread when a new commit has arrived, so not for that first fetch
      */
     public GitPollingStage(
-            ConfigurationDirectory files, Path stateDir, Runnable changed, EventSink events, InstantSource clock) {
-        this.files = files;
+            ConfigurationDirectory directory, Path stateDir, Runnable changed, EventSink events, InstantSource clock) {
+        this.directory = directory;
         this.changed = changed;
         this.pull = new GitBranchPuller(DistributionSettings.home(stateDir), System.getenv());
         this.events = events;
         this.clock = clock;
         this.worker = new PeriodicWorker(
                 "distribution",
-                LONGEST_TURN,
+                MAX_TURN,
                 SLICE,
                 Duration.ofSeconds(1),
                 this::turn,
@@ -90,18 +90,18 @@ public final class GitPollingStage implements Stage {
     /**
      * Runs a reading that depends on the fetched files.
      *
-     * @throws ConfigurationException the reading's mistakes, plus the last fetch error as their possible cause
+     * @throws ConfigurationException the reading's errors, plus the last fetch error as their possible cause
      */
     public <T> T explaining(Reading<T> reading) throws ConfigurationException {
         try {
             return reading.read();
-        } catch (ConfigurationException mistakes) {
+        } catch (ConfigurationException errors) {
             if (error.isEmpty()) {
-                throw mistakes;
+                throw errors;
             }
-            List<ConfigurationError> all = new ArrayList<>(mistakes.errors());
+            List<ConfigurationError> all = new ArrayList<>(errors.errors());
             all.add(new ConfigurationError(
-                    files.distributionFile(), 1, 1, error.get().reason()));
+                    directory.distributionFile(), 1, 1, error.get().reason()));
             throw new ConfigurationException(all);
         }
     }
@@ -133,7 +133,7 @@ public final class GitPollingStage implements Stage {
             return;
         }
         try {
-            rounds.await(ask(), LONGEST_FETCH);
+            rounds.await(ask(), MAX_FETCH);
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
         }
@@ -175,9 +175,9 @@ public final class GitPollingStage implements Stage {
 
     private void read() {
         try {
-            settings = files.distribution().orElse(DistributionSettings.NONE);
-        } catch (ConfigurationException mistakes) {
-            // The registry's load reports the mistakes. Until they are fixed, the previous settings stay in force.
+            settings = directory.distribution().orElse(DistributionSettings.NONE);
+        } catch (ConfigurationException errors) {
+            // The registry's load reports the errors. Until they are fixed, the previous settings stay in force.
         }
         if (settings.git().isEmpty()) {
             error = Optional.empty();
@@ -209,9 +209,9 @@ public final class GitPollingStage implements Stage {
     }
 
     private void fetch(Runnable onCommit) {
-        settings.git().ifPresent(wanted -> {
+        settings.git().ifPresent(git -> {
             try {
-                succeeded(pull.look(wanted), wanted, onCommit);
+                succeeded(pull.look(git), git, onCommit);
             } catch (FetchException fault) {
                 failed(fault);
             } catch (RuntimeException | Error broken) {
@@ -220,7 +220,7 @@ public final class GitPollingStage implements Stage {
         });
     }
 
-    private void succeeded(GitBranchPuller.Look look, DistributionSettings.Git wanted, Runnable onCommit) {
+    private void succeeded(GitBranchPuller.Look look, DistributionSettings.Git git, Runnable onCommit) {
         lastSuccess = Optional.of(clock.instant());
         Optional<FetchException> was = error;
         error = Optional.empty();
@@ -235,16 +235,16 @@ public final class GitPollingStage implements Stage {
             }
             case GitBranchPuller.Look.Fetched fetched -> {
                 updated.incrementAndGet();
-                report(fetched, wanted);
+                report(fetched, git);
                 onCommit.run();
             }
         }
     }
 
-    private void report(GitBranchPuller.Look.Fetched fetched, DistributionSettings.Git wanted) {
+    private void report(GitBranchPuller.Look.Fetched fetched, DistributionSettings.Git git) {
         String from = fetched.before().map(GitBranchPuller::shortened).orElse("none");
         String to = GitBranchPuller.shortened(fetched.commit());
-        String branch = "branch " + wanted.branch();
+        String branch = "branch " + git.branch();
         if (fetched.rewound()) {
             events.emit(Event.warn("registry_rewound")
                     .change(from, to)
@@ -267,7 +267,7 @@ public final class GitPollingStage implements Stage {
     }
 
     private void lookForConflicts() {
-        Set<Path> now = files.conflicts();
+        Set<Path> now = directory.conflicts();
         if (!now.equals(conflicts)) {
             events.emit(
                     now.isEmpty()

@@ -40,10 +40,10 @@ final class GitSafeDirectory {
             }
         }
         Path file = home.resolve("gitconfig");
-        byte[] wanted = text.toString().getBytes(StandardCharsets.UTF_8);
-        if (!Files.exists(file) || !Arrays.equals(Files.readAllBytes(file), wanted)) {
+        byte[] desired = text.toString().getBytes(StandardCharsets.UTF_8);
+        if (!Files.exists(file) || !Arrays.equals(Files.readAllBytes(file), desired)) {
             DurableDirectory.makePrivate(home);
-            AtomicFile.replace(file, wanted);
+            AtomicFile.replace(file, desired);
         }
         return call.with("GIT_CONFIG_GLOBAL", file.toAbsolutePath().toString());
     }

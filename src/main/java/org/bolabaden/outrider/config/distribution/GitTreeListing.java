@@ -25,7 +25,7 @@ record GitTreeListing(List<Entry> entries) {
 
     static final long MAX_BYTES = 64L << 20;
 
-    private static final int LONGEST_SHOWN = 200;
+    private static final int MAX_SHOWN = 200;
     private static final String UNKNOWN = "?";
     private static final Pattern LINE =
             Pattern.compile("([0-7]{6}) (\\w+) [0-9a-f]+ +([0-9]{1,18}|-)\t(.*)", Pattern.DOTALL);
@@ -90,7 +90,7 @@ record GitTreeListing(List<Entry> entries) {
     }
 
     private static String shown(Entry entry) {
-        return PrintableText.escaped(entry.name(), LONGEST_SHOWN);
+        return PrintableText.escaped(entry.name(), MAX_SHOWN);
     }
 
     /** Finds names that differ only in case, which are one file on some machines and two on others. */
@@ -99,7 +99,7 @@ record GitTreeListing(List<Entry> entries) {
         for (Entry entry : entries) {
             String other = seen.put(entry.name().toLowerCase(Locale.ROOT), entry.name());
             if (other != null) {
-                return Optional.of("has '" + PrintableText.escaped(other, LONGEST_SHOWN) + "' and '" + shown(entry)
+                return Optional.of("has '" + PrintableText.escaped(other, MAX_SHOWN) + "' and '" + shown(entry)
                         + "', which differ only in case" + REMEDY);
             }
         }

@@ -9,33 +9,33 @@ import org.bolabaden.outrider.support.time.Deadline;
  * it.
  */
 final class TaskTriggerCoalescer {
-    private long wanted;
+    private long desired;
     private long begun;
     private long done;
 
     /** Requests another run of the worker's task, and returns the number by which to wait for that run. */
     synchronized long ask() {
-        wanted = begun + 1;
-        return wanted;
+        desired = begun + 1;
+        return desired;
     }
 
     /**
-     * Waits for the worker to finish the run with this number, but no longer than {@code longest}.
+     * Waits for the worker to finish the run with this number, but no longer than {@code max}.
      *
      * @return whether it has ended
      */
-    synchronized boolean await(long number, Duration longest) throws InterruptedException {
-        Deadline end = Deadline.after(longest);
-        while (done < number && !end.hasPassed()) {
+    synchronized boolean await(long number, Duration max) throws InterruptedException {
+        Deadline deadline = Deadline.after(max);
+        while (done < number && !deadline.hasPassed()) {
             // The wait is at least 1 ms, because wait(0) would wait forever.
-            wait(Math.max(1, end.remaining().toMillis()));
+            wait(Math.max(1, deadline.remaining().toMillis()));
         }
         return done >= number;
     }
 
     /** Returns whether a run of the worker's task was requested and has not begun yet. */
     synchronized boolean isAsked() {
-        return wanted > begun;
+        return desired > begun;
     }
 
     /** Runs one round of work, and wakes the threads that wait for it. */

@@ -20,7 +20,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * @param url set if the backend is reached through its node's own proxy, by {@code http} or {@code https}
  * @param upstreamTls how its certificate is verified if it is reached by {@code https}
  * @param check its health check
- * @param wire the protocol that proxies and checks use with it
+ * @param protocol the protocol that proxies and checks use with it
  * @param followed its server, if the backend comes from a followed HAProxy
  */
 public record Backend(
@@ -32,7 +32,7 @@ public record Backend(
         Optional<URI> url,
         BackendTls upstreamTls,
         HealthCheckDefinition check,
-        BackendProtocol wire,
+        BackendProtocol protocol,
         Optional<FollowedServer> followed) {
     /** Creates a backend that does not come from HAProxy. */
     public Backend(
@@ -44,8 +44,8 @@ public record Backend(
             Optional<URI> url,
             BackendTls upstreamTls,
             HealthCheckDefinition check,
-            BackendProtocol wire) {
-        this(id, node, address, local, weight, url, upstreamTls, check, wire, Optional.empty());
+            BackendProtocol protocol) {
+        this(id, node, address, local, weight, url, upstreamTls, check, protocol, Optional.empty());
     }
 
     /** Creates a backend without special protocol settings. It uses TLS only if its URL says so. */
@@ -63,13 +63,13 @@ public record Backend(
 
     /** Returns this backend with another health check. */
     public Backend with(HealthCheckDefinition other) {
-        return new Backend(id, node, address, local, weight, url, upstreamTls, other, wire, followed);
+        return new Backend(id, node, address, local, weight, url, upstreamTls, other, protocol, followed);
     }
 
     /** Returns a copy of this backend that belongs to the given service and has the given check. */
     public Backend of(ServiceName service, HealthCheckDefinition other) {
         return new Backend(
-                new BackendId(service, id.endpoint()), node, address, local, weight, url, upstreamTls, other, wire);
+                new BackendId(service, id.endpoint()), node, address, local, weight, url, upstreamTls, other, protocol);
     }
 
     /** Returns true if a followed HAProxy has the server as a {@code backup}. */
@@ -84,7 +84,7 @@ public record Backend(
 
     /** Returns whether connections to the backend use TLS from the first byte. */
     public boolean tls() {
-        return url.map(u -> "https".equals(u.getScheme())).orElse(wire.tls());
+        return url.map(u -> "https".equals(u.getScheme())).orElse(protocol.tls());
     }
 
     @Override

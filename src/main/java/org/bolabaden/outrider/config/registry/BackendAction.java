@@ -2,7 +2,10 @@ package org.bolabaden.outrider.config.registry;
 
 import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 
-/** What Outrider may do of its own accord to a backend of a hand-written haproxy.cfg. The names are keys of services.yaml. */
+/**
+ * What Outrider may do of its own accord to a backend of a hand-written haproxy.cfg. The names are keys of
+ * services.yaml.
+ */
 public enum BackendAction implements LowerCaseEnum {
     /** Mark a failed server down before HAProxy's own health check does. */
     MARK_DOWN("early mark-down"),

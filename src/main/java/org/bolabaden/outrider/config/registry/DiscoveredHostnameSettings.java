@@ -11,7 +11,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
  * {@code backends}.
  *
  * @param balance how new requests are spread over the host's nodes
- * @param check the check of the application through each node's Traefik; if empty, any answer passes
+ * @param check the check of the application through each node's Traefik; if empty, any response passes
  * @param maintenance the host's maintenance windows
  * @param nodes the only nodes whose containers serve the host, whatever their labels call them; empty for all nodes
  */

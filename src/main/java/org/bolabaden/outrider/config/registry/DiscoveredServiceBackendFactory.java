@@ -45,7 +45,8 @@ public final class DiscoveredServiceBackendFactory {
      * @param host the host name that clients use
      * @param path a path that the service's rule matches; empty if the rule needs more than a check can offer, such as
      *     a client address
-     * @param terms how the route depends on the client's address, which decides the request's X-Outrider-List header
+     * @param requirements how the route depends on the client's address, which decides the request's X-Outrider-List
+     *     header
      * @param login whether a login may answer in place of the application
      * @param madeUp whether the host is a name of a pattern that the application may not know
      * @param check the check that services.yaml sets for the host; empty if there is none
@@ -56,7 +57,7 @@ public final class DiscoveredServiceBackendFactory {
             ServiceName service,
             String host,
             Optional<String> path,
-            ClientIpRequirements terms,
+            ClientIpRequirements requirements,
             boolean login,
             boolean madeUp,
             Optional<HealthCheckDefinition.Http> check,
@@ -64,7 +65,7 @@ public final class DiscoveredServiceBackendFactory {
             Optional<HopSecret> mark) {
 
         private Map<String, String> headers() {
-            Map<String, String> headers = new LinkedHashMap<>(HopHeaders.ofLastHop(host, terms, mark));
+            Map<String, String> headers = new LinkedHashMap<>(HopHeaders.ofLastHop(host, requirements, mark));
             if (detour) {
                 headers.put(HopHeaders.HEADER, HopHeaders.FIRST);
             }
@@ -136,7 +137,7 @@ public final class DiscoveredServiceBackendFactory {
     private static HealthCheckDefinition check(Asked asked, HealthCheckDefinition.Schedule schedule) {
         // If the check in services.yaml accepts any status, it only sets the schedule, and the default request is used.
         Optional<HealthCheckDefinition.Http> own =
-                asked.check().filter(check -> !check.expect().status().equals(HttpStatusRanges.ANY_ANSWER));
+                asked.check().filter(check -> !check.expect().status().equals(HttpStatusRanges.ANY_RESPONSE));
         Map<String, String> headers =
                 new LinkedHashMap<>(own.map(check -> check.request().headers()).orElse(Map.of()));
         headers.putAll(asked.headers());

@@ -17,8 +17,8 @@ import org.bolabaden.outrider.support.names.ClaimedHost;
  * @param harmless middlewares that, as the user declares, admit the same clients whatever address they see
  * @param schedule the schedule of the discovered services' checks
  * @param hosts the settings of individual hosts, by lower-case name
- * @param labelled what Outrider's own labels on this node say about copies, by host name or by a router's name; it does not
- *     come from the files
+ * @param labelled what Outrider's own labels on this node say about copies, by host name or by a router's name; it does
+ *     not come from the files
  */
 public record DiscoveryRules(
         List<String> names,
@@ -72,7 +72,10 @@ public record DiscoveryRules(
         return hosts.containsKey(host.text());
     }
 
-    /** Returns those of the hosts that lie below a pattern with an entry, sorted. They are not read if there is no such pattern. */
+    /**
+     * Returns those of the hosts that lie below a pattern with an entry, sorted. They are not read if there is no such
+     * pattern.
+     */
     public List<ClaimedHost> belowPatterns(Stream<String> names) {
         List<ClaimedHost> patterns = hosts.keySet().stream()
                 .map(ClaimedHost::new)
@@ -105,7 +108,10 @@ public record DiscoveryRules(
                         || names.stream().anyMatch(name -> matches(name, host)));
     }
 
-    /** Returns true if a label on this node keeps the host to it. {@link #takes} is then false, whatever services.yaml says. */
+    /**
+     * Returns true if a label on this node keeps the host to it. {@link #takes} is then false, whatever services.yaml
+     * says.
+     */
     public boolean isKeptByLabel(String host) {
         return labelled.getOrDefault(host, CopyPolicy.UNSAID).staysAtHome();
     }

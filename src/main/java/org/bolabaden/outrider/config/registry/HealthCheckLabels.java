@@ -5,7 +5,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The labels {@code outrider.check} of this node's containers. Each names the page that Outrider asks for, or says {@code off}.
+ * The labels {@code outrider.check} of this node's containers. Each names the page that Outrider asks for, or says
+ * {@code off}.
  *
  * @param byRouter by the name of each router of the container, with its provider and in lower case
  */

@@ -9,7 +9,8 @@ import org.bolabaden.outrider.support.names.HostName;
 /**
  * What this node knows of the fleet's machines by itself, whatever the registry says of them.
  *
- * @param addresses the addresses of this node and of each peer that has ever answered; none for a peer of an earlier release
+ * @param addresses the addresses of this node and of each peer that has ever answered; none for a peer of an earlier
+ *     release
  * @param callers the address from which each node polls this one now
  * @param alive this node, and the peers that answer it or poll it now
  * @param removed the nodes that were taken out of the list
@@ -20,10 +21,9 @@ public record KnownNodes(
         Set<NodeName> alive,
         Set<NodeName> removed) {
     /** What a node knows before it has looked. */
-    public static final KnownNodes NONE =
-            new KnownNodes(Map.of(), Map.of(), Set.of(), Set.of());
+    public static final KnownNodes NONE = new KnownNodes(Map.of(), Map.of(), Set.of(), Set.of());
 
-    /** Returns true if this node has ever had an answer from another one. */
+    /** Returns true if this node has ever had a response from another one. */
     public boolean isFleet() {
         return addresses.size() > 1;
     }

@@ -33,7 +33,9 @@ public final class LocalInterfaceAddresses {
         return addresses;
     }
 
-    /** Returns the addresses at which other machines may reach this one, in the spelling of {@link KnownNodes#plain}. */
+    /**
+     * Returns the addresses at which other machines may reach this one, in the spelling of {@link KnownNodes#plain}.
+     */
     public Set<String> reachable() {
         return addresses.stream()
                 .filter(address -> !address.isLoopbackAddress() && !address.isLinkLocalAddress())

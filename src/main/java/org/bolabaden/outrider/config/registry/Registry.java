@@ -18,7 +18,7 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
  * @param services by name, in the file's order, {@code http} before {@code tcp}
  * @param allowShrink whether the file itself says that losing most of what it listed is meant
  * @param discovery the rules for services that are discovered in container labels
- * @param forwarding what this node's proxies need for discovered routes; it does not come from the files
+ * @param hopConfig what this node's proxies need for discovered routes; it does not come from the files
  * @param entries what the files add to the backends of a followed HAProxy, by the service's name in lower case
  * @param defaultActions what {@code defaults.actions} says
  */
@@ -28,7 +28,7 @@ public record Registry(
         Map<ServiceName, Service> services,
         boolean allowShrink,
         DiscoveryRules discovery,
-        HopConfig forwarding,
+        HopConfig hopConfig,
         Map<String, HaproxyBackendOverride> entries,
         ActionChoices defaultActions) {
     /** The registry before the first file has been read. */
@@ -46,8 +46,8 @@ public record Registry(
             Map<ServiceName, Service> services,
             boolean allowShrink,
             DiscoveryRules discovery,
-            HopConfig forwarding) {
-        this(version, nodes, services, allowShrink, discovery, forwarding, Map.of(), ActionChoices.NONE);
+            HopConfig hopConfig) {
+        this(version, nodes, services, allowShrink, discovery, hopConfig, Map.of(), ActionChoices.NONE);
     }
 
     /** Creates a registry with the default rules for discovery. */
@@ -63,7 +63,7 @@ public record Registry(
      */
     public Registry with(Map<ServiceName, Service> all, String mark) {
         return new Registry(
-                version + "+" + mark, nodes, all, allowShrink, discovery, forwarding, entries, defaultActions);
+                version + "+" + mark, nodes, all, allowShrink, discovery, hopConfig, entries, defaultActions);
     }
 
     /** Returns this registry with the forwarding settings that this node's proxies need for discovered routes. */

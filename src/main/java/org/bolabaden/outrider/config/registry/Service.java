@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
+import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
 import org.bolabaden.outrider.config.registry.values.MaintenanceWindow;
@@ -30,7 +30,7 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
  *     configured
  * @param route the route of a service that was discovered in container labels; empty if its backends are configured
  * @param site what the proxy does for the service besides forwarding
- * @param copies how the backends share the clients, as far as containers' labels say
+ * @param copyPolicy how the backends share the clients, as far as containers' labels say
  * @param turn the copy that the fleet has chosen; empty for a pool, and where this node's checks choose
  * @param namesBalance whether services.yaml asks for the balance, and does not leave it at its default
  * @param standbys whether the check chooses the backends by their role; empty if no file says so
@@ -52,7 +52,7 @@ public record Service(
         Optional<List<String>> middlewares,
         Optional<DiscoveredRoute> route,
         Site site,
-        CopyPolicy copies,
+        CopyPolicy copyPolicy,
         Optional<ServiceTurn> turn,
         boolean namesBalance,
         Optional<Boolean> standbys,
@@ -100,7 +100,7 @@ public record Service(
                 middlewares,
                 route,
                 site,
-                route.map(DiscoveredRoute::copies).orElse(CopyPolicy.UNSAID),
+                route.map(DiscoveredRoute::copyPolicy).orElse(CopyPolicy.UNSAID),
                 Optional.empty(),
                 false,
                 Optional.empty(),
@@ -113,8 +113,8 @@ public record Service(
             RegistrySection section,
             OptionalInt port,
             List<Backend> backends,
-            CopyPolicy copies) {
-        return ofContainers(name, section, port, backends, copies, false);
+            CopyPolicy copyPolicy) {
+        return ofContainers(name, section, port, backends, copyPolicy, false);
     }
 
     public static Service ofContainers(
@@ -122,7 +122,7 @@ public record Service(
             RegistrySection section,
             OptionalInt port,
             List<Backend> backends,
-            CopyPolicy copies,
+            CopyPolicy copyPolicy,
             boolean publicPort) {
         return new Service(
                 name,
@@ -140,7 +140,7 @@ public record Service(
                 Optional.empty(),
                 Optional.empty(),
                 Site.PLAIN.withPublicPort(publicPort),
-                copies,
+                copyPolicy,
                 Optional.empty(),
                 false,
                 Optional.empty(),
@@ -237,7 +237,7 @@ public record Service(
 
     /** Returns the protocol that proxies and checks use with the service's backends. */
     public BackendProtocol wire() {
-        return backends.isEmpty() ? BackendProtocol.PLAIN : backends.getFirst().wire();
+        return backends.isEmpty() ? BackendProtocol.PLAIN : backends.getFirst().protocol();
     }
 
     /** Returns this service with the given backends marked as conflicting with a port that HAProxy would listen on. */
@@ -258,7 +258,7 @@ public record Service(
                 middlewares,
                 route,
                 site,
-                copies,
+                copyPolicy,
                 turn,
                 namesBalance,
                 standbys,
@@ -292,12 +292,12 @@ public record Service(
 
     /** Returns true if every node accepts the service's port at all its addresses. */
     public boolean hasPublicPort() {
-        return site.entrance().publicPort();
+        return site.entryPoint().publicPort();
     }
 
     /** Returns true if at most one backend may have sessions, so that those of all others are cut. */
     public boolean isExclusive() {
-        return primary.isPresent() || (section == RegistrySection.TCP && copies.takesTurns());
+        return primary.isPresent() || (section == RegistrySection.TCP && copyPolicy.takesTurns());
     }
 
     /** Returns true if a node that boots has to ask the others which copy has the data. */

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * @param reach which requests belong to the service
  * @param access which clients are admitted
  * @param changes how requests and responses are modified
- * @param entrance how TLS and the PROXY protocol are handled on incoming connections
+ * @param entryPoint how TLS and the PROXY protocol are handled on incoming connections
  * @param sticky whether a client stays with one backend
  * @param timeout how long a backend may be silent; empty for the proxy's default
  * @param maxSessions the most sessions that this node gives one backend at once; further sessions wait
@@ -24,7 +24,7 @@ public record Site(
         Reach reach,
         Access access,
         Changes changes,
-        Entrance entrance,
+        Entrance entryPoint,
         boolean sticky,
         Optional<Duration> timeout,
         Optional<Integer> maxSessions,
@@ -55,14 +55,14 @@ public record Site(
      *
      * @param allowed the client addresses that are admitted, as CIDR; an empty list admits all
      * @param users a file of logins, as htpasswd writes it
-     * @param largestBody the maximum size of a request body, in bytes
+     * @param maxBody the maximum size of a request body, in bytes
      */
     public record Access(
             List<String> allowed,
             Optional<Path> users,
             Optional<ForwardAuth> forward,
             Optional<Rate> rate,
-            Optional<Long> largestBody) {}
+            Optional<Long> maxBody) {}
 
     /**
      * An authentication server that is asked about each request.
@@ -99,7 +99,8 @@ public record Site(
      * @param plain whether plain HTTP is served instead of being redirected to HTTPS
      * @param certificate the certificate with which HAProxy terminates the TLS of a tcp service
      * @param proxies the CIDR ranges whose connections begin with a PROXY protocol header
-     * @param publicPort whether HAProxy binds the port of a tcp service at all addresses, whatever {@code haproxy.tcp_bind} says
+     * @param publicPort whether HAProxy binds the port of a tcp service at all addresses, whatever
+     *     {@code haproxy.tcp_bind} says
      */
     public record Entrance(
             Optional<String> resolver,
@@ -111,8 +112,13 @@ public record Site(
 
     public Site withPublicPort(boolean open) {
         Entrance changed = new Entrance(
-                entrance.resolver, entrance.options, entrance.plain, entrance.certificate, entrance.proxies, open);
-        return changed.equals(entrance)
+                entryPoint.resolver,
+                entryPoint.options,
+                entryPoint.plain,
+                entryPoint.certificate,
+                entryPoint.proxies,
+                open);
+        return changed.equals(entryPoint)
                 ? this
                 : new Site(reach, access, changes, changed, sticky, timeout, maxSessions, errorPages);
     }
@@ -122,6 +128,6 @@ public record Site(
         return !access.allowed.isEmpty()
                 || access.users.isPresent()
                 || access.forward.isPresent()
-                || entrance.options.isPresent();
+                || entryPoint.options.isPresent();
     }
 }

@@ -20,7 +20,10 @@ public interface Stage extends AutoCloseable {
     /** Gives the stage the configuration in force, right after the start and after each change. Calls never overlap. */
     default void configure(Configuration running) {}
 
-    /** Ends the rest of the stage's threads. It is called after each event and each new configuration, and must not block. */
+    /**
+     * Ends the rest of the stage's threads. It is called after each event and each new configuration, and must not
+     * block.
+     */
     default void endRest() {
         workers().forEach(PeriodicWorker::endRest);
     }

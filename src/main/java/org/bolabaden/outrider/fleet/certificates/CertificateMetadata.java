@@ -26,11 +26,7 @@ public record CertificateMetadata(
 
     /** Creates the facts of a certificate that has no issuers in its chain. */
     public CertificateMetadata(
-            CertificateNames names,
-            Instant notBefore,
-            Instant notAfter,
-            String fingerprint,
-            CertificateOrigin origin) {
+            CertificateNames names, Instant notBefore, Instant notAfter, String fingerprint, CertificateOrigin origin) {
         this(names, notBefore, notAfter, fingerprint, origin, 0);
     }
 

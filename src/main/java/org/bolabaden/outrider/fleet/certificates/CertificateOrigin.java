@@ -7,7 +7,7 @@ import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 public record CertificateOrigin(NodeName node, Method method) {
     /** How a certificate enters the fleet. */
     public enum Method implements LowerCaseEnum {
-        /** The node ordered the certificate from the ACME authority. */
+        /** The node ordered the certificate from the CA. */
         ORDERED,
         /** The node found the certificate in {@code certificates.import_dir}. */
         IMPORTED

@@ -13,7 +13,7 @@ import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 
 /** Encodes a {@link NodeCertificateInventory} as part of the response of {@code /api/v1/local}. */
 public final class NodeCertificateInventoryJson {
-    private static final int LONGEST_ORDERS = 256 * 1024;
+    private static final int MAX_ORDERS = 256 * 1024;
 
     private NodeCertificateInventoryJson() {}
 
@@ -49,7 +49,7 @@ public final class NodeCertificateInventoryJson {
         String orders = Optional.of(json.path("orders"))
                 .filter(JsonNode::isObject)
                 .map(JsonNode::toString)
-                .filter(text -> text.length() <= LONGEST_ORDERS)
+                .filter(text -> text.length() <= MAX_ORDERS)
                 .orElse(NodeCertificateInventory.NO_ORDERS);
         return Optional.of(new NodeCertificateInventory(held, orders));
     }

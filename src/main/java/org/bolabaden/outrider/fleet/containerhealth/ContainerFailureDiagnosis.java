@@ -13,10 +13,10 @@ import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 
 /**
- * What the checks of a container on this node show, if it does not serve. The request through Traefik says that something is wrong, and
- * the connection to the container's port says what. Immutable and pure.
+ * What the checks of a container on this node show, if it does not serve. The request through Traefik says that
+ * something is wrong, and the connection to the container's port says what. Immutable and pure.
  */
-record ContainerFailureDiagnosis(Kind kind, DiscoveredBackend name, RouteContainer container) {
+record ContainerFailureDiagnosis(Kind kind, DiscoveredBackend backend, RouteContainer container) {
 
     private static final int SERVER_ERROR = 500;
     private static final int BAD_GATEWAY = 502;
@@ -32,28 +32,30 @@ record ContainerFailureDiagnosis(Kind kind, DiscoveredBackend name, RouteContain
         CLOSED,
         /** One of several containers takes no connections. */
         ONE_REPLICA,
-        /** The container's address gives no answer at all. */
+        /** The container's address gives no response at all. */
         UNREACHABLE,
-        /** The port takes this node's connections, and Traefik gets no answer from it. */
+        /** The port takes this node's connections, and Traefik gets no response from it. */
         NO_ANSWER,
         /** Traefik cannot make its TLS connection to the container. */
         NO_TLS
     }
 
-    /** Returns the symptom of a container after a check; empty if it serves, or if the checks do not show why it does not. */
+    /**
+     * Returns the symptom of a container after a check; empty if it serves, or if the checks do not show why it does
+     * not.
+     */
     static Optional<ContainerFailureDiagnosis> of(
-            DiscoveredBackend name, BackendHealth health, Function<Endpoint, ConsecutiveProbeFailures> ports) {
-        return name.container()
+            DiscoveredBackend backend, BackendHealth health, Function<Endpoint, ConsecutiveProbeFailures> ports) {
+        return backend.container()
                 .filter(own -> own.kind() == RouteContainer.Kind.SERVERS)
                 .flatMap(
                         own -> kind(own, health, own.ports().stream().map(ports).toList())
-                                .map(kind -> new ContainerFailureDiagnosis(kind, name, own)));
+                                .map(kind -> new ContainerFailureDiagnosis(kind, backend, own)));
     }
 
-    private static Optional<Kind> kind(
-            RouteContainer own, BackendHealth health, List<ConsecutiveProbeFailures> ports) {
+    private static Optional<Kind> kind(RouteContainer own, BackendHealth health, List<ConsecutiveProbeFailures> ports) {
         if (health.verdict().status() != BackendVerdict.Status.DOWN) {
-            // Traefik answers a failed handshake with 500, which passes the check as an application's answer would.
+            // Traefik answers a failed handshake with 500, which passes the check as an application's response would.
             return own.tls() && health.answer() == SERVER_ERROR ? Optional.of(Kind.NO_TLS) : Optional.empty();
         }
         if (ports.isEmpty()) {

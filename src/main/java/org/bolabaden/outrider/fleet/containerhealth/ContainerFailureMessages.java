@@ -20,22 +20,22 @@ import org.bolabaden.outrider.support.names.Endpoint;
 record ContainerFailureMessages(ContainerFailureDiagnosis symptom, List<Container> running) {
 
     SiteRequestPathFault fault() {
-        DiscoveredBackend name = symptom.name();
+        DiscoveredBackend backend = symptom.backend();
         boolean failsUnseen = symptom.kind() == ContainerFailureDiagnosis.Kind.NO_TLS;
         return new SiteRequestPathFault(
-                NodeRoute.hostOf(name.route()),
-                Optional.of(name.backend().id().service().value()),
+                NodeRoute.hostOf(backend.route()),
+                Optional.of(backend.backend().id().service().value()),
                 new RequestPathStepFault(
                         RequestPathStep.CONTAINER,
                         symptom.kind().word(),
                         "a container that Traefik cannot use",
                         why(),
                         next(),
-                        failsUnseen && !name.twin()));
+                        failsUnseen && !backend.copy()));
     }
 
     private String why() {
-        String traefik = "Traefik on " + symptom.name().backend().node();
+        String traefik = "Traefik on " + symptom.backend().backend().node();
         String address = symptom.container().ports().stream()
                 .findFirst()
                 .map(Endpoint::toString)
@@ -123,7 +123,7 @@ record ContainerFailureMessages(ContainerFailureDiagnosis symptom, List<Containe
     }
 
     private Optional<Container> container() {
-        String route = symptom.name().route();
+        String route = symptom.backend().route();
         String router = route.substring(route.indexOf(' ') + 1);
         if (!router.endsWith("@" + LabelConfigParser.PROVIDER)) {
             return Optional.empty();

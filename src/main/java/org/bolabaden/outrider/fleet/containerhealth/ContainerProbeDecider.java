@@ -12,11 +12,11 @@ import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
 
 /**
- * Says whether a discovered backend needs a request, from the greetings of its edge, its ports and its owner's report. Not
- * thread-safe.
+ * Says whether a discovered backend needs a request, from the greetings of its edge, its ports and its owner's report.
+ * Not thread-safe.
  */
 final class ContainerProbeDecider {
-    private final TraefikReachabilityMonitor edges;
+    private final TraefikReachabilityMonitor reachability;
     private final LocalContainerPortStates own;
     private final HealthTracker health;
     private List<DiscoveredBackend> followed = List.of();
@@ -25,8 +25,8 @@ final class ContainerProbeDecider {
     /** The backends that their owners have stopped and begun to report as healthy. */
     record Reported(List<DiscoveredBackend> failing, List<DiscoveredBackend> healthy) {}
 
-    ContainerProbeDecider(TraefikReachabilityMonitor edges, LocalContainerPortStates own, HealthTracker health) {
-        this.edges = edges;
+    ContainerProbeDecider(TraefikReachabilityMonitor reachability, LocalContainerPortStates own, HealthTracker health) {
+        this.reachability = reachability;
         this.own = own;
         this.health = health;
     }
@@ -48,54 +48,54 @@ final class ContainerProbeDecider {
 
     private List<DiscoveredBackend> healthyOnlyIn(Map<NodeName, Set<String>> one, Map<NodeName, Set<String>> other) {
         return followed.stream()
-                .filter(name -> reportsHealthy(one, name) && !reportsHealthy(other, name))
+                .filter(backend -> reportsHealthy(one, backend) && !reportsHealthy(other, backend))
                 .toList();
     }
 
-    private static boolean reportsHealthy(Map<NodeName, Set<String>> healthyByNode, DiscoveredBackend name) {
-        return healthyByNode.getOrDefault(name.backend().node(), Set.of()).contains(name.route());
+    private static boolean reportsHealthy(Map<NodeName, Set<String>> healthyByNode, DiscoveredBackend backend) {
+        return healthyByNode.getOrDefault(backend.backend().node(), Set.of()).contains(backend.route());
     }
 
-    ContainerProbeDecision advice(DiscoveredBackend name) {
-        if (name.gone() && !name.isAsked()) {
+    ContainerProbeDecision remedy(DiscoveredBackend backend) {
+        if (backend.gone() && !backend.isAsked()) {
             return new ContainerProbeDecision.Dead(new FailureReason(FailureReason.Kind.ABSENT));
         }
-        return UnreachableTraefikBackendTracker.advice(
-                greetings(name),
-                name.backend().local() ? own.advice(name) : ownersAdvice(name),
-                edges.budgets().ofHost(name.backend().address()),
-                () -> hasPromptTwin(name));
+        return UnreachableTraefikBackendTracker.remedy(
+                greetings(backend),
+                backend.backend().local() ? own.remedy(backend) : ownersRemedy(backend),
+                reachability.budgets().ofHost(backend.backend().address()),
+                () -> hasPromptCopy(backend));
     }
 
-    private boolean hasPromptTwin(DiscoveredBackend name) {
-        ServiceName service = name.backend().id().service();
-        return name.twin()
+    private boolean hasPromptCopy(DiscoveredBackend backend) {
+        ServiceName service = backend.backend().id().service();
+        return backend.copy()
                 && followed.stream()
                         .anyMatch(other -> other.backend().id().service().equals(service)
                                 && greetings(other).passes()
                                 && isWell(other));
     }
 
-    boolean isWell(DiscoveredBackend name) {
-        return health.of(name.backend().id())
+    boolean isWell(DiscoveredBackend backend) {
+        return health.of(backend.backend().id())
                 .filter(InferredCheckResults::isWell)
                 .isPresent();
     }
 
-    ConsecutiveProbeFailures greetings(DiscoveredBackend name) {
-        return edges.state(name.backend().address()).greetings();
+    ConsecutiveProbeFailures greetings(DiscoveredBackend backend) {
+        return reachability.state(backend.backend().address()).failures();
     }
 
-    private ContainerProbeDecision ownersAdvice(DiscoveredBackend name) {
-        if (reportsHealthy(healthyByNode, name)) {
+    private ContainerProbeDecision ownersRemedy(DiscoveredBackend backend) {
+        if (reportsHealthy(healthyByNode, backend)) {
             return ContainerProbeDecision.WELL;
         }
         if (healthyByNode
-                .getOrDefault(name.backend().node(), Set.of())
-                .contains(LocalRouteHealthPublisher.closedEntry(name.route()))) {
+                .getOrDefault(backend.backend().node(), Set.of())
+                .contains(LocalRouteHealthPublisher.closedEntry(backend.route()))) {
             return new ContainerProbeDecision.Dead(new FailureReason(FailureReason.Kind.REFUSED));
         }
-        return name.gone() && healthyByNode.containsKey(name.backend().node())
+        return backend.gone() && healthyByNode.containsKey(backend.backend().node())
                 ? ContainerProbeDecision.GONE
                 : ContainerProbeDecision.ASK;
     }

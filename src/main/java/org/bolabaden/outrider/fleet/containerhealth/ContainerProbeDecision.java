@@ -21,5 +21,5 @@ sealed interface ContainerProbeDecision {
     record Ask() implements ContainerProbeDecision {}
 
     /** The container counts as dead without a check request, which would be slow to fail or be answered by a login. */
-    record Dead(FailureReason why) implements ContainerProbeDecision {}
+    record Dead(FailureReason reason) implements ContainerProbeDecision {}
 }

@@ -17,17 +17,17 @@ record ExpeditedHealthCheckScheduler(ProbeEngine engine, NodeSettings.HealthChec
     private static final Duration APART = Duration.ofMillis(20);
 
     /**
-     * Checks discovered containers that seem to have failed. If only a few of them have a twin that could take over,
+     * Checks discovered containers that seem to have failed. If only a few of them have a copy that could take over,
      * those get all the checks for a verdict at once. The others are checked soon.
      */
     void suspect(List<DiscoveredBackend> names) {
-        List<DiscoveredBackend> twins =
-                names.stream().filter(DiscoveredBackend::twin).toList();
-        if (twins.size() <= FEW) {
-            twins.forEach(
-                    name -> engine.suspect(name.backend().id(), settings.consecutiveFailures(), settings.succession()));
+        List<DiscoveredBackend> copies =
+                names.stream().filter(DiscoveredBackend::copy).toList();
+        if (copies.size() <= FEW) {
+            copies.forEach(backend ->
+                    engine.suspect(backend.backend().id(), settings.consecutiveFailures(), settings.succession()));
         } else {
-            soon(twins);
+            soon(copies);
         }
         soon(names);
     }
@@ -38,7 +38,7 @@ record ExpeditedHealthCheckScheduler(ProbeEngine engine, NodeSettings.HealthChec
      */
     void soon(List<DiscoveredBackend> names) {
         if (!names.isEmpty()) {
-            engine.within(names.stream().map(name -> name.backend().id()).toList(), spread(names.size()));
+            engine.within(names.stream().map(backend -> backend.backend().id()).toList(), spread(names.size()));
         }
     }
 

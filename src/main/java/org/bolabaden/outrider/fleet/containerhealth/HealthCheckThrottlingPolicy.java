@@ -11,7 +11,7 @@ final class HealthCheckThrottlingPolicy {
     /**
      * Returns the urgency of a check that Outrider chose itself.
      *
-     * @param suspected whether a cheaper check, or a visitor's error, suggests that the container has just failed
+     * @param suspected whether a cheaper check, or a client's error, suggests that the container has just failed
      */
     static Urgency ofWatched(State state, boolean suspected) {
         return switch (state) {

@@ -21,19 +21,19 @@ final class InferredCheckResults {
      * Returns the result of a discovered backend's health check if it can be inferred without a request; empty if a
      * real request is needed.
      *
-     * @param doubted whether the check was requested outside the schedule, as after a visitor's error
+     * @param doubted whether the check was requested outside the schedule, as after a client's error
      */
     static Optional<ProbeResult> of(
-            ContainerProbeDecision advice,
+            ContainerProbeDecision remedy,
             BackendHealth health,
-            ConsecutiveProbeFailures greetings,
+            ConsecutiveProbeFailures failures,
             boolean doubted,
             Instant now) {
-        return switch (advice) {
-            case ContainerProbeDecision.Dead(FailureReason why) -> Optional.of(failed(why, health, now));
-            case ContainerProbeDecision.Well _ when !doubted && isWell(health) -> repeated(health, greetings, now);
+        return switch (remedy) {
+            case ContainerProbeDecision.Dead(FailureReason reason) -> Optional.of(failed(reason, health, now));
+            case ContainerProbeDecision.Well _ when !doubted && isWell(health) -> repeated(health, failures, now);
             case ContainerProbeDecision.Gone _
-            when !doubted && health.state() instanceof State.Absent -> repeated(health, greetings, now);
+            when !doubted && health.state() instanceof State.Absent -> repeated(health, failures, now);
             default -> Optional.empty();
         };
     }
@@ -44,15 +44,18 @@ final class InferredCheckResults {
                 && health.last().filter(ProbeResult::passed).isPresent();
     }
 
-    /** Returns a result for a container that is out. One that takes no connections gets the status that Traefik would answer. */
-    static ProbeResult failed(FailureReason why, BackendHealth health, Instant now) {
+    /**
+     * Returns a result for a container that is out. One that takes no connections gets the status that Traefik would
+     * answer.
+     */
+    static ProbeResult failed(FailureReason reason, BackendHealth health, Instant now) {
         return new ProbeResult(
                 now,
                 NO_TIME,
-                Optional.of(why),
+                Optional.of(reason),
                 health.last().flatMap(ProbeResult::address),
-                why.isAbsence() || why.kind().equals(FailureReason.Kind.RESPONSE_TIMEOUT) ? 0 : BAD_GATEWAY,
-                health.last().map(ProbeResult::observed).orElse(ProbeResultDetails.NOTHING));
+                reason.isAbsence() || reason.kind().equals(FailureReason.Kind.RESPONSE_TIMEOUT) ? 0 : BAD_GATEWAY,
+                health.last().map(ProbeResult::details).orElse(ProbeResultDetails.NOTHING));
     }
 
     /**
@@ -60,25 +63,24 @@ final class InferredCheckResults {
      * since nothing newer is known about the network.
      */
     private static Optional<ProbeResult> repeated(
-            BackendHealth health, ConsecutiveProbeFailures greetings, Instant now) {
+            BackendHealth health, ConsecutiveProbeFailures failures, Instant now) {
         if (health.certificateExpiry().filter(now::isAfter).isPresent()) {
             return Optional.empty();
         }
         return health.last()
-                .flatMap(last -> greetings
-                        .last()
+                .flatMap(last -> failures.last()
                         .map(edgeCheck -> new ProbeResult(
                                 edgeCheck.at(),
                                 edgeCheck.timings(),
                                 last.failure(),
                                 edgeCheck.address(),
                                 last.status(),
-                                last.observed())));
+                                last.details())));
     }
 
     /**
      * Returns a copy of the check result without its time to first byte, and without its failure if {@code passed} is
-     * true. Twins are thus compared by network round trip alone, since their pages are requested too seldom.
+     * true. Copies are thus compared by network round trip alone, since their pages are requested too seldom.
      */
     static ProbeResult byRoundTrip(ProbeResult result, boolean passed) {
         ProbeResult.Timings took = result.timings();
@@ -88,6 +90,6 @@ final class InferredCheckResults {
                 passed ? Optional.empty() : result.failure(),
                 result.address(),
                 result.status(),
-                result.observed());
+                result.details());
     }
 }

@@ -32,32 +32,32 @@ final class LocalContainerPortStates {
     /** Watches the ports of these containers from now on, and returns the checks that this needs. */
     Stream<Backend> follow(List<DiscoveredBackend> all) {
         names = all.stream()
-                .flatMap(name -> ports(name).stream().map(port -> Map.entry(port, name)))
+                .flatMap(backend -> ports(backend).stream().map(port -> Map.entry(port, backend)))
                 .collect(Collectors.groupingBy(
                         Map.Entry::getKey, Collectors.mapping(Map.Entry::getValue, Collectors.toList())));
         streaks.keySet().retainAll(names.keySet());
-        Set<BackendId> ids = all.stream().map(name -> name.backend().id()).collect(Collectors.toSet());
+        Set<BackendId> ids = all.stream().map(backend -> backend.backend().id()).collect(Collectors.toSet());
         sleeps.keySet().retainAll(ids);
         return names.entrySet().stream().map(port -> check(port.getKey(), port.getValue()));
     }
 
     /** A check from services.yaml tells of one container, but cannot choose among replicas. */
-    static boolean needsPorts(DiscoveredBackend name) {
-        return name.hasDefaultCheck() || (name.twin() && ports(name).size() > 1);
+    static boolean needsPorts(DiscoveredBackend backend) {
+        return backend.hasDefaultCheck() || (backend.copy() && ports(backend).size() > 1);
     }
 
-    static List<Endpoint> ports(DiscoveredBackend name) {
-        return name.container().map(RouteContainer::ports).orElse(List.of());
+    static List<Endpoint> ports(DiscoveredBackend backend) {
+        return backend.container().map(RouteContainer::ports).orElse(List.of());
     }
 
     /**
-     * Creates the TCP check of a local container's port. It runs twice as often if a twin could take over, since other
+     * Creates the TCP check of a local container's port. It runs twice as often if a copy could take over, since other
      * nodes need a moment to learn of a failure.
      */
     private static Backend check(Endpoint port, List<DiscoveredBackend> behind) {
         Backend first = behind.getFirst().backend();
         HealthCheckDefinition.Schedule usual = first.check().schedule();
-        boolean closely = behind.stream().anyMatch(DiscoveredBackend::twin)
+        boolean closely = behind.stream().anyMatch(DiscoveredBackend::copy)
                 && usual.interval().compareTo(Duration.ofSeconds(1)) >= 0;
         Duration interval = closely ? usual.interval().dividedBy(2) : usual.interval();
         return SyntheticProbeBackendFactory.of(
@@ -71,12 +71,12 @@ final class LocalContainerPortStates {
     }
 
     /** Returns the results of those ports of the name that are checked. */
-    Map<Endpoint, ConsecutiveProbeFailures> streaks(DiscoveredBackend name) {
-        return ports(name).stream().filter(names::containsKey).collect(Collectors.toMap(port -> port, this::streak));
+    Map<Endpoint, ConsecutiveProbeFailures> streaks(DiscoveredBackend backend) {
+        return ports(backend).stream().filter(names::containsKey).collect(Collectors.toMap(port -> port, this::streak));
     }
 
     List<BackendId> backends(Endpoint port) {
-        return behind(port).stream().map(name -> name.backend().id()).toList();
+        return behind(port).stream().map(backend -> backend.backend().id()).toList();
     }
 
     private List<DiscoveredBackend> behind(Endpoint port) {
@@ -91,10 +91,10 @@ final class LocalContainerPortStates {
             remember(port, result, behind);
             return List.of();
         }
-        List<ContainerProbeDecision> before = behind.stream().map(this::advice).toList();
+        List<ContainerProbeDecision> before = behind.stream().map(this::remedy).toList();
         remember(port, result, behind);
         return IntStream.range(0, behind.size())
-                .filter(at -> !advice(behind.get(at)).equals(before.get(at)))
+                .filter(at -> !remedy(behind.get(at)).equals(before.get(at)))
                 .mapToObj(behind::get)
                 .toList();
     }
@@ -103,26 +103,26 @@ final class LocalContainerPortStates {
         if (!behind.isEmpty()) {
             streaks.put(port, streak(port).after(result));
         }
-        behind.forEach(name -> change(name, sleep -> sleep.afterPort(result)));
+        behind.forEach(backend -> change(backend, sleep -> sleep.afterPort(result)));
     }
 
-    ContainerProbeDecision advice(DiscoveredBackend name) {
-        return name.container()
-                .map(own -> rules(name, own).advice())
-                .orElse(name.gone() ? ContainerProbeDecision.GONE : ContainerProbeDecision.ASK);
+    ContainerProbeDecision remedy(DiscoveredBackend backend) {
+        return backend.container()
+                .map(own -> rules(backend, own).remedy())
+                .orElse(backend.gone() ? ContainerProbeDecision.GONE : ContainerProbeDecision.ASK);
     }
 
-    private PassiveContainerHealth rules(DiscoveredBackend name, RouteContainer own) {
+    private PassiveContainerHealth rules(DiscoveredBackend backend, RouteContainer own) {
         return new PassiveContainerHealth(
-                name.isAsked() ? own : own.shielded(),
+                backend.isAsked() ? own : own.shielded(),
                 own.ports().stream().map(this::streak).toList(),
-                sleep(name));
+                sleep(backend));
     }
 
     /** Records that a request for the name is being sent. */
-    void asking(DiscoveredBackend name) {
-        if (name.container().filter(own -> rules(name, own).isClosed()).isPresent()) {
-            change(name, ScaleToZeroState::asked);
+    void asking(DiscoveredBackend backend) {
+        if (backend.container().filter(own -> rules(backend, own).isClosed()).isPresent()) {
+            change(backend, ScaleToZeroState::asked);
         }
     }
 
@@ -130,42 +130,43 @@ final class LocalContainerPortStates {
      * Records a request's result. Returns true if the ports must now show whether the request has started the
      * container.
      */
-    boolean answered(DiscoveredBackend name, ProbeResult result) {
+    boolean answered(DiscoveredBackend backend, ProbeResult result) {
         change(
-                name,
-                sleep -> result.status() / 100 == 2 && maySleepUnseen(name)
+                backend,
+                sleep -> result.status() / 100 == 2 && maySleepUnseen(backend)
                         ? ScaleToZeroState.SLEEPS
                         : sleep.afterRequest(result));
-        if (ports(name).isEmpty()) {
+        if (ports(backend).isEmpty()) {
             // Count the container as dead, not asleep: Traefik lists no server for it, so no port check could show that
             // the request woke it.
-            change(name, sleep -> sleep.step() == ScaleToZeroState.Step.ANSWERED ? ScaleToZeroState.DEAD : sleep);
+            change(backend, sleep -> sleep.step() == ScaleToZeroState.Step.ANSWERED ? ScaleToZeroState.DEAD : sleep);
         }
-        return sleep(name).step() == ScaleToZeroState.Step.ANSWERED;
+        return sleep(backend).step() == ScaleToZeroState.Step.ANSWERED;
     }
 
     /**
-     * A middleware that lets Outrider in is no login, so it may well be one that starts the application. Its port may then close without
-     * a request to find out why, unless a twin waits to take over, or Docker has the container running.
+     * A middleware that lets Outrider in is no login, so it may well be one that starts the application. Its port may
+     * then close without a request to find out why, unless a copy waits to take over, or Docker has the container
+     * running.
      */
-    private static boolean maySleepUnseen(DiscoveredBackend name) {
-        return !name.twin()
-                && name.container()
+    private static boolean maySleepUnseen(DiscoveredBackend backend) {
+        return !backend.copy()
+                && backend.container()
                         .filter(own -> own.service().endsWith("@" + LabelConfigParser.PROVIDER))
                         .isEmpty();
     }
 
-    boolean sleeps(DiscoveredBackend name) {
-        return sleep(name).sleeps();
+    boolean sleeps(DiscoveredBackend backend) {
+        return sleep(backend).sleeps();
     }
 
-    private ScaleToZeroState sleep(DiscoveredBackend name) {
-        return sleeps.getOrDefault(name.backend().id(), ScaleToZeroState.UNKNOWN);
+    private ScaleToZeroState sleep(DiscoveredBackend backend) {
+        return sleeps.getOrDefault(backend.backend().id(), ScaleToZeroState.UNKNOWN);
     }
 
-    private void change(DiscoveredBackend name, UnaryOperator<ScaleToZeroState> step) {
-        if (name.container().filter(RouteContainer::mayWake).isPresent()) {
-            sleeps.put(name.backend().id(), step.apply(sleep(name)));
+    private void change(DiscoveredBackend backend, UnaryOperator<ScaleToZeroState> step) {
+        if (backend.container().filter(RouteContainer::mayWake).isPresent()) {
+            sleeps.put(backend.backend().id(), step.apply(sleep(backend)));
         }
     }
 }

@@ -46,7 +46,10 @@ record LocalCopyReadiness(
         return hasFailingReplica() ? Optional.of(CopyUnreadyReason.REPLICA_FAILS) : Optional.empty();
     }
 
-    /** Returns true while an answer through Traefik says nothing about a new container: it may be a login's or a replica's. */
+    /**
+     * Returns true while a response through Traefik says nothing about a new container: it may be a login's or a
+     * replica's.
+     */
     boolean awaitsPort() {
         return refuses() || all(Kind.STARTED).anyMatch(start -> isYoung(start) && !isChecked(start));
     }

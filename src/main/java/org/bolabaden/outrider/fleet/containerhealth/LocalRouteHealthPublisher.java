@@ -27,7 +27,10 @@ final class LocalRouteHealthPublisher {
         }
     }
 
-    /** Returns the entry for a route that no check may ask, and whose container takes no connections. Only its own node can see that. */
+    /**
+     * Returns the entry for a route that no check may ask, and whose container takes no connections. Only its own node
+     * can see that.
+     */
     static String closedEntry(String route) {
         return route + " closed";
     }

@@ -13,12 +13,11 @@ import org.bolabaden.outrider.support.names.HostName;
  *
  * @param ports the recent results of the TCP checks of the container's ports
  */
-record PassiveContainerHealth(
-        RouteContainer container, List<ConsecutiveProbeFailures> ports, ScaleToZeroState sleep) {
+record PassiveContainerHealth(RouteContainer container, List<ConsecutiveProbeFailures> ports, ScaleToZeroState sleep) {
     // What Traefik answers for a service without a healthy server.
     private static final FailureReason NO_SERVER = new FailureReason(Kind.STATUS, "503");
 
-    ContainerProbeDecision advice() {
+    ContainerProbeDecision remedy() {
         return switch (container.kind()) {
             case INTERNAL -> ContainerProbeDecision.WELL;
             case UNKNOWN -> blind();
@@ -28,8 +27,7 @@ record PassiveContainerHealth(
 
     /** Returns true if the port check of each of the container's servers has failed. */
     boolean isClosed() {
-        return container.kind() == RouteContainer.Kind.SERVERS
-                && ports.stream().allMatch(port -> port.failures() > 0);
+        return container.kind() == RouteContainer.Kind.SERVERS && ports.stream().allMatch(port -> port.failures() > 0);
     }
 
     private ContainerProbeDecision closed() {

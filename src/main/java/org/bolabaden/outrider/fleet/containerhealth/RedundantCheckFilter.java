@@ -52,11 +52,11 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
     private final RoutingDecisionLoop discovery;
     private final Supplier<ProbeEngine> engine;
     private final HealthTracker health;
-    private final ProbeListener judge;
+    private final ProbeListener listener;
     private final ProbeMetrics counts;
     private final Supplier<Map<NodeName, Set<String>>> peers;
     private final Runnable publisher;
-    private final TraefikReachabilityMonitor edges;
+    private final TraefikReachabilityMonitor reachability;
     private final TraefikReachabilityListener follower = this::onGreeting;
     private final UnreachableTraefikBackendTracker byEdge = new UnreachableTraefikBackendTracker();
     private final LocalContainerPortStates own = new LocalContainerPortStates();
@@ -74,7 +74,7 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
      * Creates the watcher of discovered containers, which watches none yet.
      *
      * @param engine supplies the engine whose listener this is, from the first configuration on
-     * @param judge receives the backends' check results, both real and inferred
+     * @param listener receives the backends' check results, both real and inferred
      * @param counts counts the checks that were really made
      * @param peers for each other node, the routes whose containers it reports as healthy
      * @param publisher is run when the routes that this node reports as healthy have changed
@@ -83,19 +83,19 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
             RoutingDecisionLoop discovery,
             Supplier<ProbeEngine> engine,
             HealthTracker health,
-            ProbeListener judge,
+            ProbeListener listener,
             ProbeMetrics counts,
             Supplier<Map<NodeName, Set<String>>> peers,
             Runnable publisher) {
         this.discovery = discovery;
-        this.edges = discovery.links().edges();
+        this.reachability = discovery.links().edges();
         this.engine = engine;
         this.health = health;
-        this.judge = judge;
+        this.listener = listener;
         this.counts = counts;
         this.peers = peers;
         this.publisher = publisher;
-        this.adviser = new ContainerProbeDecider(edges, own, health);
+        this.adviser = new ContainerProbeDecider(reachability, own, health);
         this.gate = new UnreadyCopyFilter(
                 id -> health.of(id)
                         .filter(known -> known.state().status() == BackendVerdict.Status.UP)
@@ -111,10 +111,12 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
     public synchronized void configure(Configuration running) {
         looks = new ExpeditedHealthCheckScheduler(
                 engine.get(), running.settings().healthChecks());
-        edges.budgets().follow(running.registry().nameOf(running.settings().node()), edgesOf(running));
+        reachability
+                .budgets()
+                .follow(running.registry().nameOf(running.settings().node()), edgesOf(running));
         follow();
         looks.soon(adviser.followed().stream()
-                .filter(name -> health.of(name.backend().id())
+                .filter(backend -> health.of(backend.backend().id())
                         .flatMap(BackendHealth::last)
                         .isEmpty())
                 .toList());
@@ -142,7 +144,7 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
             watch(copies.stream().filter(DiscoveredBackend::hasDefaultCheck).toList(), looks);
         }
         Set<ServiceName> inTurns = discovery.running().registry().services().values().stream()
-                .filter(service -> service.copies().takesTurns())
+                .filter(service -> service.copyPolicy().takesTurns())
                 .map(Service::name)
                 .collect(Collectors.toSet());
         recheck(gate.follow(copies, inTurns, discovery.routing().containerChanges(), Instant.now()));
@@ -153,10 +155,11 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
     private void watch(List<DiscoveredBackend> now, ExpeditedHealthCheckScheduler looks) {
         adviser.follow(now);
         Map<BackendId, DiscoveredBackend> before = names;
-        names = now.stream().collect(Collectors.toMap(name -> name.backend().id(), name -> name, (one, other) -> one));
-        symptoms.entrySet().removeIf(one -> !one.getValue().name().equals(names.get(one.getKey())));
+        names = now.stream()
+                .collect(Collectors.toMap(backend -> backend.backend().id(), backend -> backend, (one, other) -> one));
+        symptoms.entrySet().removeIf(one -> !one.getValue().backend().equals(names.get(one.getKey())));
         suspected.retainAll(names.keySet());
-        edges.greet(follower, byEdge.follow(now));
+        reachability.greet(follower, byEdge.follow(now));
         List<Backend> ports = own.follow(copies.stream()
                         .filter(LocalContainerPortStates::needsPorts)
                         .toList())
@@ -164,7 +167,7 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
         looks.engine().beside(LocalContainerPortStates.SERVICE, ports);
         looks.engine().within(ports.stream().map(Backend::id).toList(), Duration.ZERO);
         looks.soon(now.stream()
-                .filter(name -> !name.equals(before.get(name.backend().id())))
+                .filter(backend -> !backend.equals(before.get(backend.backend().id())))
                 .toList());
         reported.keepOnly(now);
     }
@@ -184,44 +187,44 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
     }
 
     private void suspect(List<DiscoveredBackend> failing) {
-        failing.forEach(name -> suspected.add(name.backend().id()));
+        failing.forEach(backend -> suspected.add(backend.backend().id()));
         looks().suspect(failing);
     }
 
     @Override
     public Optional<Duration> skip(Backend backend, boolean doubted) {
         if (backend.followed().isPresent()) {
-            return judge.skip(backend, doubted);
+            return listener.skip(backend, doubted);
         }
-        return TraefikReachabilityMonitor.owns(backend) ? edges.skip(backend) : skipRequest(backend, doubted);
+        return TraefikReachabilityMonitor.owns(backend) ? reachability.skip(backend) : skipRequest(backend, doubted);
     }
 
     private synchronized Optional<Duration> skipRequest(Backend backend, boolean doubted) {
-        DiscoveredBackend name = names.get(backend.id());
+        DiscoveredBackend discovered = names.get(backend.id());
         Optional<BackendHealth> before = health.of(backend.id());
-        if (name == null || before.isEmpty()) {
+        if (discovered == null || before.isEmpty()) {
             return Optional.empty();
         }
-        ContainerProbeDecision advice = gate.closed(backend.id())
+        ContainerProbeDecision remedy = gate.closed(backend.id())
                 .<ContainerProbeDecision>map(ContainerProbeDecision.Dead::new)
-                .orElseGet(() -> adviser.advice(name));
+                .orElseGet(() -> adviser.remedy(discovered));
         // Only a new request shows that a symptom is over.
         boolean asked = doubted || symptoms.containsKey(backend.id());
         Optional<ProbeResult> known =
-                InferredCheckResults.of(advice, before.get(), adviser.greetings(name), asked, Instant.now());
+                InferredCheckResults.of(remedy, before.get(), adviser.greetings(discovered), asked, Instant.now());
         if (known.isEmpty()) {
-            own.asking(name);
+            own.asking(discovered);
             return Optional.empty();
         }
-        Duration delay = judged(name, InferredCheckResults.byRoundTrip(known.get(), false));
+        Duration delay = judged(discovered, InferredCheckResults.byRoundTrip(known.get(), false));
         Duration resting = backend.check().schedule().interval().multipliedBy(RESTING_INTERVALS);
         return Optional.of(
-                advice instanceof ContainerProbeDecision.Dead ? delay : edges.onBeat(resting, Instant.now()));
+                remedy instanceof ContainerProbeDecision.Dead ? delay : reachability.onBeat(resting, Instant.now()));
     }
 
     @Override
     public Optional<CheckThrottlePolicy> charge(Backend backend, boolean doubted) {
-        Optional<TraefikProbeRateLimiter> budget = edges.budgets().at(backend.address());
+        Optional<TraefikProbeRateLimiter> budget = reachability.budgets().at(backend.address());
         if (budget.isEmpty()
                 || TraefikReachabilityMonitor.owns(backend)
                 || backend.id().service().equals(LocalContainerPortStates.SERVICE)) {
@@ -231,13 +234,13 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
     }
 
     private synchronized CheckThrottlePolicy.Urgency urgency(
-            BackendId id, boolean doubted, TraefikProbeRateLimiter budget) {
-        DiscoveredBackend name = names.get(id);
+            BackendId id, boolean doubted, TraefikProbeRateLimiter rateLimiter) {
+        DiscoveredBackend backend = names.get(id);
         return health.of(id)
-                .map(known -> name == null
-                        ? HealthCheckThrottlingPolicy.ofWritten(known.state(), budget.answersLate())
+                .map(health -> backend == null
+                        ? HealthCheckThrottlingPolicy.ofWritten(health.state(), rateLimiter.answersLate())
                         : HealthCheckThrottlingPolicy.ofWatched(
-                                known.state(), suspected.contains(id) || (doubted && name.twin())))
+                                health.state(), suspected.contains(id) || (doubted && backend.copy())))
                 .orElse(CheckThrottlePolicy.Urgency.FIRST);
     }
 
@@ -245,54 +248,57 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
     public Duration onResult(Backend backend, ProbeResult result) {
         counts.onResult(backend, result);
         if (TraefikReachabilityMonitor.owns(backend)) {
-            return edges.onResult(backend, result);
+            return reachability.onResult(backend, result);
         }
         if (backend.id().service().equals(LocalContainerPortStates.SERVICE)) {
             return onPort(backend, result);
         }
-        return gate.follows(backend.id().service()) ? onDiscovered(backend, result) : judge.onResult(backend, result);
+        return gate.follows(backend.id().service())
+                ? onDiscovered(backend, result)
+                : listener.onResult(backend, result);
     }
 
     private synchronized Duration onDiscovered(Backend backend, ProbeResult result) {
 
-        DiscoveredBackend name = names.get(backend.id());
-        if (name == null) {
+        DiscoveredBackend discovered = names.get(backend.id());
+        if (discovered == null) {
             return throughGate(backend, result);
         }
-        if (own.answered(name, result)) {
-            LocalContainerPortStates.ports(name)
+        if (own.answered(discovered, result)) {
+            LocalContainerPortStates.ports(discovered)
                     .forEach(port -> looks().engine().probeSoon(new BackendId(LocalContainerPortStates.SERVICE, port)));
         }
-        boolean waking = own.sleeps(name) && ScaleToZeroState.isHeld(result);
+        boolean waking = own.sleeps(discovered) && ScaleToZeroState.isHeld(result);
         ProbeResult seen = InferredCheckResults.byRoundTrip(result, waking);
-        if (result.passed() && own.advice(name) instanceof ContainerProbeDecision.Dead(FailureReason why)) {
+        if (result.passed() && own.remedy(discovered) instanceof ContainerProbeDecision.Dead(FailureReason reason)) {
             seen = health.of(backend.id())
-                    .map(known -> InferredCheckResults.failed(why, known, result.at()))
+                    .map(health -> InferredCheckResults.failed(reason, health, result.at()))
                     .orElse(seen);
         }
-        return judged(name, seen);
+        return judged(discovered, seen);
     }
 
-    private Duration judged(DiscoveredBackend name, ProbeResult result) {
-        suspected.remove(name.backend().id());
-        Duration delay = throughGate(name.backend(), result);
-        if (name.backend().local()) {
-            BackendId id = name.backend().id();
+    private Duration judged(DiscoveredBackend backend, ProbeResult result) {
+        suspected.remove(backend.backend().id());
+        Duration delay = throughGate(backend.backend(), result);
+        if (backend.backend().local()) {
+            BackendId id = backend.backend().id();
             health.of(id)
-                    .flatMap(known -> ContainerFailureDiagnosis.of(name, known, own::streak))
+                    .flatMap(health -> ContainerFailureDiagnosis.of(backend, health, own::streak))
                     .ifPresentOrElse(symptom -> symptoms.put(id, symptom), () -> symptoms.remove(id));
-            reported.closed(name.route(), !name.isAsked() && own.advice(name) instanceof ContainerProbeDecision.Dead);
-            reported.health(name.route(), adviser.isWell(name));
+            reported.closed(
+                    backend.route(), !backend.isAsked() && own.remedy(backend) instanceof ContainerProbeDecision.Dead);
+            reported.health(backend.route(), adviser.isWell(backend));
         }
         return delay;
     }
 
     private Duration throughGate(Backend backend, ProbeResult result) {
         ProbeResult counted = gate.overrule(backend.id(), result)
-                .flatMap(why ->
-                        health.of(backend.id()).map(known -> InferredCheckResults.failed(why, known, result.at())))
+                .flatMap(reason ->
+                        health.of(backend.id()).map(health -> InferredCheckResults.failed(reason, health, result.at())))
                 .orElse(result);
-        Duration delay = judge.onResult(backend, counted);
+        Duration delay = listener.onResult(backend, counted);
         recheck(gate.judged(backend.id(), counted, Instant.now()));
         return delay;
     }
@@ -304,7 +310,7 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
         }
     }
 
-    /** Returns what the owner of a discovered backend says of it, whether or not it has a twin. Never blocks. */
+    /** Returns what the owner of a discovered backend says of it, whether or not it has a copy. Never blocks. */
     public Optional<CopyUnreadyReason> condition(BackendId backend) {
         return gate.condition(backend);
     }
@@ -338,24 +344,25 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
         }
         return own.streak(port.address())
                 .unusualDelay(looks().settings().fastInterval())
-                .orElseGet(() -> edges.onBeat(port.check().schedule().interval(), result.at()));
+                .orElseGet(() -> reachability.onBeat(port.check().schedule().interval(), result.at()));
     }
 
     private synchronized Duration onGreeting(Endpoint edge, TraefikReachability state) {
-        ConsecutiveProbeFailures greetings = state.greetings();
-        List<DiscoveredBackend> changed = byEdge.seen(edge, greetings);
-        if (greetings.passes()) {
+        ConsecutiveProbeFailures failures = state.failures();
+        List<DiscoveredBackend> changed = byEdge.seen(edge, failures);
+        if (failures.passes()) {
             looks().soon(changed);
-        } else if (UnreachableTraefikBackendTracker.isUnanswered(greetings)) {
+        } else if (UnreachableTraefikBackendTracker.isUnanswered(failures)) {
             // Only the results that need no request are brought forward, since the edge has too much work already.
             suspect(byEdge.names(edge).stream()
-                    .filter(name -> adviser.isWell(name) && adviser.advice(name) instanceof ContainerProbeDecision.Dead)
+                    .filter(backend ->
+                            adviser.isWell(backend) && adviser.remedy(backend) instanceof ContainerProbeDecision.Dead)
                     .toList());
         } else {
             suspect(changed);
         }
         Duration fast = looks().settings().fastInterval();
-        return greetings.unusualDelay(fast).or(() -> byEdge.interval(edge)).orElse(fast);
+        return failures.unusualDelay(fast).or(() -> byEdge.interval(edge)).orElse(fast);
     }
 
     private ExpeditedHealthCheckScheduler looks() {
@@ -369,6 +376,6 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
 
     @Override
     public Optional<Duration> oneMore(Backend backend, ProbeResult failed) {
-        return TraefikReachabilityMonitor.owns(backend) ? Optional.empty() : judge.oneMore(backend, failed);
+        return TraefikReachabilityMonitor.owns(backend) ? Optional.empty() : listener.oneMore(backend, failed);
     }
 }

@@ -8,14 +8,14 @@ import org.bolabaden.outrider.health.probe.ProbeResult;
 /**
  * Tells a sleeping container, which a middleware starts on demand, from a dead one. Immutable and pure.
  *
- * <p>Both have a closed port, so one request is sent through Traefik. A 2xx, or no answer in time, comes from the
+ * <p>Both have a closed port, so one request is sent through Traefik. A 2xx, or no response in time, comes from the
  * middleware: the container sleeps, and its closed port no longer counts as a failure. Any other answer may be a
  * login's, so the port is checked again. If it is still closed, the container is dead. If it is open, either the
  * request woke the container or a restart ended by chance, so it counts as sleeping only after the second time.
  *
  * @param step how far the test of the presently closed port has come
  * @param wakings how often a request seemed to start the container
- * @param answered when the answer came; empty before that
+ * @param answered when the response came; empty before that
  */
 record ScaleToZeroState(Step step, int wakings, Optional<Instant> answered) {
     static final ScaleToZeroState UNKNOWN = new ScaleToZeroState(Step.NOT_ASKED, 0, Optional.empty());
@@ -41,9 +41,7 @@ record ScaleToZeroState(Step step, int wakings, Optional<Instant> answered) {
      * or dead.
      */
     ScaleToZeroState asked() {
-        return step == Step.NOT_ASKED && !sleeps()
-                ? new ScaleToZeroState(Step.ASKED, wakings, Optional.empty())
-                : this;
+        return step == Step.NOT_ASKED && !sleeps() ? new ScaleToZeroState(Step.ASKED, wakings, Optional.empty()) : this;
     }
 
     /** Returns the state after a request for the container's name has ended. */
@@ -60,10 +58,10 @@ record ScaleToZeroState(Step step, int wakings, Optional<Instant> answered) {
                         Optional.of(result.at().plusNanos(result.timings().total())));
     }
 
-    /** Whether the request got no answer in time, as from a middleware that waits for the container. */
+    /** Whether the request got no response in time, as from a middleware that waits for the container. */
     static boolean isHeld(ProbeResult result) {
         return result.failure()
-                .filter(why -> why.kind().equals(Kind.RESPONSE_TIMEOUT))
+                .filter(reason -> reason.kind().equals(Kind.RESPONSE_TIMEOUT))
                 .isPresent();
     }
 
@@ -77,7 +75,8 @@ record ScaleToZeroState(Step step, int wakings, Optional<Instant> answered) {
                     yield new ScaleToZeroState(Step.NOT_ASKED, wakings + 1, Optional.empty());
                 }
                 boolean earlier = answered.filter(result.at()::isBefore).isPresent();
-                // The port is still closed, so the container is dead, unless this check is older than the answer to the
+                // The port is still closed, so the container is dead, unless this check is older than the response to
+                // the
                 // wake-up request. That exception applies only once, so a clock that was set back cannot prolong it.
                 yield earlier ? new ScaleToZeroState(Step.ANSWERED, wakings, Optional.empty()) : DEAD;
             }

@@ -33,7 +33,7 @@ final class UnreachableTraefikBackendTracker {
     /** Sets the discovered backends to watch, and returns one greeting for each Traefik through which they go. */
     Map<Endpoint, TlsHelloProbe> follow(List<DiscoveredBackend> all) {
         names = all.stream()
-                .collect(Collectors.groupingBy(name -> name.backend().address()));
+                .collect(Collectors.groupingBy(backend -> backend.backend().address()));
         failing.keySet().retainAll(names.keySet());
         Map<Endpoint, TlsHelloProbe> greetings = new HashMap<>();
         names.forEach(
@@ -58,56 +58,56 @@ final class UnreachableTraefikBackendTracker {
     Optional<Duration> interval(Endpoint edge) {
         return names(edge).stream()
                 .findFirst()
-                .map(name -> name.backend().check().schedule().interval());
+                .map(backend -> backend.backend().check().schedule().interval());
     }
 
     /**
      * Takes an edge's greetings after a new result, and returns the discovered backends behind it to check now. These
      * are all of them after the second failure in a row and on recovery from that. After the first failure, perhaps a
-     * lost packet, they are only those with a twin. An edge that takes connections and does not answer may be
+     * lost packet, they are only those with a copy. An edge that takes connections and does not answer may be
      * overloaded, so its first failure brings on no check.
      */
-    List<DiscoveredBackend> seen(Endpoint edge, ConsecutiveProbeFailures greetings) {
-        boolean unanswered = isUnanswered(greetings);
-        if (greetings.failures() == 1) {
+    List<DiscoveredBackend> seen(Endpoint edge, ConsecutiveProbeFailures failures) {
+        boolean unanswered = isUnanswered(failures);
+        if (failures.failures() == 1) {
             return unanswered
                     ? List.of()
-                    : names(edge).stream().filter(DiscoveredBackend::twin).toList();
+                    : names(edge).stream().filter(DiscoveredBackend::copy).toList();
         }
-        boolean turned = greetings.passes()
+        boolean turned = failures.passes()
                 ? failing.remove(edge) != null
                 : !Objects.equals(failing.put(edge, unanswered), unanswered);
         return turned ? names(edge) : List.of();
     }
 
     /** Returns true if an edge that used to answer has taken the last greeting, and not answered it in time. */
-    static boolean isUnanswered(ConsecutiveProbeFailures greetings) {
-        return greetings.everPassed() && greetings.failedBy(FailureReason.Kind.RESPONSE_TIMEOUT);
+    static boolean isUnanswered(ConsecutiveProbeFailures failures) {
+        return failures.everPassed() && failures.failedBy(FailureReason.Kind.RESPONSE_TIMEOUT);
     }
 
     /**
      * Returns the owner's report of a container if the owner's Traefik answers or the report says dead. If that
      * Traefik takes no connection, it advises a check request. If it hangs, the container counts as dead without a
      * request, whose timeout would look like a slow page. A Traefik that only answers late takes a container out only
-     * if a twin can serve sooner.
+     * if a copy can serve sooner.
      *
-     * @param promptTwin tells whether the edge of another copy answers in time
+     * @param promptCopy tells whether the edge of another copy answers in time
      */
-    static ContainerProbeDecision advice(
-            ConsecutiveProbeFailures greetings,
+    static ContainerProbeDecision remedy(
+            ConsecutiveProbeFailures failures,
             ContainerProbeDecision ofOwner,
             TraefikProbeRateLimiter edge,
-            BooleanSupplier promptTwin) {
-        if (greetings.passes() || ofOwner instanceof ContainerProbeDecision.Dead) {
+            BooleanSupplier promptCopy) {
+        if (failures.passes() || ofOwner instanceof ContainerProbeDecision.Dead) {
             return ofOwner;
         }
-        if (!greetings.failedBy(FailureReason.Kind.RESPONSE_TIMEOUT)) {
+        if (!failures.failedBy(FailureReason.Kind.RESPONSE_TIMEOUT)) {
             return ContainerProbeDecision.ASK;
         }
-        if (greetings.failures() == 1 || (edge.answersLate() && !promptTwin.getAsBoolean())) {
+        if (failures.failures() == 1 || (edge.answersLate() && !promptCopy.getAsBoolean())) {
             return ofOwner;
         }
-        return greetings.everPassed() || edge.speed() != TraefikResponsiveness.PROMPT
+        return failures.everPassed() || edge.speed() != TraefikResponsiveness.PROMPT
                 ? HANGS
                 : ContainerProbeDecision.ASK;
     }

@@ -15,9 +15,9 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
 import org.bolabaden.outrider.fleet.discovery.connectivity.ConsecutiveProbeFailures;
 import org.bolabaden.outrider.fleet.discovery.localroutes.RouteContainer;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
 import org.bolabaden.outrider.fleet.docker.ContainerInTransition;
 import org.bolabaden.outrider.fleet.ownership.StoppedContainerClaimRetention;
@@ -26,11 +26,13 @@ import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
- * Keeps visitors from a copy with a {@link CopyUnreadyReason} while another copy is up and has none. The condition then stands for the
- * copy's checks. A routine one makes it absent, which takes effect at once, ends with one answer, and is no fault.
+ * Keeps clients from a copy with a {@link CopyUnreadyReason} while another copy is up and has none. The condition then
+ * stands for the copy's checks. A routine one makes it absent, which takes effect at once, ends with one answer, and is
+ * no fault.
  *
- * <p>The node's whole copy is passed over, since a router to its good containers would go round their labels. The last copy is left to
- * its checks, and serves as on one host. So are copies that take turns, whose visitors would otherwise move to other data.
+ * <p>The node's whole copy is passed over, since a router to its good containers would go round their labels. The last
+ * copy is left to its checks, and serves as on one host. So are copies that take turns, whose clients would otherwise
+ * move to other data.
  *
  * <p>Only {@link #condition} and {@link #follows} are thread-safe.
  */
@@ -47,16 +49,12 @@ final class UnreadyCopyFilter {
     /**
      * A copy's condition and what follows from it.
      *
-     * @param spare whether another copy can take its visitors
+     * @param spare whether another copy can take its clients
      * @param certain whether the condition holds against a check that passes
-     * @param awaitsAnswer whether only an answer is missing to end its start
+     * @param awaitsAnswer whether only a response is missing to end its start
      */
     private record Finding(
-            DiscoveredBackend copy,
-            CopyUnreadyReason condition,
-            boolean spare,
-            boolean certain,
-            boolean awaitsAnswer) {
+            DiscoveredBackend copy, CopyUnreadyReason condition, boolean spare, boolean certain, boolean awaitsAnswer) {
 
         Finding withSpare() {
             return new Finding(copy, condition, true, certain, awaitsAnswer);
@@ -84,10 +82,7 @@ final class UnreadyCopyFilter {
 
     /** Takes the copies of all discovered routes and Docker's changes. Returns the copies to check now. */
     List<DiscoveredBackend> follow(
-            List<DiscoveredBackend> all,
-            Set<ServiceName> inTurns,
-            List<ContainerInTransition> changes,
-            Instant now) {
+            List<DiscoveredBackend> all, Set<ServiceName> inTurns, List<ContainerInTransition> changes, Instant now) {
         copies.values().stream()
                 .flatMap(List::stream)
                 .filter(copy -> copy.backend().local())
@@ -102,8 +97,7 @@ final class UnreadyCopyFilter {
         return reviewAll(now);
     }
 
-    private static List<ContainerInTransition> concerning(
-            DiscoveredBackend copy, List<ContainerInTransition> changes) {
+    private static List<ContainerInTransition> concerning(DiscoveredBackend copy, List<ContainerInTransition> changes) {
         String host = NodeRoute.hostOf(copy.route());
         String router = copy.route().substring(host.length()).strip();
         String service = copy.container().map(RouteContainer::service).orElse("");
@@ -166,7 +160,7 @@ final class UnreadyCopyFilter {
                 return new Finding(copy, condition, false, true, false);
             }
             // A successor is absent before its first request, which may take long. A node's first container already
-            // has visitors when Outrider learns of it, and loses them only for a failure.
+            // has clients when Outrider learns of it, and loses them only for a failure.
             boolean certain = own.hasStartAfter(route.first)
                     ? own.awaitsPort() || !route.passedOver.containsAll(open)
                     : own.refuses();
@@ -174,7 +168,7 @@ final class UnreadyCopyFilter {
         });
     }
 
-    /** Returns why the copy gets no visitors, whatever a check would say. */
+    /** Returns why the copy gets no clients, whatever a check would say. */
     Optional<FailureReason> closed(BackendId id) {
         return finding(id)
                 .filter(one -> one.spare() && one.certain())
@@ -189,10 +183,13 @@ final class UnreadyCopyFilter {
                         .map(one -> one.condition().reason()));
     }
 
-    /** Takes a result that has been judged. A start ends when the copy is up, or fails for a reason outside the container. */
+    /**
+     * Takes a result that has been judged. A start ends when the copy is up, or fails for a reason outside the
+     * container.
+     */
     List<DiscoveredBackend> judged(BackendId id, ProbeResult result, Instant now) {
         boolean ends = result.failure()
-                .map(why -> !why.isAbsence() && !isOfContainer(result))
+                .map(reason -> !reason.isAbsence() && !isOfContainer(result))
                 .orElseGet(() -> isUp.test(id));
         finding(id).filter(one -> one.copy().backend().local()).ifPresent(one -> {
             OwnRoute route = route(one.copy(), now);
@@ -206,7 +203,7 @@ final class UnreadyCopyFilter {
     }
 
     private static boolean isOfContainer(ProbeResult result) {
-        return result.failure().filter(why -> !why.isAbsence()).isPresent()
+        return result.failure().filter(reason -> !reason.isAbsence()).isPresent()
                 && (result.status() != 0 || ScaleToZeroState.isHeld(result));
     }
 

@@ -15,15 +15,15 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.discovery.routes.LocalOnlyRouter;
-import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
-import org.bolabaden.outrider.fleet.discovery.routes.PeerTraefikUrlValidator;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.hops.ClientIpRemedies;
 import org.bolabaden.outrider.fleet.discovery.hops.HopChangeEvents;
 import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
 import org.bolabaden.outrider.fleet.discovery.hops.HopToPeerEntryPoint;
 import org.bolabaden.outrider.fleet.discovery.hops.TraefikHopRemedies;
+import org.bolabaden.outrider.fleet.discovery.routes.LocalOnlyRouter;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
+import org.bolabaden.outrider.fleet.discovery.routes.PeerTraefikUrlValidator;
 import org.bolabaden.outrider.fleet.discovery.services.AccessControlMismatch;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredServicesMergeResult;
@@ -36,18 +36,19 @@ import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.observe.Event;
 
 /**
- * The running configuration, the inputs from which discovery made it, and what follows for the checks. Immutable and pure.
+ * The running configuration, the inputs from which discovery made it, and what follows for the checks. Immutable and
+ * pure.
  *
- * @param files the configuration in the user's files, with the services of Outrider's own labels
- * @param known discovery's knowledge of the nodes at that time
+ * @param configured the configuration in the user's files, with the services of Outrider's own labels
+ * @param input discovery's knowledge of the nodes at that time
  * @param shared the services that were made from both
  * @param copies the discovered backends
  * @param watched those of them for which the user wrote no check
  * @param paces the least time between two checks of a healthy backend, by its service
  */
 public record ConfigWithDiscoveredServices(
-        Configuration files,
-        DiscoveredServicesMergeResult.Input known,
+        Configuration configured,
+        DiscoveredServicesMergeResult.Input input,
         HopChoices choices,
         DiscoveredServicesMergeResult shared,
         Configuration running,
@@ -61,47 +62,50 @@ public record ConfigWithDiscoveredServices(
      * @param before the previous state, whose running configuration is reused if it is equal
      */
     public static ConfigWithDiscoveredServices of(
-            Configuration files,
-            DiscoveredServicesMergeResult.Input known,
+            Configuration configured,
+            DiscoveredServicesMergeResult.Input input,
             HopChoices choices,
             DiscoveredServicesMergeResult shared,
             Optional<ConfigWithDiscoveredServices> before,
             Instant now) {
-        Configuration running = running(files, shared.registry(), before, now);
-        List<DiscoveredBackend> copies = DiscoveredBackend.all(shared, known.containers());
+        Configuration running = running(configured, shared.registry(), before, now);
+        List<DiscoveredBackend> copies = DiscoveredBackend.all(shared, input.containers());
         return new ConfigWithDiscoveredServices(
-                files,
-                known,
+                configured,
+                input,
                 choices,
                 shared,
                 running,
                 copies,
                 copies.stream().filter(DiscoveredBackend::hasDefaultCheck).toList(),
-                HealthCheckRateLimit.of(shared.routes(), files.registry().discovery(), choices.self())
-                        .least());
+                HealthCheckRateLimit.of(shared.routes(), configured.registry().discovery(), choices.self())
+                        .min());
     }
 
     /** A configuration is dated when it changes, so that a later one is recognised by its time. */
     private static Configuration running(
-            Configuration files, Registry all, Optional<ConfigWithDiscoveredServices> before, Instant now) {
+            Configuration configured, Registry all, Optional<ConfigWithDiscoveredServices> before, Instant now) {
         if (before.isEmpty()) {
-            return all.equals(files.registry()) ? files : new Configuration(files.settings(), all, files.at());
+            return all.equals(configured.registry())
+                    ? configured
+                    : new Configuration(configured.settings(), all, configured.at());
         }
         Configuration last = before.get().running();
-        boolean same = before.get().files().equals(files) && last.registry().equals(all);
-        return same ? last : new Configuration(files.settings(), all, now);
+        boolean same =
+                before.get().configured().equals(configured) && last.registry().equals(all);
+        return same ? last : new Configuration(configured.settings(), all, now);
     }
 
     /** Returns the state of a node without discovery. */
-    public static ConfigWithDiscoveredServices ofFiles(Configuration files) {
+    public static ConfigWithDiscoveredServices ofFiles(Configuration configured) {
         return of(
-                files,
+                configured,
                 new DiscoveredServicesMergeResult.Input(
                         Map.of(), Map.of(), HopProbeSnapshot.NOTHING, "", AbsentNodes.ALL_ALIVE),
-                HopChoices.of(files.settings(), files.registry(), Map.of(), HopProbeSnapshot.NOTHING),
-                new DiscoveredServicesMergeResult(List.of(), List.of(), List.of(), files.registry()),
+                HopChoices.of(configured.settings(), configured.registry(), Map.of(), HopProbeSnapshot.NOTHING),
+                new DiscoveredServicesMergeResult(List.of(), List.of(), List.of(), configured.registry()),
                 Optional.empty(),
-                files.at());
+                configured.at());
     }
 
     /** Returns the least time between two checks of a healthy backend, or empty if its own interval holds. */
@@ -118,7 +122,7 @@ public record ConfigWithDiscoveredServices(
         return events.stream();
     }
 
-    /** Returns the names whose visitors reach different containers depending on the node. */
+    /** Returns the names whose clients reach different containers depending on the node. */
     public Stream<Cause> causes(Instant now) {
         return new InconsistentRoutingDiagnostics(self(), this, now).all();
     }
@@ -168,14 +172,16 @@ public record ConfigWithDiscoveredServices(
         ClientIpRemedies hops = new ClientIpRemedies(choices);
         Map<NodeName, Integer> offered = new TreeMap<>();
         choices.offers()
-                .forEach((node, said) -> offered.put(node, (int) said.routes().stream()
+                .forEach((node, routes) -> offered.put(node, (int) routes.routes().stream()
                         .filter(route -> route.gone().isEmpty())
                         .count()));
         List<String> refused = choices.nodes().peers().isEmpty()
                 ? List.of()
                 : new PeerTraefikUrlValidator(
-                                files.settings(), files.registry(), known.hops().resolved())
-                        .refusals(known.offers());
+                                configured.settings(),
+                                configured.registry(),
+                                input.hops().resolved())
+                        .refusals(input.offers());
         return new DiscoveryStatus(
                 true,
                 Stream.of(
@@ -191,7 +197,7 @@ public record ConfigWithDiscoveredServices(
                 offered,
                 Stream.of(
                                 edge.map(own -> own.lines(
-                                                choices, files.registry().discovery()))
+                                                choices, configured.registry().discovery()))
                                         .orElse(List.of()),
                                 refused,
                                 faults)

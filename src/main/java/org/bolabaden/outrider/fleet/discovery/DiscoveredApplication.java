@@ -16,15 +16,15 @@ import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
  *
  * @param name the name of its service in Traefik, without the provider
  * @param routers the routers that lead to it, with their provider
- * @param services the services by which visitors reach it
+ * @param services the services by which clients reach it
  */
 public record DiscoveredApplication(String name, List<String> routers, List<String> services) {
     private record Parts(TreeSet<String> routers, TreeSet<String> services) {}
 
     /** Returns the applications behind the routes that a node offers. Pure. */
-    public static List<DiscoveredApplication> of(NodeRoutes offers, NodeName node, Registry running) {
+    public static List<DiscoveredApplication> of(NodeRoutes routes, NodeName node, Registry running) {
         TreeMap<String, Parts> all = new TreeMap<>();
-        for (NodeRoute route : offers.routes()) {
+        for (NodeRoute route : routes.routes()) {
             running.services().values().stream()
                     .filter(service -> isServedBy(service, route, node))
                     .forEach(service -> {

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.routes.LocalOnlyRouter;
 import org.bolabaden.outrider.fleet.discovery.hops.HopToPeerEntryPoint;
+import org.bolabaden.outrider.fleet.discovery.routes.LocalOnlyRouter;
 import org.bolabaden.outrider.fleet.discovery.services.RefusedPeerRoute;
 
 /**
@@ -15,7 +15,7 @@ import org.bolabaden.outrider.fleet.discovery.services.RefusedPeerRoute;
  * @param home the routers of this node's Traefik that other nodes do not serve
  * @param fault why this node's Traefik cannot be read now; empty if it can
  * @param offered how many routes each node offered last
- * @param advice the settings to change in this node's Traefik
+ * @param remedy the settings to change in this node's Traefik
  * @param hops the hop that this node uses to each entry point of the other nodes
  * @param unserved the routes of other nodes that this node refuses
  * @param excused one sentence for each route of this node that may be unsafe on the hop by headers, and stays shared
@@ -27,7 +27,7 @@ public record DiscoveryStatus(
         List<LocalOnlyRouter> home,
         Optional<String> fault,
         Map<NodeName, Integer> offered,
-        List<String> advice,
+        List<String> remedy,
         List<HopToPeerEntryPoint> hops,
         List<RefusedPeerRoute> unserved,
         List<String> excused,

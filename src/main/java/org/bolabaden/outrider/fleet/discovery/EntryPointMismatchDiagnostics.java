@@ -11,9 +11,9 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
 import org.bolabaden.outrider.fleet.discovery.routes.EntryPointSummary;
 import org.bolabaden.outrider.fleet.discovery.routes.EntryPointSummary.Port;
+import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredServicesMergeResult;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
@@ -22,19 +22,19 @@ import org.bolabaden.outrider.support.observe.NameListFormatter;
 /**
  * Finds the ports at which the nodes' entry points differ. Pure.
  *
- * <p>The installer's Traefiks should be alike. An owner's own Traefiks may have other names, ports and middlewares on each host, so only
- * their access control is compared.
+ * <p>The installer's Traefiks should be alike. An owner's own Traefiks may have other names, ports and middlewares on
+ * each host, so only their access control is compared.
  */
 record EntryPointMismatchDiagnostics(SortedMap<String, EntryPointSummary> nodes) {
     private static final String APPLY = "Run 'sudo outrider apply' on the node that has the right settings.";
 
-    static EntryPointMismatchDiagnostics among(DiscoveredServicesMergeResult.Input known) {
+    static EntryPointMismatchDiagnostics among(DiscoveredServicesMergeResult.Input input) {
         SortedMap<String, EntryPointSummary> living = new TreeMap<>();
-        known.offers()
-                .forEach((node, offers) -> offers.facts()
+        input.offers()
+                .forEach((node, routes) -> routes.facts()
                         .map(TraefikCapabilities::summary)
                         .filter(summary ->
-                                !summary.ports().isEmpty() && !known.nodes().isDead(node))
+                                !summary.ports().isEmpty() && !input.nodes().isDead(node))
                         .ifPresent(summary -> living.put(node.value(), summary)));
         return new EntryPointMismatchDiagnostics(living);
     }

@@ -11,30 +11,33 @@ import org.bolabaden.outrider.config.registry.routes.HopRouterSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.services.AccessControlMismatch;
 import org.bolabaden.outrider.fleet.discovery.services.FleetWideRoute;
-import org.bolabaden.outrider.fleet.ownership.RouteClaim;
 import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim;
+import org.bolabaden.outrider.fleet.ownership.RouteClaim;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 
 /**
- * Finds the names whose visitors reach different containers depending on the node, against what labels or services.yaml
+ * Finds the names whose clients reach different containers depending on the node, against what labels or services.yaml
  * ask for. Pure.
  */
-record InconsistentRoutingDiagnostics(NodeName self, ConfigWithDiscoveredServices state, Instant now) {
+record InconsistentRoutingDiagnostics(NodeName self, ConfigWithDiscoveredServices discovered, Instant now) {
     Stream<Cause> all() {
         return Stream.of(
-                        state.shared().refused().stream().flatMap(refusal -> ofRefusal(refusal).stream()),
-                        state.shared().routes().stream()
-                                .filter(route -> route.copies().takesTurns()
+                        discovered.shared().refused().stream().flatMap(refusal -> ofRefusal(refusal).stream()),
+                        discovered.shared().routes().stream()
+                                .filter(route -> route.copyPolicy().takesTurns()
                                         && route.owners().size() > 1)
                                 .flatMap(route -> ofTurns(route).stream()),
-                        new TlsOptionsMismatchDiagnostics(self, state.known().offers(), now).all(),
-                        EntryPointMismatchDiagnostics.among(state.known()).causes(now),
+                        new TlsOptionsMismatchDiagnostics(
+                                        self, discovered.input().offers(), now)
+                                .all(),
+                        EntryPointMismatchDiagnostics.among(discovered.input()).causes(now),
                         new UnsharedWildcardHostWarnings(
-                                        state.known().offers(),
-                                        state.files().registry().discovery())
+                                        discovered.input().offers(),
+                                        discovered.configured().registry().discovery())
                                 .notes(now),
-                        AccessControlMismatch.among(state.shared().routes()).map(copies -> copies.cause(now)))
+                        AccessControlMismatch.among(discovered.shared().routes())
+                                .map(copies -> copies.cause(now)))
                 .flatMap(Function.identity())
                 .distinct();
     }
@@ -44,7 +47,7 @@ record InconsistentRoutingDiagnostics(NodeName self, ConfigWithDiscoveredService
         boolean own = claim.node().equals(self);
         boolean shown =
                 switch (refusal.kind()) {
-                    case CONTESTED, GUARDED -> !state.known().nodes().isDead(claim.node());
+                    case CONTESTED, GUARDED -> !discovered.input().nodes().isDead(claim.node());
                     case NODE_NAME -> own;
                     case NOT_LISTED -> own && !isPassedOver(claim);
                     case WRITTEN, REPLACED, SECOND_COPY -> false;
@@ -63,14 +66,14 @@ record InconsistentRoutingDiagnostics(NodeName self, ConfigWithDiscoveredService
 
     /** Returns true if Outrider's routers on this node rank above the label that made the claim. */
     private boolean isPassedOver(RouteClaim claim) {
-        return state.shared().routes().stream()
+        return discovered.shared().routes().stream()
                 .filter(route -> route.route().host().equals(claim.host())
                         && route.route().rule().equals(claim.requests().rule()))
                 .anyMatch(this::canPassOver);
     }
 
     private boolean canPassOver(FleetWideRoute route) {
-        return variants(route).allMatch(variant -> variant.above().isPresent());
+        return variants(route).allMatch(router -> router.above().isPresent());
     }
 
     private Optional<Cause> ofTurns(FleetWideRoute route) {
@@ -86,8 +89,8 @@ record InconsistentRoutingDiagnostics(NodeName self, ConfigWithDiscoveredService
 
     private Optional<String> whyNotInTurn(FleetWideRoute route) {
         if (variants(route)
-                .anyMatch(variant -> route.nodes().stream()
-                        .anyMatch(node -> !node.equals(self) && !variant.edges().containsKey(node)))) {
+                .anyMatch(router -> route.nodes().stream()
+                        .anyMatch(node -> !node.equals(self) && !router.edges().containsKey(node)))) {
             return Optional.of("this node cannot forward requests to every copy; 'outrider discovered' shows how it"
                     + " reaches each node");
         }
@@ -97,14 +100,14 @@ record InconsistentRoutingDiagnostics(NodeName self, ConfigWithDiscoveredService
                     + ", so this node cannot insert a router that forwards to the active copy instead of its own;"
                     + " set the two routers' priorities further apart");
         }
-        return state.known().offers().entrySet().stream()
+        return discovered.input().offers().entrySet().stream()
                 .filter(node -> node.getValue().facts().isEmpty())
                 .map(node -> node.getKey() + " runs an earlier release, which balances requests across the copies")
                 .findFirst();
     }
 
     private Stream<HopRouterSettings> variants(FleetWideRoute route) {
-        return state
+        return discovered
                 .running()
                 .registry()
                 .service(route.name())

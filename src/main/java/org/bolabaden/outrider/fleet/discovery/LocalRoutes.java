@@ -11,19 +11,19 @@ import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.routes.HopSecret;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
-import org.bolabaden.outrider.fleet.discovery.routes.NodeRouteValidator;
-import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
-import org.bolabaden.outrider.fleet.discovery.routes.LocalOnlyRouter;
-import org.bolabaden.outrider.fleet.discovery.routes.MissingRouteGracePeriod;
-import org.bolabaden.outrider.fleet.discovery.routes.NodeAddresses;
-import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
-import org.bolabaden.outrider.fleet.discovery.routes.WildcardHostReport;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
 import org.bolabaden.outrider.fleet.discovery.localroutes.NodePublicEntryPoints;
 import org.bolabaden.outrider.fleet.discovery.localroutes.RouteContainer;
 import org.bolabaden.outrider.fleet.discovery.localroutes.RouterSharingRules;
 import org.bolabaden.outrider.fleet.discovery.localroutes.TraefikCapabilitiesReader;
+import org.bolabaden.outrider.fleet.discovery.routes.LocalOnlyRouter;
+import org.bolabaden.outrider.fleet.discovery.routes.MissingRouteGracePeriod;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeAddresses;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRouteValidator;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
+import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
+import org.bolabaden.outrider.fleet.discovery.routes.WildcardHostReport;
 import org.bolabaden.outrider.fleet.ownership.StoppedContainerClaimRetention;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
@@ -40,12 +40,12 @@ public final class LocalRoutes {
     /** A reading, the rules by which it was judged, and the result. */
     private record Judgement(
             TraefikPollResult reading,
-            Configuration files,
+            Configuration configured,
             Map<String, List<InetAddress>> resolved,
             RouterSharingRules.Judged judged) {
 
         boolean isBy(Configuration otherFiles, Map<String, List<InetAddress>> otherResolved) {
-            return Objects.equals(files, otherFiles) && resolved.equals(otherResolved);
+            return Objects.equals(configured, otherFiles) && resolved.equals(otherResolved);
         }
 
         boolean isOfTheSameAs(TraefikPollResult other) {
@@ -55,10 +55,7 @@ public final class LocalRoutes {
     }
 
     private LocalRoutes(
-            HopSecret mark,
-            MissingRouteGracePeriod missed,
-            Optional<Judgement> last,
-            Optional<NodeRoutes> offers) {
+            HopSecret mark, MissingRouteGracePeriod missed, Optional<Judgement> last, Optional<NodeRoutes> offers) {
         this.mark = mark;
         this.missed = missed;
         this.last = last;
@@ -70,13 +67,9 @@ public final class LocalRoutes {
      *
      * @param newMark the mark of this node's requests, if that process had none
      */
-    public static LocalRoutes restored(
-            Optional<NodeRoutes> known, HopSecret newMark) {
+    public static LocalRoutes restored(Optional<NodeRoutes> known, HopSecret newMark) {
         return new LocalRoutes(
-                known.flatMap(NodeRoutes::mark).orElse(newMark),
-                MissingRouteGracePeriod.NONE,
-                Optional.empty(),
-                known);
+                known.flatMap(NodeRoutes::mark).orElse(newMark), MissingRouteGracePeriod.NONE, Optional.empty(), known);
     }
 
     /**
@@ -87,36 +80,37 @@ public final class LocalRoutes {
      */
     public LocalRoutes after(
             Optional<TraefikPollResult> traefik,
-            Configuration files,
+            Configuration configured,
             Map<String, List<InetAddress>> resolved,
             NodeLinkReport links,
             StoppedContainerClaimRetention stopped) {
-        return traefik.filter(reading -> isNew(reading, files, resolved))
-                .map(reading -> judge(reading, files, resolved, links, stopped))
+        return traefik.filter(reading -> isNew(reading, configured, resolved))
+                .map(reading -> judge(reading, configured, resolved, links, stopped))
                 .orElse(this)
                 .with(links);
     }
 
-    private boolean isNew(TraefikPollResult reading, Configuration files, Map<String, List<InetAddress>> resolved) {
-        return last.filter(known -> known.reading().number() == reading.number() && known.isBy(files, resolved))
+    private boolean isNew(
+            TraefikPollResult reading, Configuration configured, Map<String, List<InetAddress>> resolved) {
+        return last.filter(known -> known.reading().number() == reading.number() && known.isBy(configured, resolved))
                 .isEmpty();
     }
 
     private LocalRoutes judge(
             TraefikPollResult reading,
-            Configuration files,
+            Configuration configured,
             Map<String, List<InetAddress>> resolved,
             NodeLinkReport links,
             StoppedContainerClaimRetention stopped) {
-        NodeSettings settings = files.settings();
-        Registry registry = files.registry();
+        NodeSettings settings = configured.settings();
+        Registry registry = configured.registry();
         TraefikConfig traefik = reading.config();
         NodePublicEntryPoints edge =
                 NodePublicEntryPoints.find(reading.edge(), settings.traefik(), traefik.entryPoints());
         RouterSharingRules rules = new RouterSharingRules(
                 registry.nameOf(settings.node()), registry.discovery(), NodeAddresses.of(settings, registry, resolved));
         RouterSharingRules.Judged judged = last.filter(
-                        known -> known.isBy(files, resolved) && known.isOfTheSameAs(reading))
+                        known -> known.isBy(configured, resolved) && known.isOfTheSameAs(reading))
                 .map(Judgement::judged)
                 .orElseGet(() -> rules.judge(traefik, reading.version(), edge, stopped.now()));
         Set<String> providers =
@@ -138,40 +132,43 @@ public final class LocalRoutes {
                         .flatMap(one -> one.forPeers().stream())
                         .filter(NodeRouteValidator::canBe)
                         .toList(),
-                reading.advice().edge().readTimeout(),
+                reading.remedy().edge().readTimeout(),
                 Optional.of(facts.with(links).with(mark).with(judged.patterns()))));
         // Unchanged offers keep their object, so that later comparisons succeed by identity.
         return new LocalRoutes(
                 mark,
                 seen.missed(),
-                Optional.of(new Judgement(reading, files, resolved, judged)),
+                Optional.of(new Judgement(reading, configured, resolved, judged)),
                 next.equals(offers) ? offers : next);
     }
 
-    /** Returns these offers with those of the hosts that containers ask for, stopped ones too, for which Traefik has no router. */
+    /**
+     * Returns these offers with those of the hosts that containers ask for, stopped ones too, for which Traefik has no
+     * router.
+     */
     public LocalRoutes besideContainers(List<ClaimedHost> asked) {
         if (last.isEmpty() || offers.isEmpty()) {
             return this;
         }
         RouterSharingRules.Judged judged = last.get().judged();
-        WildcardHostReport wanted = asked.isEmpty() ? judged.patterns() : judged.patternsBeside(asked);
-        return wanted.equals(offers.get().patterns())
+        WildcardHostReport desired = asked.isEmpty() ? judged.patterns() : judged.patternsBeside(asked);
+        return desired.equals(offers.get().patterns())
                 ? this
-                : new LocalRoutes(mark, missed, last, offers.map(said -> said.with(wanted)));
+                : new LocalRoutes(mark, missed, last, offers.map(routes -> routes.with(desired)));
     }
 
     /** Returns these offers with the same routes at their ranks. */
     public LocalRoutes ranked(List<NodeRoute> routes) {
         return routes.equals(routes())
                 ? this
-                : new LocalRoutes(mark, missed, last, offers.map(said -> said.withRoutes(routes)));
+                : new LocalRoutes(mark, missed, last, offers.map(nodeRoutes -> nodeRoutes.withRoutes(routes)));
     }
 
     private LocalRoutes with(NodeLinkReport links) {
         if (offers.map(NodeRoutes::links).orElse(links).equals(links)) {
             return this;
         }
-        return new LocalRoutes(mark, missed, last, offers.map(said -> said.with(links)));
+        return new LocalRoutes(mark, missed, last, offers.map(routes -> routes.with(links)));
     }
 
     /** Returns the offers for the other nodes; empty if neither this process nor an earlier one has read Traefik. */

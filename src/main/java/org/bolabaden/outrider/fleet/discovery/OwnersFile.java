@@ -19,8 +19,7 @@ import org.bolabaden.outrider.support.names.HostName;
  * @param dead the dead nodes, each with its last sign of life
  * @param pools the hosts that were reported as pools, each with the time of the report
  */
-public record OwnersFile(
-        Optional<NodeName> self, Map<NodeName, Instant> dead, Map<String, Instant> pools) {
+public record OwnersFile(Optional<NodeName> self, Map<NodeName, Instant> dead, Map<String, Instant> pools) {
     private static final String NAME = "owners.json";
     private static final StateFile<Stored> FILE = StateFile.of(Stored.class, "owners");
 
@@ -30,8 +29,7 @@ public record OwnersFile(
         OwnersFile toOwners() {
             Map<NodeName, Instant> deaths = new TreeMap<>();
             dead.forEach((name, alive) -> deaths.put(new NodeName(name), alive));
-            return new OwnersFile(
-                    node.filter(HostName::isValid).map(NodeName::new), deaths, new TreeMap<>(pools));
+            return new OwnersFile(node.filter(HostName::isValid).map(NodeName::new), deaths, new TreeMap<>(pools));
         }
     }
 

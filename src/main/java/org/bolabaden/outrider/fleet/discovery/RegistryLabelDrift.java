@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.RegistrySection;
+import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 
@@ -30,8 +30,8 @@ public record RegistryLabelDrift(String name, SortedSet<NodeName> nodes, SortedS
         SortedSet<NodeName> nodes = new TreeSet<>();
         service.backends().forEach(backend -> nodes.add(backend.node()));
         SortedSet<NodeName> labelled = new TreeSet<>();
-        offersByNode.forEach((node, offers) -> {
-            if (offers.routes().stream()
+        offersByNode.forEach((node, routes) -> {
+            if (routes.routes().stream()
                     .anyMatch(route -> route.gone().isEmpty()
                             && service.isCalled(route.host().text()))) {
                 labelled.add(node);

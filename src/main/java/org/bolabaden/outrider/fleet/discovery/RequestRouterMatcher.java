@@ -11,22 +11,23 @@ import org.bolabaden.outrider.config.registry.routes.HopConfig;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.RequestDestination.OfService;
 import org.bolabaden.outrider.fleet.discovery.RequestDestination.OtherRouter;
-import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
-import org.bolabaden.outrider.fleet.discovery.routes.OwnerRouter;
 import org.bolabaden.outrider.fleet.discovery.routes.LocalOnlyRouter;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
+import org.bolabaden.outrider.fleet.discovery.routes.OwnerRouter;
 import org.bolabaden.outrider.fleet.discovery.services.CompetingRouter;
 import org.bolabaden.outrider.fleet.discovery.services.FleetWideRoute;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.support.observe.TraefikRuleRedactor;
 
 /**
- * Finds the router that gets a request at this node, as Traefik does: the one with the highest priority whose rule takes it. Pure.
+ * Finds the router that gets a request at this node, as Traefik does: the one with the highest priority whose rule
+ * takes it. Pure.
  *
  * @param home this node's routers that are not shared
  */
 record RequestRouterMatcher(
-        ConfigWithDiscoveredServices state, List<LocalOnlyRouter> home, RouteLookupRequest request) {
+        ConfigWithDiscoveredServices discovered, List<LocalOnlyRouter> home, RouteLookupRequest request) {
     /**
      * Orders routers by priority, the highest first. Among equals, this node's label comes first and a catch-all last.
      */
@@ -44,12 +45,12 @@ record RequestRouterMatcher(
      */
     Optional<RequestDestination> taker() {
         Optional<Candidate> first = Stream.of(Rule.Answer.YES, Rule.Answer.PERHAPS)
-                .flatMap(wanted -> request.schemes().stream()
+                .flatMap(desired -> request.schemes().stream()
                         .flatMap(scheme -> candidates(scheme)
-                                .filter(one -> request.by(one.rule()) == wanted)
+                                .filter(one -> request.by(one.rule()) == desired)
                                 .sorted(ORDER)))
                 .findFirst();
-        return RegistryRequestMatch.of(state.files().registry(), request)
+        return RegistryRequestMatch.of(discovered.configured().registry(), request)
                 .filter(written -> first.filter(written::losesTo).isEmpty())
                 .<RequestDestination>map(
                         written -> new OfService(written.service().name()))
@@ -63,13 +64,13 @@ record RequestRouterMatcher(
 
     private Stream<Candidate> ownLabels(EntryPointScheme scheme) {
         return own().stream()
-                .flatMap(said -> said.routes().stream())
+                .flatMap(routes -> routes.routes().stream())
                 .filter(label ->
                         label.host().covers(request.host()) && label.gone().isEmpty())
                 .flatMap(label -> label.variant(scheme).stream()
-                        .map(variant -> new Candidate(
+                        .map(router -> new Candidate(
                                 Rule.asWritten(label.rule()),
-                                variant.priority(),
+                                router.priority(),
                                 CompetingRouter.Kind.LABEL,
                                 label.login(),
                                 takerOf(label))));
@@ -78,7 +79,7 @@ record RequestRouterMatcher(
     private RequestDestination takerOf(NodeRoute label) {
         // A shared route may have only some of the label's schemes, as at a node that redirects plain HTTP.
         return shared().filter(
-                        route -> Stream.ofNullable(route.asTwin(self()).owners().get(self()))
+                        route -> Stream.ofNullable(route.asCopy(self()).owners().get(self()))
                                 .anyMatch(own -> own.key().equals(label.key())))
                 .<RequestDestination>map(route -> new OfService(route.name()))
                 .findFirst()
@@ -106,15 +107,15 @@ record RequestRouterMatcher(
 
     private boolean isExcepted(FleetWideRoute route, EntryPointScheme scheme) {
         return route.route().host().isPattern()
-                && state.shared().registry().service(route.name()).flatMap(Service::route).stream()
+                && discovered.shared().registry().service(route.name()).flatMap(Service::route).stream()
                         .flatMap(served -> served.variants().stream())
-                        .filter(variant -> variant.scheme() == scheme)
-                        .flatMap(variant -> variant.except().stream())
+                        .filter(router -> router.scheme() == scheme)
+                        .flatMap(router -> router.except().stream())
                         .anyMatch(rule -> request.by(Rule.asWritten(rule)) == Rule.Answer.YES);
     }
 
     private Stream<Candidate> refused(EntryPointScheme scheme) {
-        return state.shared().registry().forwarding().closed().stream()
+        return discovered.shared().registry().hopConfig().closed().stream()
                 .filter(closed -> closed.host().covers(request.host()) && closed.scheme() == scheme)
                 .map(closed -> new Candidate(
                         Rule.asWritten(closed.rule()),
@@ -126,7 +127,7 @@ record RequestRouterMatcher(
     }
 
     private String why(HopConfig.Closed closed) {
-        return state.shared().unserved().stream()
+        return discovered.shared().unserved().stream()
                 .filter(one -> one.requests().equals(closed)
                         || (closed.host().isPattern()
                                 && closed.rule().startsWith(one.requests().rule())))
@@ -171,15 +172,18 @@ record RequestRouterMatcher(
     }
 
     private Stream<FleetWideRoute> shared() {
-        return state.shared().routes().stream()
+        return discovered.shared().routes().stream()
                 .filter(route -> route.route().host().covers(request.host()));
     }
 
     private Optional<NodeRoutes> own() {
-        return Optional.ofNullable(state.known().offers().get(self()));
+        return Optional.ofNullable(discovered.input().offers().get(self()));
     }
 
     private NodeName self() {
-        return state.files().registry().nameOf(state.files().settings().node());
+        return discovered
+                .configured()
+                .registry()
+                .nameOf(discovered.configured().settings().node());
     }
 }

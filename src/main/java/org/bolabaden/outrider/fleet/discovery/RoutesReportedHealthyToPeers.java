@@ -6,8 +6,9 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
 
 /**
- * The routes that this node reports to its peers as healthy: their containers are healthy, and its Traefik leads to them. A peer checks a
- * route by its host name only if the owner does not report it. Safe for use by several threads, and never blocks.
+ * The routes that this node reports to its peers as healthy: their containers are healthy, and its Traefik leads to
+ * them. A peer checks a route by its host name only if the owner does not report it. Safe for use by several threads,
+ * and never blocks.
  */
 public final class RoutesReportedHealthyToPeers {
     private final Runnable changed;
@@ -31,7 +32,9 @@ public final class RoutesReportedHealthyToPeers {
         return routes;
     }
 
-    /** Sets the keys of the routes whose containers are healthy, and the keys that are followed by a copy's condition. */
+    /**
+     * Sets the keys of the routes whose containers are healthy, and the keys that are followed by a copy's condition.
+     */
     public void healthy(Set<String> keys) {
         synchronized (this) {
             healthy = keys;
@@ -65,7 +68,7 @@ public final class RoutesReportedHealthyToPeers {
         return true;
     }
 
-    /** Sets the entries for the copies that have no room for another node's visitors. */
+    /** Sets the entries for the copies that have no room for another node's clients. */
     public void full(Set<String> entries) {
         synchronized (this) {
             if (entries.equals(full)) {

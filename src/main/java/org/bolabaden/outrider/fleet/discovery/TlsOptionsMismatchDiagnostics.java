@@ -11,10 +11,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughName;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRoute;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.fleet.discovery.routes.WildcardRouter;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRoute;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughName;
 import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
@@ -43,7 +43,10 @@ record TlsOptionsMismatchDiagnostics(NodeName self, Map<NodeName, NodeRoutes> of
                 .flatMap(Function.identity());
     }
 
-    /** Traefik gives a connection to a wildcard router before any TCP router, so this node cannot pass such a host through. */
+    /**
+     * Traefik gives a connection to a wildcard router before any TCP router, so this node cannot pass such a host
+     * through.
+     */
     private Stream<Cause> underWildcards() {
         NodeRoutes own = offers.get(self);
         if (own == null) {
@@ -51,10 +54,10 @@ record TlsOptionsMismatchDiagnostics(NodeName self, Map<NodeName, NodeRoutes> of
         }
         return offers.values().stream()
                 .flatMap(node -> node.passed().claims().stream())
-                .filter(claim -> claim.kind() == PassthroughRoute.Kind.CLIENT_CERTIFICATE
-                        && claim.standing() != PassthroughRoute.Standing.OWN
-                        && claim.name().port() == PassthroughName.VISITORS)
-                .map(claim -> claim.name().host())
+                .filter(route -> route.kind() == PassthroughRoute.Kind.CLIENT_CERTIFICATE
+                        && route.standing() != PassthroughRoute.Standing.OWN
+                        && route.name().port() == PassthroughName.CLIENTS)
+                .map(route -> route.name().host())
                 .filter(host -> !own.closed().contains(host))
                 .distinct()
                 .sorted()
@@ -77,11 +80,11 @@ record TlsOptionsMismatchDiagnostics(NodeName self, Map<NodeName, NodeRoutes> of
     }
 
     /** A node of the first release does not report its routes' options. */
-    private static Stream<Use> uses(NodeName node, NodeRoutes said) {
-        return said.routes().stream()
+    private static Stream<Use> uses(NodeName node, NodeRoutes routes) {
+        return routes.routes().stream()
                 .filter(route -> route.gone().isEmpty())
                 .flatMap(route -> route.variant(EntryPointScheme.HTTPS).stream()
-                        .map(variant -> new Use(route.host().text(), node, variant.tlsOptions())))
+                        .map(router -> new Use(route.host().text(), node, router.tlsOptions())))
                 .filter(use -> !use.options.isEmpty());
     }
 

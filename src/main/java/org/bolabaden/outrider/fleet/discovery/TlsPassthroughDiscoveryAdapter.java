@@ -14,30 +14,30 @@ import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
-import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
-import org.bolabaden.outrider.fleet.discovery.routes.LocalOnlyRouter;
-import org.bolabaden.outrider.fleet.discovery.routes.NodeAddresses;
-import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
 import org.bolabaden.outrider.fleet.discovery.localroutes.LocalOnlyRouterReasons;
 import org.bolabaden.outrider.fleet.discovery.localroutes.LocalPassthroughSharingPolicy;
 import org.bolabaden.outrider.fleet.discovery.localroutes.NodePublicEntryPoints;
 import org.bolabaden.outrider.fleet.discovery.passthrough.OneAtATimeRelays;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouteClassifier;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughPeers;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouteClassifier;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouting;
 import org.bolabaden.outrider.fleet.discovery.passthrough.UnavailablePassthroughCopies;
+import org.bolabaden.outrider.fleet.discovery.routes.LocalOnlyRouter;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeAddresses;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
+import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
 import org.bolabaden.outrider.fleet.discovery.services.TcpRouterHosts;
 import org.bolabaden.outrider.fleet.ownership.AbsentNodes;
 import org.bolabaden.outrider.fleet.ownership.HostNameOwnershipRules;
 import org.bolabaden.outrider.fleet.traefik.HopProbeRouters;
-import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.ClaimedHost;
+import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostResolver;
 
-/** Gives the decision on passed names what discovery knows of this node's Traefik and of the fleet. Pure. */
+/** Gives the decision on passthrough names what discovery knows of this node's Traefik and of the fleet. Pure. */
 public final class TlsPassthroughDiscoveryAdapter {
 
     private TlsPassthroughDiscoveryAdapter() {}
@@ -48,72 +48,71 @@ public final class TlsPassthroughDiscoveryAdapter {
      * @param resolved the addresses of the nodes that are given by name
      */
     public static PassthroughRouteClassifier own(
-            TraefikPollResult traefik, Configuration files, Map<String, List<InetAddress>> resolved) {
-        Registry registry = files.registry();
-        NodeSettings settings = files.settings();
+            TraefikPollResult traefik, Configuration configured, Map<String, List<InetAddress>> resolved) {
+        Registry registry = configured.registry();
+        NodeSettings settings = configured.settings();
         LocalPassthroughSharingPolicy policy = new LocalPassthroughSharingPolicy(
                 new LocalOnlyRouterReasons(registry.nameOf(settings.node()), registry.discovery(), traefik.config()),
                 new HostNameOwnershipRules(registry, AbsentNodes.ALL_ALIVE),
                 NodeAddresses.of(settings, registry, resolved),
                 HopProbeRouters.canBeWritten(settings.templates()));
-        Optional<String> visitors = NodePublicEntryPoints.find(
+        Optional<String> clients = NodePublicEntryPoints.find(
                         traefik.edge(), settings.traefik(), traefik.config().entryPoints())
                 .names()
                 .secure();
-        return new PassthroughRouteClassifier(traefik.config(), traefik.version(), visitors, policy);
+        return new PassthroughRouteClassifier(traefik.config(), traefik.version(), clients, policy);
     }
 
     /** Describes the other nodes, as far as passing connections through needs it. */
     public static PassthroughPeers fleet(
-            Configuration files, HopChoices fleet, UnavailablePassthroughCopies outages) {
-        Set<String> claimed = fleet.offers().values().stream()
+            Configuration configured, HopChoices hops, UnavailablePassthroughCopies outages) {
+        Set<String> claimed = hops.offers().values().stream()
                 .flatMap(TlsPassthroughDiscoveryAdapter::claimedHosts)
                 .collect(Collectors.toSet());
         Map<NodeName, PassthroughPeers.Peer> peers = new TreeMap<>();
-        fleet.offers().forEach((node, nodeOffers) -> peers.put(node, peer(nodeOffers, claimed, fleet.known())));
-        OneAtATimeRelays relays = relayPort(files.settings(), fleet)
+        hops.offers().forEach((node, nodeOffers) -> peers.put(node, peer(nodeOffers, claimed, hops.known())));
+        OneAtATimeRelays relays = relayPort(configured.settings(), hops)
                 .map(port -> OneAtATimeRelays.of(
-                        outages.holdings(),
-                        fleet.self(),
+                        outages.holders(),
+                        hops.self(),
                         peers,
                         port,
-                        !fleet.known().through().isEmpty()))
+                        !hops.known().through().isEmpty()))
                 .orElse(OneAtATimeRelays.NONE);
-        peers.remove(fleet.self());
-        HostNameOwnershipRules owners = new HostNameOwnershipRules(files.registry(), AbsentNodes.ALL_ALIVE);
+        peers.remove(hops.self());
+        HostNameOwnershipRules owners = new HostNameOwnershipRules(configured.registry(), AbsentNodes.ALL_ALIVE);
         Map<NodeName, Set<String>> refused = new TreeMap<>();
-        fleet.offers()
+        hops.offers()
                 .forEach((node, nodeOffers) -> refused.put(
                         node,
                         claimedHosts(nodeOffers)
                                 .filter(host -> owners.whyNot(host, node).isPresent())
                                 .collect(Collectors.toSet())));
         return new PassthroughPeers(
-                        fleet.self(),
-                        fleet.nodes().peers().keySet(),
+                        hops.self(),
+                        hops.nodes().peers().keySet(),
                         peers,
                         refused,
-                        fleet.nodes().ofAll(),
+                        hops.nodes().ofAll(),
                         outages)
                 .with(relays);
     }
 
     /** Relays need a Traefik that shares HAProxy's loopback, and the socket by which sessions are ended. */
-    private static Optional<Integer> relayPort(NodeSettings settings, HopChoices fleet) {
+    private static Optional<Integer> relayPort(NodeSettings settings, HopChoices hops) {
         return settings.discovery()
                 .map(DiscoverySettings::hopBind)
                 .filter(bind -> bind.host().startsWith("127.")
                         && settings.haproxy().socket().isPresent()
-                        && !fleet.targets().isEmpty())
+                        && !hops.targets().isEmpty())
                 .map(Endpoint::port);
     }
 
     private static Stream<String> claimedHosts(NodeRoutes nodeOffers) {
-        return nodeOffers.passed().claims().stream().map(claim -> claim.name().host());
+        return nodeOffers.passed().claims().stream().map(route -> route.name().host());
     }
 
-    private static PassthroughPeers.Peer peer(
-            NodeRoutes nodeOffers, Set<String> claimed, HopProbeSnapshot known) {
+    private static PassthroughPeers.Peer peer(NodeRoutes nodeOffers, Set<String> claimed, HopProbeSnapshot known) {
         Endpoint edge = Endpoint.of(nodeOffers.edge());
         return new PassthroughPeers.Peer(
                 NodeAddresses.addresses(Stream.of(edge.host()), known.resolved()).stream()

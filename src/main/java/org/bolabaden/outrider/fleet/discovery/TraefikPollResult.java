@@ -26,13 +26,14 @@ public record TraefikPollResult(
         TraefikConfig config,
         Optional<TraefikVersion> version,
         URI edge,
-        TraefikHopRemedies advice,
+        TraefikHopRemedies remedy,
         List<UserDynamicFile> files) {
 
     /**
      * Completes a reading with the advice on Traefik's settings.
      *
-     * @param tlsChallenge tells whether a certificate resolver uses TLS-ALPN-01; it is asked only if there is a resolver
+     * @param tlsChallenge tells whether a certificate resolver uses TLS-ALPN-01; it is asked only if there is a
+     *     resolver
      */
     public static TraefikPollResult of(
             long number,
@@ -44,15 +45,15 @@ public record TraefikPollResult(
         TraefikEntryPointNames names = NodePublicEntryPoints.find(edge, settings.traefik(), config.entryPoints())
                 .names();
         HopSensitiveSettings found = HopSensitiveSettings.read(config, names);
-        TraefikHopRemedies advice = new TraefikHopRemedies(
+        TraefikHopRemedies remedy = new TraefikHopRemedies(
                 found,
                 !found.resolvers().isEmpty() && tlsChallenge.getAsBoolean(),
                 names.certified() || settings.traefik().certificateResolver().isPresent());
-        return new TraefikPollResult(number, config, version, edge, advice, List.of());
+        return new TraefikPollResult(number, config, version, edge, remedy, List.of());
     }
 
     /** Returns the reading with the user's files. */
     public TraefikPollResult with(List<UserDynamicFile> read) {
-        return new TraefikPollResult(number, config, version, edge, advice, read);
+        return new TraefikPollResult(number, config, version, edge, remedy, read);
     }
 }

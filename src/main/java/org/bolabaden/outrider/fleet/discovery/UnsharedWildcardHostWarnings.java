@@ -22,7 +22,7 @@ record UnsharedWildcardHostWarnings(Map<NodeName, NodeRoutes> offers, DiscoveryR
     Stream<Cause> notes(Instant now) {
         Map<ClaimedHost, List<String>> nodes = new TreeMap<>();
         new TreeMap<>(offers)
-                .forEach((node, said) -> said.patterns()
+                .forEach((node, routes) -> routes.patterns()
                         .unlisted()
                         .forEach(pattern -> nodes.computeIfAbsent(pattern, _ -> new ArrayList<>())
                                 .add(node.value())));

@@ -3,12 +3,12 @@
  *
  * <p>In come the routers of this node's Traefik, and the other nodes' offers. Out go the routes that this node offers,
  * those that stay at home (are not shared) with the reason, and the registry with a service for each route. Discovery
- * never starts or stops a container, takes nothing back when an answer fails, and never passes a route on by a hop on
+ * never starts or stops a container, takes nothing back when a response fails, and never passes a route on by a hop on
  * which a stranger could pass its guard.
  *
- * <p>The packages below go from the owner to the visitor's node: {@code localroutes} sorts this node's routers, {@code advertised}
- * is what the nodes tell each other, {@code hops} chooses how each owner is reached, and {@code services} makes the
- * services. {@code passthrough} does the same for connections that are passed on unopened.
+ * <p>The packages below go from the owner to the client's node: {@code localroutes} sorts this node's routers,
+ * {@code advertised} is what the nodes tell each other, {@code hops} chooses how each owner is reached, and
+ * {@code services} makes the services. {@code passthrough} does the same for connections that are passed on unopened.
  */
 @NullMarked
 package org.bolabaden.outrider.fleet.discovery;

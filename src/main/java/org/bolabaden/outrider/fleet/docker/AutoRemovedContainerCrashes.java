@@ -10,11 +10,12 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Remembers the containers that ended with an error and were removed at once, as those with {@code --rm} are. Docker's list cannot tell them
- * from containers that their owner has removed. Each is remembered until another container asks for the same. Not thread-safe.
+ * Remembers the containers that ended with an error and were removed at once, as those with {@code --rm} are. Docker's
+ * list cannot tell them from containers that their owner has removed. Each is remembered until another container asks
+ * for the same. Not thread-safe.
  */
 final class AutoRemovedContainerCrashes {
-    // A later removal is a person's answer to the crash.
+    // A later removal is a person's response to the crash.
     private static final Duration AT_ONCE = Duration.ofSeconds(3);
     // A list may lack a container before the event of its end has been read.
     private static final Duration EVENTS_LAG = Duration.ofSeconds(30);

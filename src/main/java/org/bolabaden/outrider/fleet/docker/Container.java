@@ -103,7 +103,10 @@ public record Container(
                 .toLowerCase(Locale.ROOT);
     }
 
-    /** Returns true for a container of {@code docker compose run}, which has the labels of its service and is meant to end. */
+    /**
+     * Returns true for a container of {@code docker compose run}, which has the labels of its service and is meant to
+     * end.
+     */
     boolean isOneOff() {
         return label("com.docker.compose.oneoff").orElse("").equalsIgnoreCase("true");
     }

@@ -9,8 +9,10 @@ import org.bolabaden.outrider.config.registry.HealthCheckLabels;
 /**
  * What is known of this node's containers beyond their states in Docker's list.
  *
- * @param updates the {@link ContainerUpdateAnnouncement#entry} of each request whose container is being replaced, and the {@link StuckContainerDetector}
- * @param removedCrashes by request, the containers that have crashed and were removed at once, and the {@link PrunedContainers}
+ * @param updates the {@link ContainerUpdateAnnouncement#entry} of each request whose container is being replaced, and
+ *     the {@link StuckContainerDetector}
+ * @param removedCrashes by request, the containers that have crashed and were removed at once, and the
+ *     {@link PrunedContainers}
  * @param vanished by request, the names of the {@link RemovedComposeContainerDetector}
  */
 public record ContainerActivity(
@@ -21,7 +23,10 @@ public record ContainerActivity(
     public static final ContainerActivity NONE =
             new ContainerActivity(Set.of(), Map.of(), Map.of(), HealthCheckLabels.NONE);
 
-    /** Returns the name of the vanished container that had this router for the host, or this {@link PublishedPortService#key}. */
+    /**
+     * Returns the name of the vanished container that had this router for the host, or this
+     * {@link PublishedPortService#key}.
+     */
     public Optional<String> vanishedContainer(String asker, String host) {
         return Stream.of(asker, OutriderLabels.request(asker, host), OutriderLabels.request(asker, ""))
                 .flatMap(request -> Stream.ofNullable(vanished.get(request)))

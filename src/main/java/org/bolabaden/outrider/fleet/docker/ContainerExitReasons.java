@@ -10,8 +10,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Remembers why containers have ended with an error. Docker's list tells neither of a lack of memory nor of a failed start, so each such
- * container is inspected once. Not thread-safe.
+ * Remembers why containers have ended with an error. Docker's list tells neither of a lack of memory nor of a failed
+ * start, so each such container is inspected once. Not thread-safe.
  */
 final class ContainerExitReasons {
 

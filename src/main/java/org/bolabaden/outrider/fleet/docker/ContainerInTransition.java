@@ -16,7 +16,7 @@ public record ContainerInTransition(
         Kind kind, Instant since, Set<String> requests, Set<String> services, Set<String> addresses) {
 
     /** A container that needs longer to start or to stop is judged by its checks alone. */
-    private static final Duration LONGEST = Duration.ofSeconds(60);
+    private static final Duration MAX = Duration.ofSeconds(60);
 
     /** What Docker has said last. */
     public enum Kind {
@@ -31,7 +31,7 @@ public record ContainerInTransition(
     }
 
     public boolean isOver(Instant now) {
-        return kind != Kind.ONE_OFF && isOlderThan(LONGEST, now);
+        return kind != Kind.ONE_OFF && isOlderThan(MAX, now);
     }
 
     /** A clock that is set back does not keep a change young. */
@@ -39,7 +39,9 @@ public record ContainerInTransition(
         return Duration.between(since, now).abs().compareTo(age) > 0;
     }
 
-    /** Returns true if the container's labels make that router for the host, or add a server to the router's service. */
+    /**
+     * Returns true if the container's labels make that router for the host, or add a server to the router's service.
+     */
     public boolean concerns(String router, String host, String service) {
         return requests.contains(OutriderLabels.request(router, host))
                 || requests.contains(OutriderLabels.request(router, ""))

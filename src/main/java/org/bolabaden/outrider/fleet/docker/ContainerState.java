@@ -17,10 +17,12 @@ public record ContainerState(Kind kind, String container, String words) {
 
     private static final Set<String> LISTED_AS_RUNNING = Set.of("", "running", "paused", "restarting", "stopping");
     private static final Pattern EXIT_CODE = Pattern.compile("\\((-?[0-9]{1,10})\\)");
-    /** A clean end, and the ends by SIGINT, SIGKILL and SIGTERM that {@code docker stop} and {@code docker kill} cause. */
+    /**
+     * A clean end, and the ends by SIGINT, SIGKILL and SIGTERM that {@code docker stop} and {@code docker kill} cause.
+     */
     private static final Set<String> STOPPED_CODES = Set.of("", "0", "130", "137", "143");
 
-    private static final int LONGEST_ERROR = 200;
+    private static final int MAX_ERROR = 200;
     private static final String NEVER_STARTED = " was created, and has not started";
 
     /** The states, in the order in which they count if several containers have the same labels. */
@@ -35,7 +37,9 @@ public record ContainerState(Kind kind, String container, String words) {
         STOPPED
     }
 
-    /** Returns true if these {@link #words} are those of a container that has never run. The peers get only the words. */
+    /**
+     * Returns true if these {@link #words} are those of a container that has never run. The peers get only the words.
+     */
     public static boolean saysNeverStarted(String words) {
         return words.contains(NEVER_STARTED);
     }
@@ -73,7 +77,7 @@ public record ContainerState(Kind kind, String container, String words) {
         String state = listed.path("State").asText();
         String code = exitCode(listed);
         boolean memory = details.path("OOMKilled").asBoolean();
-        String error = PrintableText.line(details.path("Error").asText(), LONGEST_ERROR);
+        String error = PrintableText.line(details.path("Error").asText(), MAX_ERROR);
         String end = (code.isEmpty() ? "" : " with code " + code)
                 + (memory ? ", killed for lack of memory (OOMKilled)" : "")
                 + (error.isEmpty() ? "" : ": " + error);

@@ -20,8 +20,8 @@ import org.bolabaden.outrider.fleet.holders.ApplicationId;
 import org.bolabaden.outrider.fleet.ownership.ClaimedPlace;
 
 /**
- * The states of all containers of this node, the stopped ones included, by what their labels ask for. A name for which no container
- * is found here was removed. Immutable and pure.
+ * The states of all containers of this node, the stopped ones included, by what their labels ask for. A name for which
+ * no container is found here was removed. Immutable and pure.
  *
  * @param byRequest by the texts of {@link OutriderLabels#requests}
  * @param askers the same containers, each with its Compose project
@@ -38,7 +38,8 @@ public record ContainerStates(
     /**
      * One container, and what its labels ask for.
      *
-     * @param singleRules the rules of its routers, if it says {@code single}. Of two routers with one rule a node offers only one
+     * @param singleRules the rules of its routers, if it says {@code single}. Of two routers with one rule a node
+     *     offers only one
      */
     public record Asker(String project, Set<String> requests, Set<String> singleRules, ContainerState state) {
 
@@ -130,7 +131,9 @@ public record ContainerStates(
                 .toList();
     }
 
-    /** Returns true if the application's container is gone on purpose. One that has crashed under {@code --rm} is not. */
+    /**
+     * Returns true if the application's container is gone on purpose. One that has crashed under {@code --rm} is not.
+     */
     public boolean isRemoved(ClaimedPlace place, ApplicationId application) {
         return of(place, application).isEmpty()
                 && requests(place, application).stream().noneMatch(news.removedCrashes()::containsKey);

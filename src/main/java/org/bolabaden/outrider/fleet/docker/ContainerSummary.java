@@ -13,12 +13,14 @@ public record ContainerSummary(String name, Optional<String> image) {
     private static final Pattern DOCKERS_NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_.-]{0,254}");
     // Docker gives the image's id once its tag has moved to another image. `docker ps` shows the same twelve digits.
     private static final Pattern IMAGE_ID = Pattern.compile("^sha256:(\\p{XDigit}{12})\\p{XDigit}*$");
-    private static final int LONGEST_IMAGE = 400;
+    private static final int MAX_IMAGE = 400;
 
-    /** Returns the container, unless Docker allows no such name. The name becomes part of a command that operators paste into a shell. */
+    /**
+     * Returns the container, unless Docker allows no such name. The name becomes part of a command that operators paste
+     * into a shell.
+     */
     public static Optional<ContainerSummary> of(String name, String image) {
-        String shown =
-                IMAGE_ID.matcher(PrintableText.line(image, LONGEST_IMAGE)).replaceFirst("$1");
+        String shown = IMAGE_ID.matcher(PrintableText.line(image, MAX_IMAGE)).replaceFirst("$1");
         return DOCKERS_NAME.matcher(name).matches()
                 ? Optional.of(new ContainerSummary(name, Optional.of(shown).filter(text -> !text.isEmpty())))
                 : Optional.empty();

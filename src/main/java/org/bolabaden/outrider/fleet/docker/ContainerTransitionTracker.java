@@ -19,7 +19,10 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.fleet.docker.ContainerInTransition.Kind;
 import org.bolabaden.outrider.fleet.traefik.model.LabelConfigParser;
 
-/** Finds the containers that come and go, from Docker's events and successive lists. It knows them by name. Not thread-safe. */
+/**
+ * Finds the containers that come and go, from Docker's events and successive lists. It knows them by name. Not
+ * thread-safe.
+ */
 final class ContainerTransitionTracker {
 
     private static final Pattern SERVICE = Pattern.compile("traefik\\.http\\.services\\.([^.]+)\\..*");
@@ -94,7 +97,10 @@ final class ContainerTransitionTracker {
         return !running.containsKey(name);
     }
 
-    /** Writes the ends that events have told into the list. Docker 20.10 sends {@code die} while it still lists the container as running. */
+    /**
+     * Writes the ends that events have told into the list. Docker 20.10 sends {@code die} while it still lists the
+     * container as running.
+     */
     void correct(JsonNode list, Instant now) {
         Map<String, Exit> told = Map.copyOf(unlistedExits);
         unlistedExits.clear();
@@ -112,7 +118,9 @@ final class ContainerTransitionTracker {
         }
     }
 
-    /** Compares Docker's list of all containers with the last one. The containers of the first list do not count as new. */
+    /**
+     * Compares Docker's list of all containers with the last one. The containers of the first list do not count as new.
+     */
     void listed(JsonNode list, Instant now) {
         Map<String, Running> before = running;
         running = new HashMap<>();
@@ -168,7 +176,9 @@ final class ContainerTransitionTracker {
         return change != null && change.kind() == Kind.STOPPING && !change.isOver(now);
     }
 
-    /** Returns true if the container has got a signal to stop since its start. Many programs then exit with an error. */
+    /**
+     * Returns true if the container has got a signal to stop since its start. Many programs then exit with an error.
+     */
     boolean wasStopped(String name) {
         return stoppedOnPurpose.contains(name);
     }

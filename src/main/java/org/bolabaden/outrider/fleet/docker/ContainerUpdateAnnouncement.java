@@ -23,7 +23,10 @@ public record ContainerUpdateAnnouncement(ContainerUpdatePhase step, long number
         return ":update " + step.word() + " " + number + " " + request;
     }
 
-    /** Returns what the containers of each update ask for: by step, and the latest update first. Other entries are left out. */
+    /**
+     * Returns what the containers of each update ask for: by step, and the latest update first. Other entries are left
+     * out.
+     */
     public static Map<ContainerUpdateAnnouncement, Set<String>> read(Stream<String> entries) {
         Map<ContainerUpdateAnnouncement, Set<String>> requests =
                 new TreeMap<>(Comparator.comparing(ContainerUpdateAnnouncement::step)

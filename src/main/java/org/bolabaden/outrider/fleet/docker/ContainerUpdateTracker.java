@@ -12,8 +12,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Follows the containers that were told to stop while they were well, and their successors. An update concerns all names of its Compose
- * project, since a site fails while its database is replaced. A crash or a failed health check ends it. Not thread-safe.
+ * Follows the containers that were told to stop while they were well, and their successors. An update concerns all
+ * names of its Compose project, since a site fails while its database is replaced. A crash or a failed health check
+ * ends it. Not thread-safe.
  */
 final class ContainerUpdateTracker {
     // A pull may lie between 'docker compose down' and 'up'.

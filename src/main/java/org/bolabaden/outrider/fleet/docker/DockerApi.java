@@ -21,18 +21,18 @@ import org.bolabaden.outrider.support.observe.PrintableText;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**
- * Asks Docker for its containers and its events, over its socket and in the API version that Docker offers. No request changes
- * anything. Only {@link #inspect} gets a container's environment, and drops it.
+ * Asks Docker for its containers and its events, over its socket and in the API version that Docker offers. No request
+ * changes anything. Only {@link #inspect} gets a container's environment, and drops it.
  */
 public record DockerApi(Path socket) {
     private static final int TIMEOUT_MILLIS = 5_000;
     private static final Duration WHOLE = Duration.ofSeconds(10);
     // The largest answer has room for some 10,000 containers.
     private static final int MAX = 32 << 20;
-    private static final int LONGEST_EVENT = 1 << 20;
+    private static final int MAX_EVENT = 1 << 20;
     private static final int PIECE = 16_384;
     private static final int OK = 200;
-    private static final int LONGEST_FAULT = 300;
+    private static final int MAX_FAULT = 300;
     private static final String WANTED = "{\"type\":[\"container\"],"
             + "\"event\":[\"start\",\"kill\",\"die\",\"rename\",\"pause\",\"unpause\",\"destroy\",\"prune\",\"health_status\"]}";
 
@@ -89,7 +89,10 @@ public record DockerApi(Path socket) {
         return list(version, "?all=1");
     }
 
-    /** Returns {@code State} of {@code docker inspect}; a missing node if the container is gone, or a proxy before the socket refuses. */
+    /**
+     * Returns {@code State} of {@code docker inspect}; a missing node if the container is gone, or a proxy before the
+     * socket refuses.
+     */
     JsonNode state(String version, String id) {
         return inspect(version, id).path("State");
     }
@@ -101,17 +104,17 @@ public record DockerApi(Path socket) {
 
     private JsonNode inspect(String version, String id) {
         String path = version + "/containers/" + URLEncoder.encode(id, StandardCharsets.UTF_8) + "/json";
-        try (HttpExchange answer = ask(path, TIMEOUT_MILLIS)) {
-            return JsonTrees.parse(whole(answer));
+        try (HttpExchange exchange = ask(path, TIMEOUT_MILLIS)) {
+            return JsonTrees.parse(whole(exchange));
         } catch (IOException refused) {
             return MissingNode.getInstance();
         }
     }
 
     private JsonNode list(String version, String query) throws IOException {
-        try (HttpExchange answer = ask(version + "/containers/json" + query, TIMEOUT_MILLIS)) {
-            JsonNode list = JsonTrees.parse(whole(answer));
-            return answer.header("Libpod-Api-Version").isPresent()
+        try (HttpExchange exchange = ask(version + "/containers/json" + query, TIMEOUT_MILLIS)) {
+            JsonNode list = JsonTrees.parse(whole(exchange));
+            return exchange.header("Libpod-Api-Version").isPresent()
                     ? PodmanListAdapter.completed(list, () -> namespaces(version))
                     : list;
         } catch (JsonProcessingException other) {
@@ -119,10 +122,13 @@ public record DockerApi(Path socket) {
         }
     }
 
-    /** Podman's own list, which names each container's namespaces; missing if it is refused, as by a proxy before the socket. */
+    /**
+     * Podman's own list, which names each container's namespaces; missing if it is refused, as by a proxy before the
+     * socket.
+     */
     private JsonNode namespaces(String version) {
-        try (HttpExchange answer = ask(version + "/libpod/containers/json?namespace=true", TIMEOUT_MILLIS)) {
-            return JsonTrees.parse(whole(answer));
+        try (HttpExchange exchange = ask(version + "/libpod/containers/json?namespace=true", TIMEOUT_MILLIS)) {
+            return JsonTrees.parse(whole(exchange));
         } catch (IOException refused) {
             return MissingNode.getInstance();
         }
@@ -133,8 +139,8 @@ public record DockerApi(Path socket) {
      * both newer and old ones.
      */
     String version() throws IOException {
-        try (HttpExchange answer = ask("/_ping", TIMEOUT_MILLIS)) {
-            return answer.header("Api-Version")
+        try (HttpExchange exchange = ask("/_ping", TIMEOUT_MILLIS)) {
+            return exchange.header("Api-Version")
                     .filter(version -> version.matches("[0-9]{1,3}\\.[0-9]{1,3}"))
                     .map(version -> "/v" + version)
                     .orElse("");
@@ -149,17 +155,17 @@ public record DockerApi(Path socket) {
      */
     void follow(String version, Duration silence, Step subscribed, Listener event) throws IOException {
         String path = version + "/events?filters=" + URLEncoder.encode(WANTED, StandardCharsets.UTF_8);
-        try (HttpExchange answer = ask(path, Math.toIntExact(silence.toMillis()))) {
+        try (HttpExchange exchange = ask(path, Math.toIntExact(silence.toMillis()))) {
             subscribed.run();
             ByteArrayOutputStream line = new ByteArrayOutputStream();
-            for (int octet = answer.read(); octet >= 0; octet = answer.read()) {
+            for (int octet = exchange.read(); octet >= 0; octet = exchange.read()) {
                 if (octet != '\n') {
                     line.write(octet);
                 } else if (line.size() > 0) {
                     event.heard(JsonTrees.parse(line.toByteArray()));
                     line.reset();
                 }
-                if (line.size() > LONGEST_EVENT) {
+                if (line.size() > MAX_EVENT) {
                     throw new IOException(socket + " sends an event that is too long");
                 }
             }
@@ -173,7 +179,7 @@ public record DockerApi(Path socket) {
             if (status != OK) {
                 throw new IOException(socket + " answered " + status + ": "
                         + PrintableText.line(
-                                new String(exchange.readNBytes(PIECE), StandardCharsets.UTF_8), LONGEST_FAULT));
+                                new String(exchange.readNBytes(PIECE), StandardCharsets.UTF_8), MAX_FAULT));
             }
             return exchange;
         } catch (IOException | RuntimeException failed) {
@@ -195,16 +201,16 @@ public record DockerApi(Path socket) {
         }
     }
 
-    byte[] whole(InputStream answer) throws IOException {
-        Deadline end = Deadline.after(WHOLE);
+    byte[] whole(InputStream response) throws IOException {
+        Deadline deadline = Deadline.after(WHOLE);
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         byte[] piece = new byte[PIECE];
-        for (int read = answer.read(piece); read >= 0; read = answer.read(piece)) {
+        for (int read = response.read(piece); read >= 0; read = response.read(piece)) {
             all.write(piece, 0, read);
             if (all.size() > MAX) {
                 throw new IOException(socket + " returns a list of more than " + MAX + " bytes");
             }
-            if (end.hasPassed()) {
+            if (deadline.hasPassed()) {
                 throw new IOException(
                         socket + " takes longer than " + WHOLE.toSeconds() + " s to list the" + " containers");
             }

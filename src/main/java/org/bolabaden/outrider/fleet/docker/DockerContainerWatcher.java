@@ -34,7 +34,7 @@ public final class DockerContainerWatcher implements Stage {
     private static final Duration SILENCE = Duration.ofSeconds(30);
 
     private static final Duration AFTER_FAULT = Duration.ofSeconds(1);
-    private static final Duration LONGEST_TURN = Duration.ofMinutes(10);
+    private static final Duration MAX_TURN = Duration.ofMinutes(10);
     private static final int REPORTED_AT = 3;
 
     private final Runnable changed;
@@ -77,7 +77,7 @@ public final class DockerContainerWatcher implements Stage {
         this.clock = clock;
         this.worker = new PeriodicWorker(
                 "docker",
-                LONGEST_TURN,
+                MAX_TURN,
                 AFTER_FAULT,
                 Duration.ZERO,
                 this::turn,
@@ -106,12 +106,12 @@ public final class DockerContainerWatcher implements Stage {
     }
 
     private Duration turn() {
-        Optional<Path> wanted = socket;
-        if (wanted.isEmpty()) {
+        Optional<Path> desired = socket;
+        if (desired.isEmpty()) {
             seen = Optional.empty();
             return SILENCE;
         }
-        DockerApi api = new DockerApi(wanted.get());
+        DockerApi api = new DockerApi(desired.get());
         Instant begun = clock.instant();
         try {
             String version = api.version();

@@ -16,7 +16,10 @@ import java.util.Optional;
 import org.bolabaden.outrider.support.http.HttpExchange;
 import org.bolabaden.outrider.support.json.JsonTrees;
 
-/** What {@code docker inspect} and {@code docker cp} show. That includes secrets, so only a command asks for it, never the sidecar. */
+/**
+ * What {@code docker inspect} and {@code docker cp} show. That includes secrets, so only a command asks for it, never
+ * the sidecar.
+ */
 public record DockerInspection(DockerApi docker) {
     private static final int TIMEOUT_MILLIS = 10_000;
     private static final int OK = 200;
@@ -35,10 +38,10 @@ public record DockerInspection(DockerApi docker) {
         String version = docker.version();
         List<JsonNode> all = new ArrayList<>();
         for (JsonNode listed : docker.list(version)) {
-            Optional<Answer> answer =
+            Optional<Answer> response =
                     get(version + "/containers/" + encoded(listed.path("Id").asText()) + "/json");
-            if (answer.isPresent()) {
-                all.add(JsonTrees.parse(answer.get().body().array()));
+            if (response.isPresent()) {
+                all.add(JsonTrees.parse(response.get().body().array()));
             }
         }
         return all;
@@ -50,32 +53,32 @@ public record DockerInspection(DockerApi docker) {
      * @throws IOException if Docker does not answer, or the path is not a regular file
      */
     public Optional<FileInContainer> file(String container, String path) throws IOException {
-        Optional<Answer> answer = archive(container, path);
+        Optional<Answer> response = archive(container, path);
         String target =
-                answer.isPresent() ? stat(answer.get()).path("linkTarget").asText() : "";
+                response.isPresent() ? stat(response.get()).path("linkTarget").asText() : "";
         if (!target.isEmpty()) {
             // Following one link is enough: Docker reports the final target of a chain of symbolic links.
-            answer = archive(container, target);
+            response = archive(container, target);
         }
-        return answer.isPresent() ? Optional.of(unpacked(answer.get(), path)) : Optional.empty();
+        return response.isPresent() ? Optional.of(unpacked(response.get(), path)) : Optional.empty();
     }
 
     /** A tar archive of one file ends in that file's blocks and two empty ones. */
-    private static FileInContainer unpacked(Answer answer, String path) throws IOException {
-        JsonNode stat = stat(answer);
+    private static FileInContainer unpacked(Answer response, String path) throws IOException {
+        JsonNode stat = stat(response);
         long size = stat.path("size").asLong();
-        long start = answer.body().limit() - TAR_END - Math.ceilDiv(size, TAR_BLOCK) * TAR_BLOCK;
+        long start = response.body().limit() - TAR_END - Math.ceilDiv(size, TAR_BLOCK) * TAR_BLOCK;
         // In Go's mode, the top eight bits mark directories, links and devices.
         if (stat.path("mode").asLong() >= 1 << 24 || size < 0 || start < TAR_BLOCK) {
             throw new IOException(path + " in the container is not a regular file");
         }
         return new FileInContainer(
-                new String(answer.body().array(), (int) start, (int) size, StandardCharsets.UTF_8),
+                new String(response.body().array(), (int) start, (int) size, StandardCharsets.UTF_8),
                 OffsetDateTime.parse(stat.path("mtime").asText()).toInstant().truncatedTo(ChronoUnit.SECONDS));
     }
 
-    private static JsonNode stat(Answer answer) throws IOException {
-        return JsonTrees.parse(Base64.getDecoder().decode(answer.stat()));
+    private static JsonNode stat(Answer response) throws IOException {
+        return JsonTrees.parse(Base64.getDecoder().decode(response.stat()));
     }
 
     private Optional<Answer> archive(String container, String path) throws IOException {

@@ -14,7 +14,10 @@ import org.bolabaden.outrider.config.registry.yaml.SpellingSuggester;
 import org.bolabaden.outrider.fleet.traefik.model.ConfigValueType;
 import org.bolabaden.outrider.fleet.traefik.model.DynamicConfigSchema;
 
-/** Compares the names of labels with the keys that Traefik knows, and finds the key that a misspelt name is nearest to. Pure. */
+/**
+ * Compares the names of labels with the keys that Traefik knows, and finds the key that a misspelt name is nearest to.
+ * Pure.
+ */
 public final class LabelSpellChecker {
     // No label of Traefik has this many dot-separated keys.
     private static final int MAX_KEYS = 12;
@@ -29,14 +32,17 @@ public final class LabelSpellChecker {
 
     private LabelSpellChecker() {}
 
-    /** Returns true if Traefik reads the label as a part of a router, service or middleware. It drops a container if it cannot. */
+    /**
+     * Returns true if Traefik reads the label as a part of a router, service or middleware. It drops a container if it
+     * cannot.
+     */
     public static boolean isDecoded(String label) {
         return DECODED.matcher(label).matches();
     }
 
     /**
-     * Returns the label itself if Traefik knows it, or else the known label that differs by misspelt keys and one missing key. Empty
-     * if there is none.
+     * Returns the label itself if Traefik knows it, or else the known label that differs by misspelt keys and one
+     * missing key. Empty if there is none.
      */
     public static Optional<String> known(String label) {
         List<String> keys = List.of(label.split("\\.", MAX_KEYS));
@@ -44,10 +50,10 @@ public final class LabelSpellChecker {
                 .map(found -> String.join(".", found));
     }
 
-    private static Optional<List<String>> below(ConfigValueType shape, List<String> keys, boolean mayInsert) {
-        return switch (shape) {
+    private static Optional<List<String>> below(ConfigValueType type, List<String> keys, boolean mayInsert) {
+        return switch (type) {
             case ConfigValueType.Any _ -> Optional.of(keys);
-            case ConfigValueType.Since since -> below(since.shape(), keys, mayInsert);
+            case ConfigValueType.Since since -> below(since.type(), keys, mayInsert);
             case ConfigValueType.Many many -> below(many.each(), keys, mayInsert);
             case ConfigValueType.Plain _ -> keys.isEmpty() ? Optional.of(keys) : Optional.empty();
             case ConfigValueType.Named named ->
@@ -70,7 +76,10 @@ public final class LabelSpellChecker {
                 .or(() -> mayInsert ? withMissingKey(children, keys) : Optional.empty());
     }
 
-    /** A key that the user chooses can be anything, so it is never the missing one. A port is the server's rather than a health check's. */
+    /**
+     * A key that the user chooses can be anything, so it is never the missing one. A port is the server's rather than a
+     * health check's.
+     */
     private static Optional<List<String>> withMissingKey(Map<String, ConfigValueType> children, List<String> keys) {
         return children.entrySet().stream()
                 .filter(child -> child.getValue() instanceof ConfigValueType.Mapping)
@@ -87,9 +96,8 @@ public final class LabelSpellChecker {
         return children;
     }
 
-    private static Optional<List<String>> step(
-            String key, ConfigValueType shape, List<String> rest, boolean mayInsert) {
-        return below(shape, rest, mayInsert)
+    private static Optional<List<String>> step(String key, ConfigValueType type, List<String> rest, boolean mayInsert) {
+        return below(type, rest, mayInsert)
                 .map(found -> Stream.concat(Stream.of(key), found.stream()).toList());
     }
 

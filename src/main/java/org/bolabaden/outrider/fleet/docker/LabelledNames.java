@@ -2,8 +2,8 @@ package org.bolabaden.outrider.fleet.docker;
 
 import java.util.Set;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.RegistrySection;
+import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.fleet.holders.ApplicationId;
 
 /** What the labels of some containers ask for, in the texts of {@link OutriderLabels#requests}. Pure. */
@@ -24,9 +24,7 @@ public record LabelledNames(Set<String> texts) {
         }
         return service.port().isEmpty()
                 ? texts.contains(PublishedPortService.key(
-                        RegistrySection.HTTP,
-                        ApplicationId.of(service.name().value()),
-                        "0"))
+                        RegistrySection.HTTP, ApplicationId.of(service.name().value()), "0"))
                 : texts.stream()
                         .anyMatch(text -> text.startsWith(OF_A_PORT)
                                 && text.endsWith(" " + service.port().getAsInt()));

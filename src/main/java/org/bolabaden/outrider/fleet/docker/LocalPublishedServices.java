@@ -20,7 +20,8 @@ import org.bolabaden.outrider.support.names.HostName;
  *
  * @param offers the containers that the other nodes reach at published ports
  * @param home the containers that they cannot reach, with the reasons
- * @param routers what the labels say about copies of Traefik's routers, by host name or by a router's name with its provider
+ * @param routers what the labels say about copies of Traefik's routers, by host name or by a router's name with its
+ *     provider
  * @param running all containers that run, with or without such labels
  * @param states what Docker says of the containers, the stopped ones included; empty if only the running ones are known
  */
@@ -34,7 +35,8 @@ public record LocalPublishedServices(
     /**
      * A container whose label gives no working service, and the reason.
      *
-     * @param toPublish the container's port that has to be published, or published at another port; empty for any other fault
+     * @param toPublish the container's port that has to be published, or published at another port; empty for any other
+     *     fault
      */
     public record NotReached(String container, String label, String reason, OptionalInt toPublish) {
         /** Creates a fault that no published port mends. */
@@ -101,7 +103,10 @@ public record LocalPublishedServices(
         return states.map(ContainerStates::news).orElse(ContainerActivity.NONE);
     }
 
-    /** Returns the offers, but for those of other projects at a site that its holder's project offers too. Peers could not tell them apart. */
+    /**
+     * Returns the offers, but for those of other projects at a site that its holder's project offers too. Peers could
+     * not tell them apart.
+     */
     public List<PublishedPortService> offersOf(Function<ClaimedPlace, Optional<String>> holder) {
         List<PublishedPortService> all = new ArrayList<>(offers);
         offers.stream()

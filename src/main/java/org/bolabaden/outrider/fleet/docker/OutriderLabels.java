@@ -77,7 +77,10 @@ public final class OutriderLabels {
         return new LocalPublishedServices(labels.offers, labels.home, labels.routers, containers);
     }
 
-    /** Reads the labels {@code outrider.check}. Of several containers with one router, the first that has the label counts. */
+    /**
+     * Reads the labels {@code outrider.check}. Of several containers with one router, the first that has the label
+     * counts.
+     */
     static HealthCheckLabels checks(Stream<Container> containers) {
         Map<String, String> byRouter = new HashMap<>();
         containers.forEach(container -> container
@@ -117,7 +120,10 @@ public final class OutriderLabels {
                 .isPresent();
     }
 
-    /** A misspelt prefix would end a service without a word. The label may be another program's, so the container stays shared. */
+    /**
+     * A misspelt prefix would end a service without a word. The label may be another program's, so the container stays
+     * shared.
+     */
     private void nameIfMisspelt(Container container, String label, String value) {
         Matcher parts = ASKING.matcher(label.toLowerCase(Locale.ROOT));
         if (parts.matches()
@@ -136,7 +142,9 @@ public final class OutriderLabels {
                 || (label.equals(ENABLE) && value.equalsIgnoreCase("true"));
     }
 
-    /** Returns the hosts of the container's routers in Traefik, or a router's name where only Traefik knows its hosts. */
+    /**
+     * Returns the hosts of the container's routers in Traefik, or a router's name where only Traefik knows its hosts.
+     */
     private static Set<String> routersOf(Container container) {
         TraefikConfig labelled = LabelConfigParser.read(container.labels());
         Collection<Router> http = labelled.http().routers().values();
@@ -151,8 +159,8 @@ public final class OutriderLabels {
     }
 
     /**
-     * Returns what a container's labels ask for, also while it is stopped and so has no ports: a {@link #request} for each host of its
-     * routers in Traefik, and a {@link PublishedPortService#key} for each of Outrider's own labels.
+     * Returns what a container's labels ask for, also while it is stopped and so has no ports: a {@link #request} for
+     * each host of its routers in Traefik, and a {@link PublishedPortService#key} for each of Outrider's own labels.
      */
     static Stream<String> requests(Container container) {
         boolean disabled = container.label("traefik.enable").orElse("").equalsIgnoreCase("false");

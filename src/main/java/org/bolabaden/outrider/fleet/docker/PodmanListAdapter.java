@@ -10,9 +10,10 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Adds to Podman's list of containers what Docker's has in {@code HostConfig}: which of them have the host's network. Newer releases list
- * a network {@code host} for them. Podman 4.3 lists none, as for a container without any network, so there the network namespace is
- * compared with this process's own. Inspecting each container would tell it too, but also shows its environment.
+ * Adds to Podman's list of containers what Docker's has in {@code HostConfig}: which of them have the host's network.
+ * Newer releases list a network {@code host} for them. Podman 4.3 lists none, as for a container without any network,
+ * so there the network namespace is compared with this process's own. Inspecting each container would tell it too, but
+ * also shows its environment.
  */
 final class PodmanListAdapter {
     private PodmanListAdapter() {}

@@ -12,8 +12,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Remembers the stopped containers that {@code docker container prune} or {@code docker system prune} has removed, since no person has chosen
- * them. Docker tells of a prune only after its removals, and does not name them. Not thread-safe.
+ * Remembers the stopped containers that {@code docker container prune} or {@code docker system prune} has removed,
+ * since no person has chosen them. Docker tells of a prune only after its removals, and does not name them. Not
+ * thread-safe.
  */
 final class PrunedContainers {
     // A container that is removed this soon after its stop was stopped for that, as by 'compose down'.

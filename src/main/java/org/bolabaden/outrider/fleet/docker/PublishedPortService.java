@@ -20,7 +20,7 @@ import org.bolabaden.outrider.support.names.HostName;
  * @param project its Compose project, or "" outside of one. An empty Optional matches any project: it is used in
  *     {@code http}, where the host name says which containers belong together, and for a release that reports none
  * @param since when its node first saw it; the epoch from a release that does not report it
- * @param copies what its labels say about copies on other nodes
+ * @param copyPolicy what its labels say about copies on other nodes
  * @param publicPort whether its label asks for the port at the nodes' public addresses too
  * @param unknownKeys the keys from another node's release that this release does not know; if there are any, the
  *     container is not served
@@ -33,15 +33,15 @@ public record PublishedPortService(
         Optional<Instant> gone,
         Optional<String> project,
         Instant since,
-        CopyPolicy copies,
+        CopyPolicy copyPolicy,
         boolean publicPort,
         List<String> unknownKeys) {
     private static final int HIGHEST_PORT = 65_535;
-    private static final int LONGEST_PROJECT = 200;
+    private static final int MAX_PROJECT = 200;
 
     public PublishedPortService {
         project = project.map(PublishedPortService::asName)
-                .map(text -> text.substring(0, Math.min(text.length(), LONGEST_PROJECT)));
+                .map(text -> text.substring(0, Math.min(text.length(), MAX_PROJECT)));
     }
 
     /** Creates a service that has no unknown keys, and says nothing about its copies. */
@@ -57,8 +57,7 @@ public record PublishedPortService(
     }
 
     /** Creates a container's service that matches any Compose project, and counts as first seen at the epoch. */
-    public PublishedPortService(
-            RegistrySection section, String name, int port, int published, Optional<Instant> gone) {
+    public PublishedPortService(RegistrySection section, String name, int port, int published, Optional<Instant> gone) {
         this(section, name, port, published, gone, Optional.empty(), Instant.EPOCH);
     }
 
@@ -72,11 +71,11 @@ public record PublishedPortService(
     }
 
     /** Returns true if a registry accepts the offer's name and ports. */
-    public static boolean canBe(PublishedPortService offer) {
-        boolean named = offer.section() == RegistrySection.HTTP
-                ? isHost(offer.name()) && offer.port() == 0
-                : isName(offer.name()) && isPort(offer.port());
-        return named && isPort(offer.published());
+    public static boolean canBe(PublishedPortService published) {
+        boolean named = published.section() == RegistrySection.HTTP
+                ? isHost(published.name()) && published.port() == 0
+                : isName(published.name()) && isPort(published.port());
+        return named && isPort(published.published());
     }
 
     /** Returns true for a valid host name with a dot. A name without one is local to a node. */
@@ -103,7 +102,10 @@ public record PublishedPortService(
                 && (project.isEmpty() || other.project.isEmpty() || project.equals(other.project));
     }
 
-    /** Returns the text that tells this container's service from the others of its node. Copies on other nodes have the same. */
+    /**
+     * Returns the text that tells this container's service from the others of its node. Copies on other nodes have the
+     * same.
+     */
     public String key() {
         return key(section, application(), String.valueOf(port));
     }
@@ -119,7 +121,7 @@ public record PublishedPortService(
 
     public PublishedPortService since(Instant when) {
         return new PublishedPortService(
-                section, name, port, published, gone, project, when, copies, publicPort, unknownKeys);
+                section, name, port, published, gone, project, when, copyPolicy, publicPort, unknownKeys);
     }
 
     PublishedPortService with(CopyPolicy said) {
@@ -129,7 +131,7 @@ public record PublishedPortService(
 
     PublishedPortService withPublicPort(boolean open) {
         return new PublishedPortService(
-                section, name, port, published, gone, project, since, copies, open, unknownKeys);
+                section, name, port, published, gone, project, since, copyPolicy, open, unknownKeys);
     }
 
     public PublishedPortService gone(Instant when) {
@@ -141,7 +143,7 @@ public record PublishedPortService(
                 gone.or(() -> Optional.of(when)),
                 project,
                 since,
-                copies,
+                copyPolicy,
                 publicPort,
                 unknownKeys);
     }

@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds the containers that were removed while the rest of their Compose project runs, as by an updater that then fails to create the new
- * one. Not thread-safe.
+ * Finds the containers that were removed while the rest of their Compose project runs, as by an updater that then fails
+ * to create the new one. Not thread-safe.
  */
 final class RemovedComposeContainerDetector {
     // An updater removes a container as soon as it has stopped. A later removal is a person's decision.
@@ -26,7 +26,9 @@ final class RemovedComposeContainerDetector {
     private final List<Container> vanished = new ArrayList<>();
     private List<Container> ran = List.of();
 
-    /** Takes Docker's list of all containers, and returns the name of each vanished one by what its labels asked for. */
+    /**
+     * Takes Docker's list of all containers, and returns the name of each vanished one by what its labels asked for.
+     */
     Map<String, String> listed(JsonNode list, List<Container> running, Instant now) {
         Set<List<String>> existing = roles(list.valueStream().map(ContainerListParser::container));
         Set<List<String>> active = roles(running.stream());

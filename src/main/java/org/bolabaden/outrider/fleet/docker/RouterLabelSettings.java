@@ -14,9 +14,9 @@ import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.support.names.HostName;
 
 /**
- * What Outrider's own labels say about the copies of Traefik's routers, by host name or by a router's name. Traefik drops a stopped
- * container's router later than Docker reports the stop. So each setting holds a little longer, or a router that is for this node alone
- * would be offered to the others in that moment. Immutable and pure.
+ * What Outrider's own labels say about the copies of Traefik's routers, by host name or by a router's name. Traefik
+ * drops a stopped container's router later than Docker reports the stop. So each setting holds a little longer, or a
+ * router that is for this node alone would be offered to the others in that moment. Immutable and pure.
  *
  * @param settings those of the running containers, and of those that have just stopped
  * @param stopped when each of the latter stopped
@@ -28,7 +28,7 @@ public record RouterLabelSettings(Map<String, CopyPolicy> settings, Map<String, 
 
     private static final Duration AFTER_THE_STOP = Duration.ofSeconds(10);
 
-    /** Starts with the settings that an earlier process saved. Docker's first answer replaces them. */
+    /** Starts with the settings that an earlier process saved. Docker's first response replaces them. */
     public static RouterLabelSettings restored(Map<String, CopyPolicy> saved) {
         return new RouterLabelSettings(
                 saved, saved.keySet().stream().collect(Collectors.toMap(name -> name, _ -> Instant.EPOCH)));
@@ -49,11 +49,11 @@ public record RouterLabelSettings(Map<String, CopyPolicy> settings, Map<String, 
     }
 
     /** Returns the configuration with these settings and those labels among its rules for discovery. */
-    public Configuration addTo(Configuration files, HealthCheckLabels checks) {
+    public Configuration addTo(Configuration configured, HealthCheckLabels checks) {
         if (settings.isEmpty() && checks.equals(HealthCheckLabels.NONE)) {
-            return files;
+            return configured;
         }
-        Registry registry = files.registry();
+        Registry registry = configured.registry();
         DiscoveryRules rules = registry.discovery();
         Stream<String> withheld = settings.entrySet().stream()
                 .filter(setting -> setting.getValue().staysAtHome())
@@ -69,14 +69,14 @@ public record RouterLabelSettings(Map<String, CopyPolicy> settings, Map<String, 
                 settings,
                 checks);
         return new Configuration(
-                files.settings(),
+                configured.settings(),
                 new Registry(
                         registry.version(),
                         registry.nodes(),
                         registry.services(),
                         registry.allowShrink(),
                         labelled,
-                        registry.forwarding()),
-                files.at());
+                        registry.hopConfig()),
+                configured.at());
     }
 }

@@ -17,7 +17,8 @@ final class StopSignals {
     private StopSignals() {}
 
     /**
-     * Returns true if the signal, a name or a number, stops the container. Podman's events name no signal, and Java survives SIGQUIT.
+     * Returns true if the signal, a name or a number, stops the container. Podman's events name no signal, and Java
+     * survives SIGQUIT.
      *
      * @param own supplies the container's {@code STOPSIGNAL}, such as Apache's SIGWINCH
      */

@@ -9,7 +9,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Finds the containers that are paused or in a crash loop, so that an alert from any node can say so. Not thread-safe. */
+/**
+ * Finds the containers that are paused or in a crash loop, so that an alert from any node can say so. Not thread-safe.
+ */
 public final class StuckContainerDetector {
     // These entries of a node's report are no route's key, so earlier releases ignore them.
     private static final String PAUSED = ":paused ";

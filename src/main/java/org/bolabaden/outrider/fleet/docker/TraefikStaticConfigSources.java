@@ -60,7 +60,9 @@ public record TraefikStaticConfigSources(Map<String, String> flags, Map<String, 
         return Stream.of(command.replaceAll("[\"']", "").strip().split("\\s+")).toList();
     }
 
-    /** Reads {@code --name=value}, {@code --name value} and {@code --name}. A list may be given by repeating its flag. */
+    /**
+     * Reads {@code --name=value}, {@code --name value} and {@code --name}. A list may be given by repeating its flag.
+     */
     private static Map<String, String> flags(List<String> words) {
         List<String> joined = new ArrayList<>();
         for (String word : words) {
@@ -83,7 +85,10 @@ public record TraefikStaticConfigSources(Map<String, String> flags, Map<String, 
         return flags;
     }
 
-    /** Returns true if the flags are Traefik's whole static configuration. Looks into a directory that is mounted for it. */
+    /**
+     * Returns true if the flags are Traefik's whole static configuration. Looks into a directory that is mounted for
+     * it.
+     */
     public boolean isWhole() {
         return !flags.isEmpty()
                 && !flags.containsKey("configfile")

@@ -14,8 +14,8 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.support.observe.Event;
 
 /**
- * Reports that a name is lost, and how that ends. Only a name that is served again is back; one that was removed or forgotten has events
- * of its own. Immutable and pure.
+ * Reports that a name is lost, and how that ends. Only a name that is served again is back; one that was removed or
+ * forgotten has events of its own. Immutable and pure.
  *
  * @param outages the services that are down
  * @param ended the services whose removal or forgetting was reported
@@ -26,7 +26,9 @@ public record GoneEvents(Map<ServiceName, Outage> outages, Set<ServiceName> ende
     /** The state before the first decision. */
     public static final GoneEvents NONE = new GoneEvents(Map.of(), Set.of(), List.of());
 
-    /** Compose stops a container before it removes or replaces it, so a name is reported as lost only after this time. */
+    /**
+     * Compose stops a container before it removes or replaces it, so a name is reported as lost only after this time.
+     */
     private static final Duration GRACE = Duration.ofSeconds(5);
 
     /**
@@ -95,7 +97,7 @@ public record GoneEvents(Map<ServiceName, Outage> outages, Set<ServiceName> ende
         return new Outage(copies.getFirst(), worthIt ? known.since() : now, known.told() || due);
     }
 
-    /** The checks report the backends of a dead node. A passed name has no checks. */
+    /** The checks report the backends of a dead node. A passthrough name has no checks. */
     private static boolean isWorthAReport(GoneService gone) {
         GoneReason absence = gone.missing().absence();
         return !gone.drained()

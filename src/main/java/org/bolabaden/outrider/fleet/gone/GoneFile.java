@@ -50,8 +50,8 @@ public final class GoneFile {
     }
 
     /** Writes the file atomically. It is on the disk when this method returns. */
-    public static void write(Path stateDirectory, GoneNotes ledger) throws IOException {
-        List<OfNode> nodes = new TreeMap<>(ledger.missing())
+    public static void write(Path stateDirectory, GoneNotes notes) throws IOException {
+        List<OfNode> nodes = new TreeMap<>(notes.missing())
                 .entrySet().stream()
                         .map(one -> new OfNode(
                                 one.getKey().value(),
@@ -63,7 +63,7 @@ public final class GoneFile {
                 stateDirectory.resolve(NAME),
                 new Stored(
                         nodes,
-                        GoneReportJson.of(new GoneReport(List.of(), ledger.forgotten()))
+                        GoneReportJson.of(new GoneReport(List.of(), notes.forgotten()))
                                 .forgotten()));
     }
 }

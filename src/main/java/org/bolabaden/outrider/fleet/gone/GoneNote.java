@@ -12,21 +12,26 @@ import org.bolabaden.outrider.fleet.docker.UnreadyContainer;
  * @param why a sentence for the operator, in Docker's words if it has any
  * @param container the name of the container; empty if it is not known
  */
-public record GoneNote(
-        RouteClaimKey name, GoneReason absence, Instant since, String why, String container) {
+public record GoneNote(RouteClaimKey key, GoneReason absence, Instant since, String why, String container) {
 
     private static final String NOT_RESTORED = "the node was restored without its container";
     private static final String VANISHED = " was removed, while the rest of its Compose project runs";
 
-    /** Returns a name that a restored node has yet to get back. It counts as stopped, which the peers of every release know. */
-    public static GoneNote notRestored(RouteClaimKey name, Instant now) {
-        return new GoneNote(name, GoneReason.STOPPED, now, NOT_RESTORED, "");
+    /**
+     * Returns a name that a restored node has yet to get back. It counts as stopped, which the peers of every release
+     * know.
+     */
+    public static GoneNote notRestored(RouteClaimKey key, Instant now) {
+        return new GoneNote(key, GoneReason.STOPPED, now, NOT_RESTORED, "");
     }
 
-    /** Returns a name whose container was removed. One that has vanished from a running project gives up its claim all the same. */
-    static GoneNote removed(RouteClaimKey name, Instant since, Optional<String> vanished) {
+    /**
+     * Returns a name whose container was removed. One that has vanished from a running project gives up its claim all
+     * the same.
+     */
+    static GoneNote removed(RouteClaimKey key, Instant since, Optional<String> vanished) {
         return new GoneNote(
-                name,
+                key,
                 GoneReason.REMOVED,
                 since,
                 vanished.map(container -> "its container " + container + VANISHED)

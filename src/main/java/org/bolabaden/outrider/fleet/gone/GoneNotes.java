@@ -19,8 +19,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
  * @param missing the names that each node has lost
  * @param forgotten the notes of {@code outrider forget}, the newest first
  */
-public record GoneNotes(
-        Map<NodeName, List<GoneNote>> missing, List<ForgottenServiceTombstone> forgotten) {
+public record GoneNotes(Map<NodeName, List<GoneNote>> missing, List<ForgottenServiceTombstone> forgotten) {
 
     /** The state in which nothing is gone. */
     public static final GoneNotes EMPTY = new GoneNotes(Map.of(), List.of());
@@ -43,11 +42,7 @@ public record GoneNotes(
     }
 
     /** Takes over the peers' reports and this node's own names, and drops the nodes that have left the fleet. */
-    public GoneNotes after(
-            NodeName self,
-            List<GoneNote> own,
-            Set<NodeName> peers,
-            Map<NodeName, GoneReport> heard) {
+    public GoneNotes after(NodeName self, List<GoneNote> own, Set<NodeName> peers, Map<NodeName, GoneReport> heard) {
         Map<NodeName, List<GoneNote>> next = new HashMap<>(missing);
         heard.forEach((node, report) -> next.put(node, report.missing()));
         next.keySet().retainAll(peers);
@@ -106,16 +101,17 @@ public record GoneNotes(
 
     /** Returns true if the node has said that it does not serve the claim with that id now. */
     public boolean lacks(NodeName node, String id) {
-        return of(node).stream().anyMatch(one -> one.name().id().equals(id));
+        return of(node).stream().anyMatch(one -> one.key().id().equals(id));
     }
 
-    /** Returns the test of whether a node's stopped container keeps its claim to a host beyond the usual ten minutes. */
+    /**
+     * Returns the test of whether a node's stopped container keeps its claim to a host beyond the usual ten minutes.
+     */
     public BiPredicate<NodeName, String> waitingHosts() {
         Set<String> waiting = missing.entrySet().stream()
                 .flatMap(node -> node.getValue().stream()
                         .filter(one -> one.absence().keepsClaim())
-                        .map(one ->
-                                GoneService.copyOf(node.getKey(), one.name().host())))
+                        .map(one -> GoneService.copyOf(node.getKey(), one.key().host())))
                 .collect(Collectors.toSet());
         return (node, host) -> waiting.contains(GoneService.copyOf(node, host));
     }
@@ -124,15 +120,15 @@ public record GoneNotes(
     public Set<String> waiting(NodeName node) {
         return of(node).stream()
                 .filter(one -> one.absence().keepsClaim())
-                .map(one -> one.name().id())
+                .map(one -> one.key().id())
                 .collect(Collectors.toSet());
     }
 
     /** Returns true if {@code outrider forget} has ended the node's present outage of the name. */
-    public boolean hasForgotten(NodeName node, RouteClaimKey name) {
+    public boolean hasForgotten(NodeName node, RouteClaimKey key) {
         return forgotten.stream()
                 .anyMatch(note ->
-                        !note.over() && note.node().equals(node) && note.id().equals(name.id()));
+                        !note.over() && note.node().equals(node) && note.id().equals(key.id()));
     }
 
     /** Returns the node and the {@link RouteClaimKey#id} of each container that was told to stop, and still runs. */
@@ -140,8 +136,7 @@ public record GoneNotes(
         return missing.entrySet().stream()
                 .flatMap(node -> node.getValue().stream()
                         .filter(one -> one.absence() == GoneReason.STOPPING)
-                        .map(one ->
-                                GoneService.copyOf(node.getKey(), one.name().id())))
+                        .map(one -> GoneService.copyOf(node.getKey(), one.key().id())))
                 .collect(Collectors.toSet());
     }
 }

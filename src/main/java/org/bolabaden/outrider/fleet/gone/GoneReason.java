@@ -8,7 +8,7 @@ public enum GoneReason implements LowerCaseEnum {
     STOPPED,
     /** Like {@link #STOPPED}, but the container runs, and Traefik has no router for it. */
     WITHOUT_ROUTER,
-    /** Like {@link #STOPPED}, but the container has failed. That is worth a look even while a twin serves. */
+    /** Like {@link #STOPPED}, but the container has failed. That is worth a look even while a copy serves. */
     CRASHED,
     /** The node is dead. The name is down until it is back or forgotten. */
     NODE_DEAD,

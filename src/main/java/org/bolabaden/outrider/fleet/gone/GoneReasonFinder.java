@@ -15,8 +15,8 @@ import org.bolabaden.outrider.fleet.ownership.StoppedContainerClaimRetention;
 /**
  * Finds out from Docker why this node has lost names. Pure.
  *
- * @param lacking the names that the node's offers still have although their router or container is gone, each with the time since when;
- *     also the passed names that have just gone
+ * @param lacking the names that the node's offers still have although their router or container is gone, each with the
+ *     time since when; also the passthrough names that have just gone
  * @param present the {@link RouteClaimKey#id} of each name that the node has now
  * @param docker empty if Docker is not asked, or has not answered this process
  * @param asksDocker whether {@code discovery.docker} is set
@@ -31,25 +31,26 @@ public record GoneReasonFinder(
 
     /** Returns the names that are missing now, given those of the last decision. */
     public List<GoneNote> after(List<GoneNote> before, Instant now) {
-        Set<String> offered =
-                lacking.keySet().stream().map(RouteClaimKey::id).collect(Collectors.toSet());
+        Set<String> offered = lacking.keySet().stream().map(RouteClaimKey::id).collect(Collectors.toSet());
         Map<String, GoneNote> all = new HashMap<>();
-        lacking.forEach((name, since) -> all.put(name.id(), unknown(name, since)));
-        before.forEach(known -> all.put(known.name().id(), known));
+        lacking.forEach((key, since) -> all.put(key.id(), unknown(key, since)));
+        before.forEach(known -> all.put(known.key().id(), known));
         return all.values().stream()
                 .map(one -> judged(one, now))
                 .filter(one ->
-                        one.isNotRestored() || !present.contains(one.name().id()))
-                .filter(one -> offered.contains(one.name().id())
+                        one.isNotRestored() || !present.contains(one.key().id()))
+                .filter(one -> offered.contains(one.key().id())
                         || (outlastsItsOffer(one)
                                 && (isAwaited(one) || !StoppedContainerClaimRetention.isOver(one.since(), now))))
-                .sorted(Comparator.comparing(one -> one.name().id()))
+                .sorted(Comparator.comparing(one -> one.key().id()))
                 .toList();
     }
 
-    /** Another name is missing only while it is among the offers. It may have left them because it now stays at home. */
+    /**
+     * Another name is missing only while it is among the offers. It may have left them because it now stays at home.
+     */
     private static boolean outlastsItsOffer(GoneNote one) {
-        return one.name().kind() == RouteClaimKey.Kind.PASSED
+        return one.key().kind() == RouteClaimKey.Kind.PASSED
                 || one.isNotRestored()
                 || one.isPruned()
                 || one.absence() == GoneReason.CRASHED
@@ -57,35 +58,35 @@ public record GoneReasonFinder(
     }
 
     private boolean isAwaited(GoneNote one) {
-        return one.absence().keepsClaim() && awaited.contains(one.name().id());
+        return one.absence().keepsClaim() && awaited.contains(one.key().id());
     }
 
     private GoneNote judged(GoneNote known, Instant now) {
-        RouteClaimKey name = known.name();
+        RouteClaimKey key = known.key();
 
-        if (!asksDocker || !name.isOfDocker()) {
-            return unknown(name, known.since());
+        if (!asksDocker || !key.isOfDocker()) {
+            return unknown(key, known.since());
         }
         if (docker.isEmpty()) {
             return known;
         }
         ContainerStates states = docker.get().withRemovedCrashes();
-        Optional<ContainerState> state = name.kind() == RouteClaimKey.Kind.OWN_LABEL
-                ? states.ofRequest(name.asker())
-                : states.ofRouter(name.asker(), name.host());
+        Optional<ContainerState> state = key.kind() == RouteClaimKey.Kind.OWN_LABEL
+                ? states.ofRequest(key.asker())
+                : states.ofRouter(key.asker(), key.host());
         if (state.isEmpty() && (known.isNotRestored() || known.isRemovedCrash() || known.isPruned())) {
             return known;
         }
         // The removal of a container that has long been stopped is told for ten minutes too, so that every node hears
         // of it.
         Instant removed = known.absence().keepsClaim() ? now : known.since();
-        return state.map(found -> ofContainer(name, known.since(), found))
-                .orElseGet(() -> GoneNote.removed(
-                        name, removed, states.news().vanishedContainer(name.asker(), name.host())));
+        return state.map(found -> ofContainer(key, known.since(), found))
+                .orElseGet(
+                        () -> GoneNote.removed(key, removed, states.news().vanishedContainer(key.asker(), key.host())));
     }
 
-    private static GoneNote ofContainer(RouteClaimKey name, Instant since, ContainerState state) {
-        boolean label = name.kind() == RouteClaimKey.Kind.OWN_LABEL;
+    private static GoneNote ofContainer(RouteClaimKey key, Instant since, ContainerState state) {
+        boolean label = key.kind() == RouteClaimKey.Kind.OWN_LABEL;
         GoneReason absence =
                 switch (state.kind()) {
                     case RUNS, UNREADY -> label ? GoneReason.STOPPING : GoneReason.WITHOUT_ROUTER;
@@ -94,15 +95,15 @@ public record GoneReasonFinder(
                     case STOPPED -> GoneReason.STOPPED;
                 };
         String rest =
-                state.kind() == ContainerState.Kind.RUNS && !label ? ", but Traefik has no router " + name.asker() : "";
-        return new GoneNote(name, absence, since, state.words() + rest, state.container());
+                state.kind() == ContainerState.Kind.RUNS && !label ? ", but Traefik has no router " + key.asker() : "";
+        return new GoneNote(key, absence, since, state.words() + rest, state.container());
     }
 
-    private GoneNote unknown(RouteClaimKey name, Instant since) {
-        String what = name.kind() == RouteClaimKey.Kind.OWN_LABEL
+    private GoneNote unknown(RouteClaimKey key, Instant since) {
+        String what = key.kind() == RouteClaimKey.Kind.OWN_LABEL
                 ? "its container no longer runs"
-                : "Traefik no longer has the router " + name.asker();
+                : "Traefik no longer has the router " + key.asker();
         String why = asksDocker ? "" : ", and without discovery.docker Outrider cannot tell why";
-        return new GoneNote(name, GoneReason.UNKNOWN, since, what + why, "");
+        return new GoneNote(key, GoneReason.UNKNOWN, since, what + why, "");
     }
 }

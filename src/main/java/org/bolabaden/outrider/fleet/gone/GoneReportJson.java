@@ -20,7 +20,7 @@ public record GoneReportJson(
         implements JsonRecord {
 
     static final int MAX = 5_000;
-    private static final int LONGEST_TEXT = 600;
+    private static final int MAX_TEXT = 600;
     private static final long LATEST_SECOND = 1L << 40;
     private static final int HIGHEST_PORT = 65_535;
 
@@ -36,12 +36,12 @@ public record GoneReportJson(
             implements SkipIfInvalidRecord {
 
         static Missing of(GoneNote one) {
-            RouteClaimKey name = one.name();
+            RouteClaimKey key = one.key();
             return new Missing(
-                    name.kind().word(),
-                    name.host(),
-                    name.port(),
-                    name.asker(),
+                    key.kind().word(),
+                    key.host(),
+                    key.port(),
+                    key.asker(),
                     one.absence().word(),
                     one.since(),
                     one.why(),
@@ -57,8 +57,7 @@ public record GoneReportJson(
             return LowerCaseEnum.of(RouteClaimKey.Kind.values(), kind).stream()
                     .map(known -> new GoneNote(
                             new RouteClaimKey(known, host, port, line(asker)),
-                            LowerCaseEnum.of(GoneReason.values(), absence)
-                                    .orElse(GoneReason.UNKNOWN),
+                            LowerCaseEnum.of(GoneReason.values(), absence).orElse(GoneReason.UNKNOWN),
                             since,
                             line(why),
                             container.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,252}") ? container : ""));
@@ -75,7 +74,7 @@ public record GoneReportJson(
     }
 
     private static String line(String text) {
-        return PrintableText.line(text, LONGEST_TEXT);
+        return PrintableText.line(text, MAX_TEXT);
     }
 
     /** A time at the end of the range would overflow when a duration is added to it. */

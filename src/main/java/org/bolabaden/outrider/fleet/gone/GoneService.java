@@ -13,15 +13,10 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
  * @param drained whether the copy is drained, so that it is expected to stop
  */
 public record GoneService(
-        NodeName node,
-        GoneNote missing,
-        ServiceName service,
-        boolean replaced,
-        boolean forgotten,
-        boolean drained) {
+        NodeName node, GoneNote missing, ServiceName service, boolean replaced, boolean forgotten, boolean drained) {
 
     public RouteClaimKey name() {
-        return missing.name();
+        return missing.key();
     }
 
     /** Returns true if the name is no longer wanted. */
@@ -29,12 +24,15 @@ public record GoneService(
         return forgotten || missing.absence().isOnPurpose();
     }
 
-    /** Returns true if visitors want the name, and no container serves it. */
+    /** Returns true if clients want the name, and no container serves it. */
     public boolean isDown() {
         return !replaced && !isEnded();
     }
 
-    /** Returns true if the name is down or its container has failed, so that an operator has something to mend or to forget. */
+    /**
+     * Returns true if the name is down or its container has failed, so that an operator has something to mend or to
+     * forget.
+     */
     boolean isFault() {
         return isDown() || (!isEnded() && missing.absence() == GoneReason.CRASHED);
     }
@@ -48,8 +46,7 @@ public record GoneService(
     boolean isCalled(String text) {
         return service.value().equalsIgnoreCase(text)
                 || (name().hasHost() && name().host().equalsIgnoreCase(text))
-                || (name().kind() == RouteClaimKey.Kind.PASSED
-                        && name().id().equals(text.toLowerCase(Locale.ROOT)));
+                || (name().kind() == RouteClaimKey.Kind.PASSED && name().id().equals(text.toLowerCase(Locale.ROOT)));
     }
 
     /** Returns the text that tells this copy from all others of the fleet. */
@@ -63,8 +60,6 @@ public record GoneService(
 
     /** Returns why the copy is gone, with its node. */
     public String sentence() {
-        return missing.absence() == GoneReason.NODE_DEAD
-                ? missing.why()
-                : "on " + node + ", " + missing.why();
+        return missing.absence() == GoneReason.NODE_DEAD ? missing.why() : "on " + node + ", " + missing.why();
     }
 }

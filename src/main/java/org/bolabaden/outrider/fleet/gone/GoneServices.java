@@ -48,8 +48,8 @@ public record GoneServices(List<GoneService> all, Set<NodeName> dead, Set<NodeNa
     }
 
     /**
-     * Returns a copy of each service that was removed or forgotten. The proxies may still have such a service, to keep its name from
-     * rivals, but it is neither shown nor reported.
+     * Returns a copy of each service that was removed or forgotten. The proxies may still have such a service, to keep
+     * its name from rivals, but it is neither shown nor reported.
      */
     public Map<ServiceName, GoneService> ended() {
         Map<ServiceName, GoneService> ended = new HashMap<>();
@@ -100,9 +100,7 @@ public record GoneServices(List<GoneService> all, Set<NodeName> dead, Set<NodeNa
     /** Returns the causes for stopped containers. A dead node has a cause of its own. */
     public Stream<Cause> causes(Instant now) {
         Map<ServiceName, List<GoneService>> lost = new TreeMap<>(down());
-        all.stream()
-                .filter(GoneService::hasVanished)
-                .forEach(gone -> lost.putIfAbsent(gone.service(), List.of(gone)));
+        all.stream().filter(GoneService::hasVanished).forEach(gone -> lost.putIfAbsent(gone.service(), List.of(gone)));
         return Stream.concat(
                 lost.values().stream().flatMap(copies -> outage(copies, now).stream()),
                 all.stream()

@@ -21,17 +21,14 @@ import org.bolabaden.outrider.support.names.ClaimedHost;
 /**
  * Decides which names are gone, and which of them count as down. Pure.
  *
- * @param ledger the ledger, with the notes marked whose outage has ended
+ * @param notes the ledger, with the notes marked whose outage has ended
  * @param served the services that a running container serves
  * @param own the offers of this node, gone or not
  */
 public record GoneServicesResult(
-        GoneNotes ledger,
-        GoneServices names,
-        Set<ServiceName> served,
-        List<RouteClaimOutcome> own) {
+        GoneNotes notes, GoneServices names, Set<ServiceName> served, List<RouteClaimOutcome> own) {
 
-    private static final int LONGEST_NAME = 253;
+    private static final int MAX_NAME = 253;
 
     /**
      * What the routing has decided.
@@ -57,22 +54,21 @@ public record GoneServicesResult(
      *
      * @param before the names that were gone at the last decision
      */
-    public static GoneServicesResult of(
-            Input fleet, GoneNotes ledger, GoneServices before, Instant now) {
+    public static GoneServicesResult of(Input fleet, GoneNotes notes, GoneServices before, Instant now) {
         Map<String, RouteClaimOutcome> offers = fleet.offered().stream()
                 .collect(Collectors.toMap(
                         RouteClaimOutcome::copy,
                         copy -> copy,
                         (one, other) -> one.claim().runs() ? one : other));
-        Map<String, Lost> lost = lost(fleet, offers, ledger, now);
+        Map<String, Lost> lost = lost(fleet, offers, notes, now);
         Set<String> wereGone = before.all().stream().map(GoneService::copy).collect(Collectors.toSet());
-        GoneNotes settled = ledger.settled(
+        GoneNotes settled = notes.settled(
                 lost.keySet(), note -> note.node().equals(fleet.self()) || wereGone.contains(note.copy()), now);
         Set<String> covered = settled.covered();
-        Map<String, ServiceName> ofTwins = new HashMap<>();
+        Map<String, ServiceName> ofCopies = new HashMap<>();
         fleet.offered()
                 .forEach(copy -> copy.service()
-                        .ifPresent(service -> ofTwins.putIfAbsent(copy.claim().id(), service)));
+                        .ifPresent(service -> ofCopies.putIfAbsent(copy.claim().id(), service)));
         List<RouteClaimOutcome> serving = offers.values().stream()
                 .filter(copy -> copy.claim().runs() && !copy.refused() && !lost.containsKey(copy.copy()))
                 .toList();
@@ -83,7 +79,7 @@ public record GoneServicesResult(
                         one.getValue(),
                         Optional.ofNullable(offers.get(one.getKey())),
                         served,
-                        ofTwins,
+                        ofCopies,
                         covered.contains(one.getKey())))
                 .sorted(Comparator.comparing(GoneService::service).thenComparing(GoneService::copy))
                 .toList();
@@ -97,10 +93,10 @@ public record GoneServicesResult(
     }
 
     private static Map<String, Lost> lost(
-            Input fleet, Map<String, RouteClaimOutcome> offers, GoneNotes ledger, Instant now) {
+            Input fleet, Map<String, RouteClaimOutcome> offers, GoneNotes notes, Instant now) {
         Map<String, Lost> lost = new HashMap<>();
         BiConsumer<NodeName, GoneNote> add = (node, missing) -> {
-            String copy = GoneService.copyOf(node, missing.name().id());
+            String copy = GoneService.copyOf(node, missing.key().id());
             if (!hasLapsed(
                     missing, Optional.ofNullable(offers.get(copy)), fleet.dead().containsKey(node), now)) {
                 lost.put(copy, new Lost(node, missing));
@@ -109,13 +105,12 @@ public record GoneServicesResult(
         offers.values().stream()
                 .map(RouteClaimOutcome::claim)
                 .forEach(claim -> untold(claim, fleet.dead()).ifPresent(missing -> add.accept(claim.node(), missing)));
-        ledger.missing().forEach((node, names) -> names.forEach(missing -> add.accept(node, missing)));
+        notes.missing().forEach((node, names) -> names.forEach(missing -> add.accept(node, missing)));
         return lost;
     }
 
     /** A name of which Docker cannot tell ends with its service, even if its node is out of reach. */
-    private static boolean hasLapsed(
-            GoneNote missing, Optional<RouteClaimOutcome> offer, boolean dead, Instant now) {
+    private static boolean hasLapsed(GoneNote missing, Optional<RouteClaimOutcome> offer, boolean dead, Instant now) {
         boolean inService = offer.filter(
                         copy -> copy.claim().runs() ? !dead : copy.claim().source() == RouteClaim.Source.OUTRIDER)
                 .isPresent();
@@ -124,7 +119,9 @@ public record GoneServicesResult(
                 && !inService;
     }
 
-    /** Returns the absence of a name about which its node says nothing, because it is dead or runs an earlier release. */
+    /**
+     * Returns the absence of a name about which its node says nothing, because it is dead or runs an earlier release.
+     */
     private static Optional<GoneNote> untold(RouteClaim offer, Map<NodeName, Instant> dead) {
         if (offer.gone().isPresent()) {
             return Optional.of(new GoneNote(
@@ -136,8 +133,7 @@ public record GoneServicesResult(
         }
         String why = offer.node() + " is dead: neither its Outrider nor its proxy answers";
         return Optional.ofNullable(dead.get(offer.node()))
-                .map(alive -> new GoneNote(
-                        RouteClaimKey.of(offer), GoneReason.NODE_DEAD, alive, why, ""));
+                .map(alive -> new GoneNote(RouteClaimKey.of(offer), GoneReason.NODE_DEAD, alive, why, ""));
     }
 
     private static GoneService judged(
@@ -145,19 +141,19 @@ public record GoneServicesResult(
             Lost lost,
             Optional<RouteClaimOutcome> offer,
             ServingContainers served,
-            Map<String, ServiceName> ofTwins,
+            Map<String, ServiceName> ofCopies,
             boolean forgotten) {
-        RouteClaimKey name = lost.missing().name();
+        RouteClaimKey key = lost.missing().key();
         Optional<ServiceName> own =
-                offer.flatMap(RouteClaimOutcome::service).or(() -> Optional.ofNullable(ofTwins.get(name.id())));
+                offer.flatMap(RouteClaimOutcome::service).or(() -> Optional.ofNullable(ofCopies.get(key.id())));
         boolean replaced = offer.filter(RouteClaimOutcome::refused).isPresent()
-                || (name.hasHost() && fleet.forbidden().test(lost.node(), name.host()))
-                || served.replace(name, offer)
+                || (key.hasHost() && fleet.forbidden().test(lost.node(), key.host()))
+                || served.replace(key, offer)
                 || own.filter(served.services()::contains).isPresent();
-        ServiceName service = own.orElseGet(() -> names(name, offer)
+        ServiceName service = own.orElseGet(() -> names(key, offer)
                 .filter(free -> replaced || !fleet.taken().contains(free))
                 .findFirst()
-                .orElseGet(() -> named(name.host() + "_" + lost.node())));
+                .orElseGet(() -> named(key.host() + "_" + lost.node())));
         boolean drained = fleet.drained().stream().anyMatch(target -> switch (target) {
             case DrainTarget.OfNode _ -> target.equals(new DrainTarget.OfNode(lost.node()));
             case DrainTarget.OfService _ -> target.equals(new DrainTarget.OfService(service));
@@ -167,14 +163,14 @@ public record GoneServicesResult(
     }
 
     /** Returns the names that the service of a copy would have, the preferred one first. */
-    private static Stream<ServiceName> names(RouteClaimKey name, Optional<RouteClaimOutcome> offer) {
-        ServiceName host = named(name.host());
-        return switch (name.kind()) {
-            case PASSED -> name.sniName().serviceNames().stream();
-            case OWN_LABEL -> Stream.of(host, named(name.host() + "-" + name.port()));
+    private static Stream<ServiceName> names(RouteClaimKey key, Optional<RouteClaimOutcome> offer) {
+        ServiceName host = named(key.host());
+        return switch (key.kind()) {
+            case PASSED -> key.sniName().serviceNames().stream();
+            case OWN_LABEL -> Stream.of(host, named(key.host() + "-" + key.port()));
             case ROUTE -> {
-                ServiceName withRouter = named(name.host() + "_"
-                        + name.asker().replaceFirst("@[^@]*$", "").replaceAll("[^A-Za-z0-9.-]", "-"));
+                ServiceName withRouter = named(key.host() + "_"
+                        + key.asker().replaceFirst("@[^@]*$", "").replaceAll("[^A-Za-z0-9.-]", "-"));
                 yield offer.map(RouteClaimOutcome::whole).orElse(true)
                         ? Stream.of(host, withRouter)
                         : Stream.of(withRouter);
@@ -184,6 +180,6 @@ public record GoneServicesResult(
 
     private static ServiceName named(String text) {
         String name = new ClaimedHost(text).sample();
-        return new ServiceName(name.substring(0, Math.min(name.length(), LONGEST_NAME)));
+        return new ServiceName(name.substring(0, Math.min(name.length(), MAX_NAME)));
     }
 }

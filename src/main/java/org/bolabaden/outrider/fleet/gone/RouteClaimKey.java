@@ -9,7 +9,7 @@ import org.bolabaden.outrider.support.observe.LowerCaseEnum;
  * The key by which a {@link RouteClaim} is stored and told when its container is gone.
  *
  * @param host a host name, or the name of a container with {@code outrider.tcp}
- * @param port the port of a passed name or of {@code outrider.tcp}; else 0
+ * @param port the port of a passthrough name or of {@code outrider.tcp}; else 0
  * @param asker the router with its provider, or the {@link RouteClaim#id} of a label of Outrider's
  */
 public record RouteClaimKey(Kind kind, String host, int port, String asker) {

@@ -9,7 +9,7 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughName;
 
 /**
- * The containers that run and get visitors, on all nodes. Pure.
+ * The containers that run and get clients, on all nodes. Pure.
  *
  * @param byPlace by their host, or by their port if they have no host
  * @param services the services that they serve
@@ -22,8 +22,8 @@ record ServingContainers(Map<String, List<RouteClaimOutcome>> byPlace, Set<Servi
                 serving.stream().flatMap(copy -> copy.service().stream()).collect(Collectors.toSet()));
     }
 
-    private static String place(RouteClaimKey name) {
-        return name.hasHost() ? name.host() : "port " + name.port();
+    private static String place(RouteClaimKey key) {
+        return key.hasHost() ? key.host() : "port " + key.port();
     }
 
     /**
@@ -35,9 +35,8 @@ record ServingContainers(Map<String, List<RouteClaimOutcome>> byPlace, Set<Servi
         return byPlace.getOrDefault(place(gone), List.of()).stream().anyMatch(other -> replaces(other, gone, offer));
     }
 
-    /** A container for the whole host does not replace one for a path, whose visitors want another application. */
-    private static boolean replaces(
-            RouteClaimOutcome other, RouteClaimKey gone, Optional<RouteClaimOutcome> offer) {
+    /** A container for the whole host does not replace one for a path, whose clients want another application. */
+    private static boolean replaces(RouteClaimOutcome other, RouteClaimKey gone, Optional<RouteClaimOutcome> offer) {
         if (gone.kind() == RouteClaimKey.Kind.ROUTE && other.name().kind() == RouteClaimKey.Kind.ROUTE) {
             return offer.map(own -> own.claim().hasRuleOf(other.claim()) || (own.whole() && other.whole()))
                     .orElseGet(() -> other.whole() || other.name().equals(gone));
@@ -45,7 +44,7 @@ record ServingContainers(Map<String, List<RouteClaimOutcome>> byPlace, Set<Servi
         return port(gone) == port(other.name());
     }
 
-    private static int port(RouteClaimKey name) {
-        return name.port() == 0 ? PassthroughName.VISITORS : name.port();
+    private static int port(RouteClaimKey key) {
+        return key.port() == 0 ? PassthroughName.CLIENTS : key.port();
     }
 }

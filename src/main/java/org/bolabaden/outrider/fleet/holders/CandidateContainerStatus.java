@@ -16,7 +16,7 @@ public record CandidateContainerStatus(Kind kind, ClaimedPlace place, Applicatio
         SERVED_TOO
     }
 
-    boolean says(Kind wanted, ClaimedPlace at, HolderCandidate one) {
-        return kind == wanted && place.equals(at) && id.covers(one.id());
+    boolean says(Kind desired, ClaimedPlace at, HolderCandidate candidate) {
+        return kind == desired && place.equals(at) && id.covers(candidate.id());
     }
 }

@@ -14,7 +14,7 @@ record CandidateContainerStatusUpdater(StoredHolders before, HolderStep now) {
     /** Returns the notes of all nodes. */
     List<CandidateContainerStatus> all() {
         return Stream.concat(
-                        now.ledger().notes().stream().filter(this::stays),
+                        now.stored().notes().stream().filter(this::stays),
                         now.holders().flatMap(this::added))
                 .distinct()
                 .sorted(Comparator.comparing(CandidateContainerStatus::toString))
@@ -22,29 +22,30 @@ record CandidateContainerStatusUpdater(StoredHolders before, HolderStep now) {
     }
 
     private boolean stays(CandidateContainerStatus note) {
-        if (!note.id().node().equals(now.fleet().self()) || !now.contenders().knowsOwn(note.place())) {
+        if (!note.id().node().equals(now.fleet().self()) || !now.candidates().knowsOwn(note.place())) {
             return true;
         }
-        HolderRecord holder = now.ledger().holders().get(note.place());
+        HolderRecord holder = now.stored().holders().get(note.place());
         if (holder == null) {
             return false;
         }
         boolean holds = holder.id().covers(note.id());
         return switch (note.kind()) {
             case RUNS -> false;
-            case REFUSED -> !holds && !now.contenders().hasLeft(holder, note.id());
+            case REFUSED -> !holds && !now.candidates().hasLeft(holder, note.id());
             case SERVED_TOO ->
-                (!holds || now.ledger().isUnsure())
-                        && now.contenders()
+                (!holds || now.stored().isUnsure())
+                        && now.candidates()
                                 .at(note.place())
-                                .anyMatch(one -> one.exists() && note.id().covers(one.id()));
+                                .anyMatch(candidate ->
+                                        candidate.exists() && note.id().covers(candidate.id()));
         };
     }
 
     private Stream<CandidateContainerStatus> added(HolderRecord holder) {
-        return now.contenders()
+        return now.candidates()
                 .at(holder.place())
-                .filter(one -> one.node().equals(now.fleet().self()))
+                .filter(candidate -> candidate.node().equals(now.fleet().self()))
                 .flatMap(own -> Stream.of(CandidateContainerStatus.Kind.values())
                         .filter(kind -> applies(kind, holder, own))
                         .map(kind -> new CandidateContainerStatus(kind, holder.place(), own.id())));
@@ -54,20 +55,23 @@ record CandidateContainerStatusUpdater(StoredHolders before, HolderStep now) {
         return switch (kind) {
             case RUNS ->
                 !own.place().isPort() && own.id().application().project().isPresent();
-            case REFUSED -> own.runs() && now.contenders().isRival(holder, own) && isUnrecorded(holder, own);
+            case REFUSED -> own.runs() && now.candidates().isRival(holder, own) && isUnrecorded(holder, own);
             case SERVED_TOO ->
                 holder.standing() == HolderRecord.Standing.HOLDS
                         && (now.refuses(holder, own) ? wasServed(holder, own) : isServedAlone(holder, own));
         };
     }
 
-    /** A holder's node that answers records its rivals itself. It alone knows whether they came before its container was removed. */
+    /**
+     * A holder's node that answers records its rivals itself. It alone knows whether they came before its container was
+     * removed.
+     */
     private boolean isUnrecorded(HolderRecord holder, HolderCandidate own) {
         return holder.standing() == HolderRecord.Standing.HOLDS
                 ? now.fleet().hasAskedAll()
-                        && !now.ledger().waits()
+                        && !now.stored().waits()
                         && !now.fleet().hears(holder.node())
-                : now.contenders().waitsForACopy(holder, own);
+                : now.candidates().waitsForACopy(holder, own);
     }
 
     /** Two holders of one term have begun without knowing of each other, even if a boot has come between. */
@@ -81,6 +85,6 @@ record CandidateContainerStatusUpdater(StoredHolders before, HolderStep now) {
 
     /** This is noted in advance, since the node may boot again before it hears of another holder. */
     private boolean isServedAlone(HolderRecord holder, HolderCandidate own) {
-        return own.runs() && holder.copies().isSingle() && !now.ledger().waits() && now.isAlone();
+        return own.runs() && holder.copyPolicy().isSingle() && !now.stored().waits() && now.isAlone();
     }
 }

@@ -17,8 +17,9 @@ import org.bolabaden.outrider.fleet.ownership.RouteClaim;
 /**
  * Merges the peers' ranks with the stored ones, and adds what this node may decide.
  *
- * <p>A node ranks its own claims, and ends the rank of one that it no longer has. Any node notes the rivals that it sees, so a holder
- * keeps its name even if its Outrider was off when the rival came. A new claim goes behind the first, whatever the clocks say.
+ * <p>A node ranks its own claims, and ends the rank of one that it no longer has. Any node notes the rivals that it
+ * sees, so a holder keeps its name even if its Outrider was off when the rival came. A new claim goes behind the first,
+ * whatever the clocks say.
  *
  * @param claims the offers of all nodes, the stopped ones included
  * @param ownBefore this node's claims at the last decision
@@ -38,10 +39,10 @@ public record ClaimRankMerger(
      * Returns the ranks to store and to tell.
      *
      * @param recalled what nodes of an earlier release remember of this one
-     * @param longDeadBefore a death ends ranks only once, or a node that is dead for one peer alone would renew them without end
+     * @param longDeadBefore a death ends ranks only once, or a node that is dead for one peer alone would renew them
+     *     without end
      */
-    public List<ClaimRank> after(
-            List<ClaimRank> stored, Stream<ClaimRank> recalled, Set<NodeName> longDeadBefore) {
+    public List<ClaimRank> after(List<ClaimRank> stored, Stream<ClaimRank> recalled, Set<NodeName> longDeadBefore) {
         Map<ClaimRank.Of, ClaimRank> all = merged(stored, recalled);
         Map<ClaimRank.Of, RouteClaim> present = claims.stream()
                 .collect(Collectors.toMap(
@@ -59,7 +60,7 @@ public record ClaimRankMerger(
             boolean ordered = needAnOrder(line);
             for (RouteClaim claim : line) {
                 ClaimRank.Of id = new ClaimRank.Of(claim);
-                // A passed name leaves the offers while it is stopped, so it needs a rank even without a rival.
+                // A passthrough name leaves the offers while it is stopped, so it needs a rank even without a rival.
                 if (ordered || known.containsKey(id) || (claim.isPassed() && isOwn(id))) {
                     all.put(id, rank(claim, line, known));
                 }
@@ -75,30 +76,34 @@ public record ClaimRankMerger(
         return List.copyOf(all.values());
     }
 
-    /** Returns true if the order of these claims to one host decides who serves. A port has a {@link HolderRecord} instead. */
+    /**
+     * Returns true if the order of these claims to one host decides who serves. A port has a {@link HolderRecord}
+     * instead.
+     */
     private static boolean needAnOrder(List<RouteClaim> line) {
         if (line.size() == 1 || !line.getFirst().hasHost()) {
             return false;
         }
         Map<NodeName, Set<String>> pools = line.stream()
                 .collect(Collectors.groupingBy(
-                        RouteClaim::node,
-                        Collectors.mapping(ClaimRankMerger::pool, Collectors.toSet())));
+                        RouteClaim::node, Collectors.mapping(ClaimRankMerger::pool, Collectors.toSet())));
         return pools.size() > 1
                 && (Set.copyOf(pools.values()).size() > 1
                         || pools.values().stream().anyMatch(own -> own.contains("")));
     }
 
-    /** Returns a text that is equal for claims that share a host's clients in no order; empty if the claim shares with none. */
+    /**
+     * Returns a text that is equal for claims that share a host's clients in no order; empty if the claim shares with
+     * none.
+     */
     private static String pool(RouteClaim claim) {
-        if (claim.isPassed() || claim.copies().takesTurns()) {
+        if (claim.isPassed() || claim.copyPolicy().takesTurns()) {
             return "";
         }
         return claim.source() == RouteClaim.Source.OUTRIDER ? claim.id() : claim.application() + claim.guard();
     }
 
-    private Map<ClaimRank.Of, ClaimRank> merged(
-            List<ClaimRank> stored, Stream<ClaimRank> recalled) {
+    private Map<ClaimRank.Of, ClaimRank> merged(List<ClaimRank> stored, Stream<ClaimRank> recalled) {
         Stream<ClaimRank> told = fleet.peers().stream()
                 .flatMap(peer -> fleet.report(peer).stream())
                 .flatMap(report -> report.ranks().stream());
@@ -123,11 +128,9 @@ public record ClaimRankMerger(
                         || ownBefore.stream().anyMatch(old -> old.id().equals(absent.id())));
     }
 
-    private ClaimRank rank(
-            RouteClaim claim, List<RouteClaim> line, Map<ClaimRank.Of, ClaimRank> known) {
+    private ClaimRank rank(RouteClaim claim, List<RouteClaim> line, Map<ClaimRank.Of, ClaimRank> known) {
         ClaimRank.Of id = new ClaimRank.Of(claim);
-        ClaimRank last =
-                known.getOrDefault(id, new ClaimRank(id, 0, claim.since(), longDead.contains(claim.node())));
+        ClaimRank last = known.getOrDefault(id, new ClaimRank(id, 0, claim.since(), longDead.contains(claim.node())));
         if (isOwn(id)) {
             Instant since = held(claim, known).orElseGet(() -> joining(claim, line, known));
             // The peers may have a rank that this node has lost.
@@ -139,9 +142,10 @@ public record ClaimRankMerger(
         return isBelieved(claim.node()) ? last.at(claim.since()) : last;
     }
 
-    /** Returns the rank at which a claim of this node joins the line. One that was there before any rival has its age. */
-    private Instant joining(
-            RouteClaim claim, List<RouteClaim> line, Map<ClaimRank.Of, ClaimRank> known) {
+    /**
+     * Returns the rank at which a claim of this node joins the line. One that was there before any rival has its age.
+     */
+    private Instant joining(RouteClaim claim, List<RouteClaim> line, Map<ClaimRank.Of, ClaimRank> known) {
         if (ownBefore.stream()
                 .anyMatch(old -> old.host().equals(claim.host()) && old.since().equals(claim.since()))) {
             return claim.since();
@@ -151,13 +155,12 @@ public record ClaimRankMerger(
                 .map(other -> held(other, known).orElse(other.since()))
                 .min(Comparator.naturalOrder())
                 .filter(claim.since()::isBefore)
-                // Reports have the times of passed names in milliseconds.
+                // Reports have the times of passthrough names in milliseconds.
                 .map(first -> first.truncatedTo(ChronoUnit.MILLIS).plusMillis(1))
                 .orElse(claim.since());
     }
 
-    private static Optional<Instant> held(
-            RouteClaim claim, Map<ClaimRank.Of, ClaimRank> known) {
+    private static Optional<Instant> held(RouteClaim claim, Map<ClaimRank.Of, ClaimRank> known) {
         return Optional.ofNullable(known.get(new ClaimRank.Of(claim)))
                 .filter(rank -> !rank.ended())
                 .map(ClaimRank::since);

@@ -29,7 +29,9 @@ public record FleetView(
         return node.equals(self) || (peers.contains(node) && heard.answering().contains(node));
     }
 
-    /** Returns true once each peer has answered or has failed to. Before that, this node's records may be out of date. */
+    /**
+     * Returns true once each peer has answered or has failed to. Before that, this node's records may be out of date.
+     */
     boolean hasAskedAll() {
         return heard.overdue() || peers.stream().noneMatch(heard.pending()::contains);
     }
@@ -37,10 +39,8 @@ public record FleetView(
     /** Returns true once all peers have answered, or one that was not away itself, or the time is up. */
     boolean endsTheWait() {
         boolean informed = peers.stream()
-                .anyMatch(peer -> hears(peer)
-                        && report(peer)
-                                .filter(HolderReport::unsure)
-                                .isEmpty());
+                .anyMatch(peer ->
+                        hears(peer) && report(peer).filter(HolderReport::unsure).isEmpty());
         return heard.overdue()
                 || (hasAskedAll() && (informed || silent().findAny().isEmpty()));
     }
@@ -76,7 +76,10 @@ public record FleetView(
         return drained.containsKey(node);
     }
 
-    /** Such a drain is the operator's word that the node is off if it does not answer. A node's own drain says nothing of that. */
+    /**
+     * Such a drain is the operator's word that the node is off if it does not answer. A node's own drain says nothing
+     * of that.
+     */
     boolean isDrainedByAnother(NodeName node) {
         return drained.getOrDefault(node, Set.of()).stream().anyMatch(by -> !by.equals(node));
     }

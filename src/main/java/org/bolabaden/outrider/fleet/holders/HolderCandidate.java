@@ -5,8 +5,8 @@ import java.util.Comparator;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.ownership.RouteClaim;
 import org.bolabaden.outrider.fleet.ownership.ClaimedPlace;
+import org.bolabaden.outrider.fleet.ownership.RouteClaim;
 
 /**
  * A claim, with what is known of the container behind it.
@@ -23,14 +23,17 @@ public record HolderCandidate(
         Optional<Instant> ended) {
 
     /** Times only choose the first holder of a place, and order the copies that stand by. */
-    static final Comparator<HolderCandidate> OLDEST_FIRST =
-            Comparator.comparing((HolderCandidate one) -> one.claim.since()).thenComparing(one -> one.id.toString());
+    static final Comparator<HolderCandidate> OLDEST_FIRST = Comparator.comparing(
+                    (HolderCandidate candidate) -> candidate.claim.since())
+            .thenComparing(candidate -> candidate.id.toString());
 
     /** What the container's node has last said of it. */
     public enum Presence {
         RUNS,
         STOPPED,
-        /** An earlier container has run, and the present one has never started, as after {@code docker compose create}. */
+        /**
+         * An earlier container has run, and the present one has never started, as after {@code docker compose create}.
+         */
         CREATED,
         /** The container was removed or forgotten, or is a one-off of {@code docker compose run}. */
         ENDED
@@ -45,7 +48,7 @@ public record HolderCandidate(
     }
 
     CopyPolicy copies() {
-        return claim.copies();
+        return claim.copyPolicy();
     }
 
     boolean runs() {

@@ -25,26 +25,26 @@ public record HolderCandidates(
         boolean dockerRead,
         boolean traefikRead) {
     /**
-     * Groups the containers by place. A {@code single} router is one application whatever its rule says, so it competes at each rule that
-     * it has on any node, or has a record for.
+     * Groups the containers by place. A {@code single} router is one application whatever its rule says, so it competes
+     * at each rule that it has on any node, or has a record for.
      */
     public static Map<ClaimedPlace, List<HolderCandidate>> grouped(
             Stream<HolderCandidate> all, Collection<HolderRecord> records) {
-        List<HolderCandidate> sorted =
-                all.sorted(HolderCandidate.OLDEST_FIRST).toList();
+        List<HolderCandidate> sorted = all.sorted(HolderCandidate.OLDEST_FIRST).toList();
         Map<ClaimedPlace, List<HolderCandidate>> byPlace = new TreeMap<>();
-        for (HolderCandidate one : sorted) {
+        for (HolderCandidate candidate : sorted) {
             Stream<ClaimedPlace> offered = sorted.stream()
-                    .filter(other -> (one.copies().isSingle() || other.copies().isSingle())
-                            && one.hasRouter(other.place(), other.id()))
+                    .filter(other ->
+                            (candidate.copies().isSingle() || other.copies().isSingle())
+                                    && candidate.hasRouter(other.place(), other.id()))
                     .map(HolderCandidate::place);
             Stream<ClaimedPlace> recorded = records.stream()
-                    .filter(holder -> holder.copies().isSingle() && holder.hasRouterOf(one))
+                    .filter(holder -> holder.copyPolicy().isSingle() && holder.hasRouterOf(candidate))
                     .map(HolderRecord::place);
-            Stream.concat(Stream.of(one.place()), Stream.concat(offered, recorded))
+            Stream.concat(Stream.of(candidate.place()), Stream.concat(offered, recorded))
                     .distinct()
                     .forEach(place -> byPlace.computeIfAbsent(place, _ -> new ArrayList<>())
-                            .add(one));
+                            .add(candidate));
         }
         return byPlace;
     }
@@ -81,34 +81,37 @@ public record HolderCandidates(
     CopyPolicy word(HolderRecord holder) {
         return CopyPolicy.strictest(
                         copiesOf(holder).filter(HolderCandidate::runs).map(HolderCandidate::copies))
-                .stricter(holder.copies());
+                .stricter(holder.copyPolicy());
     }
 
     /** Returns true for a container that does not share the holder's clients. */
-    boolean isRival(HolderRecord holder, HolderCandidate one) {
-        return !holder.is(one) && (word(holder).takesTurns() || (holder.place().isPort() && !holder.hasCopy(one)));
+    boolean isRival(HolderRecord holder, HolderCandidate candidate) {
+        return !holder.is(candidate)
+                && (word(holder).takesTurns() || (holder.place().isPort() && !holder.hasCopy(candidate)));
     }
 
     /** Returns true for another application, while a copy is left that serves in place of the holder. */
-    boolean waitsForACopy(HolderRecord holder, HolderCandidate one) {
-        return !holder.hasCopy(one)
+    boolean waitsForACopy(HolderRecord holder, HolderCandidate candidate) {
+        return !holder.hasCopy(candidate)
                 && !word(holder).isSingle()
                 && copiesOf(holder).anyMatch(HolderCandidate::exists);
     }
 
     /**
-     * Returns true if a refused container is gone for good: the holder runs, and the offer has lapsed that outlasts a removal by ten
-     * minutes. A second project at a host name of the holder's node has no offer of its own, and stays refused.
+     * Returns true if a refused container is gone for good: the holder runs, and the offer has lapsed that outlasts a
+     * removal by ten minutes. A second project at a host name of the holder's node has no offer of its own, and stays
+     * refused.
      */
     boolean hasLeft(HolderRecord holder, ApplicationCopyId refused) {
         return (holder.place().isPort() || !refused.node().equals(holder.node()))
-                && at(holder.place()).anyMatch(one -> holder.is(one) && one.lives())
-                && at(holder.place()).noneMatch(one -> refused.covers(one.id()));
+                && at(holder.place()).anyMatch(candidate -> holder.is(candidate) && candidate.lives())
+                && at(holder.place()).noneMatch(candidate -> refused.covers(candidate.id()));
     }
 
     /**
-     * Returns who holds a place that has no record: the oldest container that says {@code single}. Without one it is the choice of the
-     * releases without records: the oldest, or one that was started after that one's application had ended.
+     * Returns who holds a place that has no record: the oldest container that says {@code single}. Without one it is
+     * the choice of the releases without records: the oldest, or one that was started after that one's application had
+     * ended.
      */
     Optional<HolderCandidate> first(ClaimedPlace place) {
         List<HolderCandidate> existing =
@@ -117,12 +120,14 @@ public record HolderCandidates(
             return Optional.empty();
         }
         HolderCandidate oldest = at(place).findFirst().orElseThrow();
-        List<HolderCandidate> copies =
-                at(place).filter(one -> one.isOf(oldest.id().application())).toList();
+        List<HolderCandidate> copies = at(place)
+                .filter(candidate -> candidate.isOf(oldest.id().application()))
+                .toList();
         return Stream.of(
-                        existing.stream().filter(one -> one.copies().isSingle()),
+                        existing.stream().filter(candidate -> candidate.copies().isSingle()),
                         existing.stream()
-                                .filter(one -> one.lives() && copies.stream().allMatch(one::beganAfter)),
+                                .filter(candidate ->
+                                        candidate.lives() && copies.stream().allMatch(candidate::beganAfter)),
                         copies.stream().filter(HolderCandidate::exists),
                         Stream.of(oldest))
                 .flatMap(some -> some)

@@ -12,8 +12,8 @@ import org.bolabaden.outrider.support.cause.Condition;
 record HolderConflictDiagnostics(HolderStep decision, HolderRecord holder, Instant since) {
 
     Stream<Cause> all() {
-        List<HolderCandidate> living = contenders()
-                .filter(one -> one.lives() && one.place().equals(holder.place()))
+        List<HolderCandidate> living = candidates()
+                .filter(candidate -> candidate.lives() && candidate.place().equals(holder.place()))
                 .toList();
         if (living.isEmpty()) {
             return Stream.empty();
@@ -21,40 +21,44 @@ record HolderConflictDiagnostics(HolderStep decision, HolderRecord holder, Insta
         if (decision.mayBeReplaced(holder) || holder.standing() == HolderRecord.Standing.UNDECIDED) {
             return decision.fleet().hasAskedAll() ? Stream.of(waiting()) : Stream.empty();
         }
-        return living.stream().flatMap(one -> (decision.refuses(holder, one) ? refused(one) : served(one)).stream());
+        return living.stream()
+                .flatMap(candidate ->
+                        (decision.refuses(holder, candidate) ? refused(candidate) : served(candidate)).stream());
     }
 
-    private Optional<Cause> refused(HolderCandidate one) {
-        if (contenders().noneMatch(other -> other.exists() && !decision.refuses(holder, other))) {
-            return Optional.of(down(one));
+    private Optional<Cause> refused(HolderCandidate candidate) {
+        if (candidates().noneMatch(other -> other.exists() && !decision.refuses(holder, other))) {
+            return Optional.of(down(candidate));
         }
-        if (decision.ledger().hasNote(CandidateContainerStatus.Kind.SERVED_TOO, holder.place(), one)) {
+        if (decision.stored().hasNote(CandidateContainerStatus.Kind.SERVED_TOO, holder.place(), candidate)) {
             return Optional.of(twoCopies(
-                    one,
+                    candidate,
                     "received traffic before its node learned of the active copy, " + holder.id()
                             + ", and is denied traffic now"));
         }
-        if (!holder.place().isByOwnLabel() && one.node().equals(holder.node())) {
+        if (!holder.place().isByOwnLabel() && candidate.node().equals(holder.node())) {
             // A rival whose router outranks the holder's is closed, and the holder with it.
             return Optional.of(
-                    contenders().anyMatch(other -> holder.is(other) && other.runs())
+                    candidates().anyMatch(other -> holder.is(other) && other.runs())
                             ? twoCopies(
-                                    one,
+                                    candidate,
                                     "has the same router rule as " + holder.id() + ", and Traefik may send"
                                             + " clients to either")
-                            : down(one));
+                            : down(candidate));
         }
         // Another application at a port has a cause of its own.
-        return holder.place().isPort() && !holder.hasCopy(one) ? Optional.empty() : Optional.of(secondCopy(one));
+        return holder.place().isPort() && !holder.hasCopy(candidate)
+                ? Optional.empty()
+                : Optional.of(secondCopy(candidate));
     }
 
-    private Optional<Cause> served(HolderCandidate one) {
+    private Optional<Cause> served(HolderCandidate candidate) {
         if (decision.isAlone()
-                && one.node().equals(decision.fleet().self())
-                && (one.copies().isSingle() || decision.ledger().knowledge() == StoredHolders.Knowledge.LOST)) {
+                && candidate.node().equals(decision.fleet().self())
+                && (candidate.copies().isSingle() || decision.stored().knowledge() == StoredHolders.Knowledge.LOST)) {
             return Optional.of(byOwnRecord());
         }
-        return contenders()
+        return candidates()
                 .filter(other -> other.lives() && decision.refuses(holder, other))
                 .filter(other -> decision.holders()
                         .anyMatch(its -> its.place().equals(other.place()) && !decision.refuses(its, other)))
@@ -65,41 +69,41 @@ record HolderConflictDiagnostics(HolderStep decision, HolderRecord holder, Insta
                                 + " a different rule from that of " + holder.id()));
     }
 
-    private Cause down(HolderCandidate one) {
+    private Cause down(HolderCandidate candidate) {
         return Cause.ofOutage(
                 CauseKind.SECOND_COPY,
-                name() + " " + one.node(),
-                name() + " is down: the copy on " + one.node() + " is denied traffic",
+                name() + " " + candidate.node(),
+                name() + " is down: the copy on " + candidate.node() + " is denied traffic",
                 words().state(),
-                "If " + one.id() + " has the data, remove any other copy"
+                "If " + candidate.id() + " has the data, remove any other copy"
                         + (decision.canBeForgotten(holder) ? " and run " + words().forget() : "")
                         + ". If not, remove it and start " + holder.id() + ".",
                 since,
                 List.of(name()));
     }
 
-    private Cause twoCopies(HolderCandidate one, String how) {
+    private Cause twoCopies(HolderCandidate candidate, String how) {
         return Cause.ofOutage(
                 CauseKind.TWO_COPIES,
                 name(),
                 "two copies of " + name() + " have served clients",
-                one.id() + " " + how,
+                candidate.id() + " " + how,
                 "Compare their data, and run 'docker compose down' for one of them. If you remove " + holder.id()
                         + ", also run " + words().forget() + ".",
                 since,
                 List.of());
     }
 
-    private Cause secondCopy(HolderCandidate one) {
+    private Cause secondCopy(HolderCandidate candidate) {
         String earlier = decision.fleet().ofEarlierRelease().stream()
                 .findFirst()
                 .map(node -> "; " + node + " runs an earlier release, which may send its clients to this copy")
                 .orElse("");
         return Cause.ofConfiguration(
                 CauseKind.SECOND_COPY,
-                name() + " " + one.node(),
-                "a second copy of " + name() + " on " + one.node() + " is denied traffic",
-                words().whyRefused(one) + earlier,
+                name() + " " + candidate.node(),
+                "a second copy of " + name() + " on " + candidate.node() + " is denied traffic",
+                words().whyRefused(candidate) + earlier,
                 "Run 'docker compose down' for each copy that lacks the data. If that includes the one on "
                         + holder.node() + ", or that node is lost, also run " + words().forget() + ".",
                 since);
@@ -133,8 +137,8 @@ record HolderConflictDiagnostics(HolderStep decision, HolderRecord holder, Insta
                 List.of());
     }
 
-    private Stream<HolderCandidate> contenders() {
-        return decision.contenders().at(holder.place());
+    private Stream<HolderCandidate> candidates() {
+        return decision.candidates().at(holder.place());
     }
 
     private HolderText words() {

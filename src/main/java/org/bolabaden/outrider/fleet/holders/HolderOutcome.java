@@ -21,7 +21,7 @@ public record HolderOutcome(Map<ClaimedPlace, Holding> byPlace) {
      * @param order the nodes with a running copy, in the order in which they get the turn
      */
     public record Holding(
-            CopyPolicy copies,
+            CopyPolicy copyPolicy,
             String service,
             Map<ApplicationCopyId, Refused> refused,
             Optional<ServiceTurn> turn,

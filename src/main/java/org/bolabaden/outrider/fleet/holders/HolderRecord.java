@@ -12,12 +12,13 @@ import org.bolabaden.outrider.fleet.ownership.ClaimedPlace;
 import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 
 /**
- * The stored fact of who holds one place. Every node keeps it and tells it on. Of two records for a place the one with the higher
- * counters is right, so all nodes end with the same one, in whichever order they hear of them. Immutable.
+ * The stored fact of who holds one place. Every node keeps it and tells it on. Of two records for a place the one with
+ * the higher counters is right, so all nodes end with the same one, in whichever order they hear of them. Immutable.
  *
- * @param term counts the holders of the place; 0 for a {@linkplain HolderRules#first guess}, which no other node takes over
+ * @param term counts the holders of the place; 0 for a {@linkplain HolderRules#first guess}, which no other node takes
+ *     over
  * @param revision counts the changes within a term
- * @param copies the word in the holder's labels
+ * @param copyPolicy the word in the holder's labels
  * @param refused the holder's rivals, which do not follow it when it is removed
  * @param names what the holder is called
  */
@@ -26,7 +27,7 @@ public record HolderRecord(
         long term,
         long revision,
         ApplicationCopyId id,
-        CopyPolicy copies,
+        CopyPolicy copyPolicy,
         Standing standing,
         Set<ApplicationCopyId> refused,
         Names names,
@@ -34,10 +35,9 @@ public record HolderRecord(
     private static final Comparator<HolderRecord> BY_TERM = Comparator.comparingLong(HolderRecord::term)
             .thenComparing(holder -> holder.standing != Standing.FORGOTTEN)
             .thenComparing(HolderRecord::node, Comparator.reverseOrder());
-    private static final Comparator<HolderRecord> BY_REVISION = Comparator.comparingLong(
-                    HolderRecord::revision)
+    private static final Comparator<HolderRecord> BY_REVISION = Comparator.comparingLong(HolderRecord::revision)
             .thenComparing(HolderRecord::standing, Comparator.reverseOrder())
-            .thenComparing(holder -> holder.id + " " + holder.names + holder.copies + holder.sortedRefused());
+            .thenComparing(holder -> holder.id + " " + holder.names + holder.copyPolicy + holder.sortedRefused());
 
     /** How firmly the place is held. */
     public enum Standing implements LowerCaseEnum {
@@ -64,7 +64,8 @@ public record HolderRecord(
     /**
      * The names of a holder, each empty until its node has recorded it.
      *
-     * @param service the name of a port's service. It stays, since HAProxy leads from a port to its servers by that name
+     * @param service the name of a port's service. It stays, since HAProxy leads from a port to its servers by that
+     *     name
      * @param container Docker's name for the container, by which all its places are forgotten together
      */
     public record Names(String service, String container) {}
@@ -74,9 +75,9 @@ public record HolderRecord(
     }
 
     static HolderRecord first(
-            ClaimedPlace place, long term, ApplicationCopyId id, CopyPolicy copies, Standing standing) {
+            ClaimedPlace place, long term, ApplicationCopyId id, CopyPolicy copyPolicy, Standing standing) {
         return new HolderRecord(
-                place, term, 0, id, copies, standing, Set.of(), new Names("", ""), new InTurn(id.node(), 0));
+                place, term, 0, id, copyPolicy, standing, Set.of(), new Names("", ""), new InTurn(id.node(), 0));
     }
 
     public NodeName node() {
@@ -97,7 +98,10 @@ public record HolderRecord(
         return term > 0;
     }
 
-    /** Traefik's router of a removed holder stays open, so that an update needs no Outrider to finish. A published port may be another program's by then. */
+    /**
+     * Traefik's router of a removed holder stays open, so that an update needs no Outrider to finish. A published port
+     * may be another program's by then.
+     */
     boolean isServed() {
         return standing == Standing.HOLDS || (standing == Standing.REMOVED && !place.isByOwnLabel());
     }
@@ -107,33 +111,38 @@ public record HolderRecord(
     }
 
     /** A node has one router for a rule, whatever it is called. Its project counts only where the data does. */
-    boolean is(HolderCandidate one) {
-        return one.node().equals(node())
+    boolean is(HolderCandidate candidate) {
+        return candidate.node().equals(node())
                 && (place.isPort()
-                        ? one.isOf(id.application())
-                        : (!copies.isSingle()
-                                || id.application().hasProjectOf(one.id().application())));
+                        ? candidate.isOf(id.application())
+                        : (!copyPolicy.isSingle()
+                                || id.application().hasProjectOf(candidate.id().application())));
     }
 
-    boolean hasRouterOf(HolderCandidate one) {
-        return one.hasRouter(place, id);
+    boolean hasRouterOf(HolderCandidate candidate) {
+        return candidate.hasRouter(place, id);
     }
 
     /** Returns the same record for another rule of the holder's router. */
     HolderRecord at(ClaimedPlace other) {
-        return new HolderRecord(other, term, revision, id, copies, standing, refused, names, turn);
+        return new HolderRecord(other, term, revision, id, copyPolicy, standing, refused, names, turn);
     }
 
     /** Returns true for the holder and for its copies. Routers that both have the word may differ in their names. */
-    boolean hasCopy(HolderCandidate one) {
-        return is(one)
-                || one.isOf(id.application())
-                || (!place.isPort() && copies.takesTurns() && one.copies().takesTurns());
+    boolean hasCopy(HolderCandidate candidate) {
+        return is(candidate)
+                || candidate.isOf(id.application())
+                || (!place.isPort()
+                        && copyPolicy.takesTurns()
+                        && candidate.copies().takesTurns());
     }
 
-    /** Returns true for a container of a {@code single} holder's project on any node. Its name changes when it gets a second port. */
-    boolean hasSingleProjectOf(HolderCandidate one) {
-        return copies.isSingle() && id.covers(one.id().renamed(_ -> node()));
+    /**
+     * Returns true for a container of a {@code single} holder's project on any node. Its name changes when it gets a
+     * second port.
+     */
+    boolean hasSingleProjectOf(HolderCandidate candidate) {
+        return copyPolicy.isSingle() && id.covers(candidate.id().renamed(_ -> node()));
     }
 
     public List<ApplicationCopyId> sortedRefused() {
@@ -153,7 +162,7 @@ public record HolderRecord(
     }
 
     private HolderRecord with(InTurn next) {
-        return new HolderRecord(place, term, revision, id, copies, standing, refused, names, next);
+        return new HolderRecord(place, term, revision, id, copyPolicy, standing, refused, names, next);
     }
 
     HolderRecord passingTurnTo(NodeName next) {
@@ -171,15 +180,11 @@ public record HolderRecord(
     }
 
     HolderRecord refusing(Set<ApplicationCopyId> rivals, boolean removed) {
-        return revised(id, copies, removed ? Standing.REMOVED : standing, rivals, names);
+        return revised(id, copyPolicy, removed ? Standing.REMOVED : standing, rivals, names);
     }
 
     private HolderRecord revised(
-            ApplicationCopyId who,
-            CopyPolicy word,
-            Standing next,
-            Set<ApplicationCopyId> others,
-            Names name) {
+            ApplicationCopyId who, CopyPolicy word, Standing next, Set<ApplicationCopyId> others, Names name) {
         return equals(new HolderRecord(place, term, revision, who, word, next, others, name, turn))
                 ? this
                 : new HolderRecord(place, term, revision + 1, who, word, next, others, name, turn);
@@ -188,7 +193,7 @@ public record HolderRecord(
     /** A forgotten guess skips a term, since the holder's node may have begun the first one unheard. */
     HolderRecord forgotten() {
         return new HolderRecord(
-                place, Math.max(term, 1) + 1, 0, id, copies, Standing.FORGOTTEN, refused, names, turn);
+                place, Math.max(term, 1) + 1, 0, id, copyPolicy, Standing.FORGOTTEN, refused, names, turn);
     }
 
     /** A holder that was not removed may come back with its old data, and is refused from now on. */
@@ -202,7 +207,7 @@ public record HolderRecord(
     }
 
     HolderRecord inNextTerm() {
-        return new HolderRecord(place, term + 1, 0, id, copies, standing, refused, names, turn);
+        return new HolderRecord(place, term + 1, 0, id, copyPolicy, standing, refused, names, turn);
     }
 
     /** Returns the same fact with other names for its nodes. */
@@ -213,7 +218,7 @@ public record HolderRecord(
                 term,
                 revision,
                 id.renamed(name),
-                copies,
+                copyPolicy,
                 standing,
                 refused.stream().map(one -> one.renamed(name)).collect(Collectors.toSet()),
                 names,

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
  *
  * @param addresses the addresses of the nodes, by the names that the records have for them
  * @param states the state of each copy of its own that takes turns, and the other nodes' copies that it finds down
- * @param unsure true if the node may lack newer records itself, so that its answer ends no peer's wait
+ * @param unsure true if the node may lack newer records itself, so that its response ends no peer's wait
  */
 public record HolderReport(
         List<HolderRecord> holders,

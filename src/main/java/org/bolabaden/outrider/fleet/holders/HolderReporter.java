@@ -66,7 +66,7 @@ public record HolderReporter(HolderStep decision) {
     private Optional<Cause> standIn(HolderRecord holder, Instant since) {
         List<NodeName> nodes = decision.turns().order(holder).toList();
         boolean tcp = holder.place().isPort() || holder.place().kind() == ClaimedPlace.Kind.PASSED;
-        if (!tcp || !decision.contenders().word(holder).standsIn() || nodes.size() < 2) {
+        if (!tcp || !decision.candidates().word(holder).standsIn() || nodes.size() < 2) {
             return Optional.empty();
         }
         String name = new HolderText(decision, holder).name();
@@ -97,7 +97,7 @@ public record HolderReporter(HolderStep decision) {
     private Stream<Event> changes(HolderRecord last, HolderRecord holder) {
         String name = new HolderText(decision, holder).name();
         Stream.Builder<Event> events = Stream.builder();
-        boolean withinPool = !decision.contenders().word(holder).takesTurns()
+        boolean withinPool = !decision.candidates().word(holder).takesTurns()
                 && (!holder.place().isPort()
                         || last.id().application().matches(holder.id().application()));
         if (!last.id().covers(holder.id()) && !withinPool) {

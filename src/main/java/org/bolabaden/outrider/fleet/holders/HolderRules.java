@@ -12,7 +12,8 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.ownership.ClaimedPlace;
 
 /**
- * Decides what this node writes into the record of a place. It writes only about its own containers, and counts no votes.
+ * Decides what this node writes into the record of a place. It writes only about its own containers, and counts no
+ * votes.
  *
  * <ol>
  *   <li>A container without a rival holds the place. A holder is a rival until its own node has seen it removed.
@@ -21,55 +22,52 @@ import org.bolabaden.outrider.fleet.ownership.ClaimedPlace;
  *   <li>While the node {@linkplain StoredHolders#waits waits} for newer records, no place gets a new holder.
  * </ol>
  *
- * @param ledger the stored records, merged with those of the peers
+ * @param stored the stored records, merged with those of the peers
  * @param removedHere tells whether Docker no longer has a container of this node that asked for a place
  * @param names the name of the service at each port
  */
 record HolderRules(
-        StoredHolders ledger,
+        StoredHolders stored,
         FleetView fleet,
-        HolderCandidates contenders,
+        HolderCandidates candidates,
         BiPredicate<ClaimedPlace, ApplicationCopyId> removedHere,
         Map<ClaimedPlace, String> names) {
 
     /**
-     * Returns the first record of a place; empty if it needs none, as a host does whose copies are a pool. It is a guess until the
-     * container's node writes it. A node that has never heard a peer only guesses, so that it displaces no holder later.
+     * Returns the first record of a place; empty if it needs none, as a host does whose copies are a pool. It is a
+     * guess until the container's node writes it. A node that has never heard a peer only guesses, so that it displaces
+     * no holder later.
      */
-    Optional<HolderRecord> first(
-            ClaimedPlace place, Map<ClaimedPlace, HolderRecord> known, boolean inherited) {
+    Optional<HolderRecord> first(ClaimedPlace place, Map<ClaimedPlace, HolderRecord> known, boolean inherited) {
         return known.values().stream()
                 .filter(other -> other.isAgreed()
-                        && other.copies().isSingle()
-                        && contenders.at(place).anyMatch(other::hasRouterOf))
+                        && other.copyPolicy().isSingle()
+                        && candidates.at(place).anyMatch(other::hasRouterOf))
                 .max(Comparator.comparingLong(HolderRecord::term))
                 .map(other -> other.at(place))
-                .or(() -> contenders.first(place).map(first -> recorded(place, first, known, inherited)))
-                .filter(first -> place.isPort() || contenders.word(first).takesTurns());
+                .or(() -> candidates.first(place).map(first -> recorded(place, first, known, inherited)))
+                .filter(first -> place.isPort() || candidates.word(first).takesTurns());
     }
 
     private HolderRecord recorded(
-            ClaimedPlace place,
-            HolderCandidate first,
-            Map<ClaimedPlace, HolderRecord> known,
-            boolean inherited) {
+            ClaimedPlace place, HolderCandidate first, Map<ClaimedPlace, HolderRecord> known, boolean inherited) {
         ApplicationCopyId id = new ApplicationCopyId(
                 nodeOfApplication(first, known), first.id().application());
-        boolean asked = fleet.hasAskedAll() && !ledger.waits();
-        boolean writes = asked && ledger.hasHeardAPeer() && fleet.speaksFor(first.node()) && contenders.knowsOwn(place);
+        boolean asked = fleet.hasAskedAll() && !stored.waits();
+        boolean writes = asked && stored.hasHeardAPeer() && fleet.speaksFor(first.node()) && candidates.knowsOwn(place);
         HolderRecord holder =
                 HolderRecord.first(place, writes ? 1 : 0, id, first.copies(), HolderRecord.Standing.HOLDS);
-        boolean early = inherited || (fleet.hasAskedAll() && ledger.knowledge() != StoredHolders.Knowledge.LOST);
+        boolean early = inherited || (fleet.hasAskedAll() && stored.knowledge() != StoredHolders.Knowledge.LOST);
         return asked
                         || holder.equals(known.get(place))
-                        || (early && !contenders.word(holder).isSingle())
+                        || (early && !candidates.word(holder).isSingle())
                 ? holder
                 : HolderRecord.first(place, 0, id, first.copies(), HolderRecord.Standing.UNDECIDED);
     }
 
     /** A container that is a second copy at one place is so at a new one too, even if it asks for that one first. */
     private NodeName nodeOfApplication(HolderCandidate first, Map<ClaimedPlace, HolderRecord> known) {
-        return contenders
+        return candidates
                 .siblings(first)
                 .flatMap(sibling -> Stream.ofNullable(known.get(sibling.place()))
                         .filter(other -> other.isAgreed() || other.place().compareTo(first.place()) < 0)
@@ -77,7 +75,7 @@ record HolderRules(
                         .filter(other -> other.standing() != HolderRecord.Standing.FORGOTTEN
                                 && (!other.hasEnded() || wasRefused(other, sibling)))
                         .filter(other -> (other.hasCopy(sibling) || other.hasSingleProjectOf(sibling))
-                                && contenders.word(other).takesTurns()))
+                                && candidates.word(other).takesTurns()))
                 .map(HolderRecord::node)
                 .findFirst()
                 .orElse(first.node());
@@ -85,15 +83,15 @@ record HolderRules(
 
     /** Returns the record after what has happened to this node's containers. */
     HolderRecord after(HolderRecord holder) {
-        if (!holder.isAgreed() || !contenders.knowsOwn(holder.place())) {
+        if (!holder.isAgreed() || !candidates.knowsOwn(holder.place())) {
             return holder;
         }
-        List<NodeName> listed = contenders.listedFor(holder.place());
+        List<NodeName> listed = candidates.listedFor(holder.place());
         boolean givenUp = holder.standing() == HolderRecord.Standing.FORGOTTEN
                 || !(listed.isEmpty() || listed.contains(holder.node()));
         HolderRecord told = !givenUp && fleet.speaksFor(holder.node()) ? withOwnNews(holder) : holder;
         return (givenUp ? heir(told) : singleOfAPool(told).or(() -> newcomer(told)))
-                .filter(next -> fleet.speaksFor(next.node()) && !ledger.waits())
+                .filter(next -> fleet.speaksFor(next.node()) && !stored.waits())
                 .map(next -> told.succeededBy(next, inTurnAfter(told, next)))
                 .orElse(told);
     }
@@ -101,13 +99,14 @@ record HolderRules(
     /** Traefik drops a router seconds after Docker has removed its container, so Docker's word counts. */
     private HolderRecord withOwnNews(HolderRecord holder) {
         boolean own = holder.node().equals(fleet.self());
-        Optional<HolderCandidate> running = contenders
+        Optional<HolderCandidate> running = candidates
                 .at(holder.place())
-                .filter(one -> holder.is(one) && one.runs())
-                .filter(one ->
-                        !own || holder.names().container().isEmpty() || !removedHere.test(holder.place(), one.id()))
-                .min(Comparator.comparing(one ->
-                        !one.container().equals(Optional.of(holder.names().container()))));
+                .filter(candidate -> holder.is(candidate) && candidate.runs())
+                .filter(candidate -> !own
+                        || holder.names().container().isEmpty()
+                        || !removedHere.test(holder.place(), candidate.id()))
+                .min(Comparator.comparing(candidate ->
+                        !candidate.container().equals(Optional.of(holder.names().container()))));
         if (running.isPresent()) {
             // Several nodes speak for one of an earlier release, and must not correct each other without end.
             String name = own || holder.service().isEmpty()
@@ -117,42 +116,42 @@ record HolderRules(
         }
         boolean removed = own
                 ? removedHere.test(holder.place(), holder.id())
-                : contenders.at(holder.place()).noneMatch(one -> holder.is(one) && one.exists());
+                : candidates.at(holder.place()).noneMatch(candidate -> holder.is(candidate) && candidate.exists());
         return holder.hasEnded() ? holder : holder.refusing(rivals(holder, removed), removed);
     }
 
     /**
-     * One list of Docker may show both the removal and a new container, as when a project is renamed. That one is no rival. Nor is a
-     * container that was only created, which is the first step of a move.
+     * One list of Docker may show both the removal and a new container, as when a project is renamed. That one is no
+     * rival. Nor is a container that was only created, which is the first step of a move.
      */
     private Set<ApplicationCopyId> rivals(HolderRecord holder, boolean removed) {
-        Stream<ApplicationCopyId> present = contenders
+        Stream<ApplicationCopyId> present = candidates
                 .at(holder.place())
-                .filter(one -> one.hasRun() && contenders.isRival(holder, one))
-                .filter(one -> !outranks(one, holder))
-                .filter(one -> !removed || !one.node().equals(holder.node()))
+                .filter(candidate -> candidate.hasRun() && candidates.isRival(holder, candidate))
+                .filter(candidate -> !outranks(candidate, holder))
+                .filter(candidate -> !removed || !candidate.node().equals(holder.node()))
                 .map(HolderCandidate::id);
         Stream<ApplicationCopyId> earlier = holder.refused().stream()
                 .filter(id -> !holder.node().equals(fleet.self())
                         || !fleet.hears(id.node())
-                        || !contenders.hasLeft(holder, id));
+                        || !candidates.hasLeft(holder, id));
         return Stream.concat(present, earlier).collect(Collectors.toSet());
     }
 
     /** A pool has a record only at its ports. At its hosts {@link HolderCandidates#first} makes the same choice. */
     private Optional<HolderCandidate> singleOfAPool(HolderRecord holder) {
-        return contenders
+        return candidates
                 .at(holder.place())
-                .filter(one -> outranks(one, holder) && one.lives())
+                .filter(candidate -> outranks(candidate, holder) && candidate.lives())
                 .findFirst();
     }
 
-    private boolean outranks(HolderCandidate one, HolderRecord holder) {
-        return one.copies().isSingle()
-                && holder.hasCopy(one)
-                && !holder.copies().takesTurns()
-                && holder.refused().stream().noneMatch(id -> id.covers(one.id()))
-                && contenders
+    private boolean outranks(HolderCandidate candidate, HolderRecord holder) {
+        return candidate.copies().isSingle()
+                && holder.hasCopy(candidate)
+                && !holder.copyPolicy().takesTurns()
+                && holder.refused().stream().noneMatch(id -> id.covers(candidate.id()))
+                && candidates
                         .at(holder.place())
                         .filter(holder::is)
                         .noneMatch(own -> own.copies().takesTurns());
@@ -160,33 +159,39 @@ record HolderRules(
 
     /** Returns who follows a removed holder: another copy of its pool, or a container that was never refused. */
     private Optional<HolderCandidate> newcomer(HolderRecord holder) {
-        return contenders
+        return candidates
                 .at(holder.place())
-                .filter(one -> holder.hasEnded() && one.exists() && !holder.is(one))
-                .filter(one -> !contenders.isRival(holder, one)
-                        || (one.lives() && !wasRefused(holder, one) && !contenders.waitsForACopy(holder, one)))
-                .min(Comparator.comparing(one -> !holder.hasCopy(one)));
+                .filter(candidate -> holder.hasEnded() && candidate.exists() && !holder.is(candidate))
+                .filter(candidate -> !candidates.isRival(holder, candidate)
+                        || (candidate.lives()
+                                && !wasRefused(holder, candidate)
+                                && !candidates.waitsForACopy(holder, candidate)))
+                .min(Comparator.comparing(candidate -> !holder.hasCopy(candidate)));
     }
 
-    private boolean wasRefused(HolderRecord holder, HolderCandidate one) {
-        return holder.refused().stream().anyMatch(id -> id.covers(one.id()))
-                || ledger.hasNote(CandidateContainerStatus.Kind.REFUSED, holder.place(), one);
+    private boolean wasRefused(HolderRecord holder, HolderCandidate candidate) {
+        return holder.refused().stream().anyMatch(id -> id.covers(candidate.id()))
+                || stored.hasNote(CandidateContainerStatus.Kind.REFUSED, holder.place(), candidate);
     }
 
-    /** Returns who gets a place that the operator has given up: a copy before another application, and none of several that may differ in their data. */
+    /**
+     * Returns who gets a place that the operator has given up: a copy before another application, and none of several
+     * that may differ in their data.
+     */
     private Optional<HolderCandidate> heir(HolderRecord holder) {
         List<HolderCandidate> living =
-                contenders.at(holder.place()).filter(HolderCandidate::lives).toList();
+                candidates.at(holder.place()).filter(HolderCandidate::lives).toList();
         List<HolderCandidate> copies = living.stream().filter(holder::hasCopy).toList();
         List<HolderCandidate> among = copies.isEmpty() ? living : copies;
-        boolean single = among.stream().anyMatch(one -> one.copies().isSingle());
+        boolean single = among.stream().anyMatch(candidate -> candidate.copies().isSingle());
         return among.stream()
-                .filter(one -> among.stream()
+                .filter(candidate -> among.stream()
                         .allMatch(other -> single
-                                ? other.id().equals(one.id())
-                                : (!copies.isEmpty() || other.isOf(one.id().application()))))
+                                ? other.id().equals(candidate.id())
+                                : (!copies.isEmpty()
+                                        || other.isOf(candidate.id().application()))))
                 .min(Comparator.comparing(
-                        one -> !one.node().equals(holder.turn().node())));
+                        candidate -> !candidate.node().equals(holder.turn().node())));
     }
 
     /** A copy that stands in keeps the turn until the new holder passes its checks. */
@@ -194,9 +199,10 @@ record HolderRules(
         NodeName inTurn = holder.turn().node();
         boolean standsIn = holder.hasCopy(next)
                 && !next.copies().isSingle()
-                && contenders
+                && candidates
                         .copiesOf(holder)
-                        .anyMatch(one -> one.node().equals(inTurn) && one.runs() && !holder.is(one));
+                        .anyMatch(candidate ->
+                                candidate.node().equals(inTurn) && candidate.runs() && !holder.is(candidate));
         return standsIn ? inTurn : next.node();
     }
 }

@@ -14,17 +14,21 @@ import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.fleet.ownership.ClaimedPlace;
 
 /**
- * One step of the routing decision: it merges the peers' records with the stored ones, and adds what this node may decide.
+ * One step of the routing decision: it merges the peers' records with the stored ones, and adds what this node may
+ * decide.
  *
- * @param ledger the records to store
+ * @param stored the records to store
  * @param checked the results of this node's checks
  */
 public record HolderStep(
-        StoredHolders ledger,
+        StoredHolders stored,
         FleetView fleet,
-        HolderCandidates contenders,
+        HolderCandidates candidates,
         Map<TurnEligibility.Of, TurnEligibility> checked) {
-    /** Records of places that nothing asks for outvote a node that returns with older ones. Previews would add to them without end. */
+    /**
+     * Records of places that nothing asks for outvote a node that returns with older ones. Previews would add to them
+     * without end.
+     */
     static final int MAX_ENDED = 500;
 
     /**
@@ -32,7 +36,7 @@ public record HolderStep(
      *
      * @param names the name that the last decision gave the service at each port
      */
-    public record Before(StoredHolders ledger, Map<ClaimedPlace, String> names) {}
+    public record Before(StoredHolders stored, Map<ClaimedPlace, String> names) {}
 
     /**
      * Decides the holders.
@@ -42,17 +46,16 @@ public record HolderStep(
     public static HolderStep of(
             Before before,
             FleetView fleet,
-            HolderCandidates contenders,
+            HolderCandidates candidates,
             Map<TurnEligibility.Of, TurnEligibility> checked,
             BiPredicate<ClaimedPlace, ApplicationCopyId> removedHere) {
-        StoredHolders heard = before.ledger().hearing(fleet);
+        StoredHolders heard = before.stored().hearing(fleet);
         Map<ClaimedPlace, HolderRecord> all = new TreeMap<>(heard.holders());
         all.values()
-                .removeIf(holder -> !holder.isAgreed() && !contenders.byPlace().containsKey(holder.place()));
-        HolderRules rules =
-                new HolderRules(heard, fleet, contenders, removedHere, before.names());
-        boolean inherited = before.ledger().knowledge() == StoredHolders.Knowledge.INHERITED;
-        for (ClaimedPlace place : contenders.byPlace().keySet()) {
+                .removeIf(holder -> !holder.isAgreed() && !candidates.byPlace().containsKey(holder.place()));
+        HolderRules rules = new HolderRules(heard, fleet, candidates, removedHere, before.names());
+        boolean inherited = before.stored().knowledge() == StoredHolders.Knowledge.INHERITED;
+        for (ClaimedPlace place : candidates.byPlace().keySet()) {
             HolderRecord known = all.get(place);
             if (known == null || !known.isAgreed()) {
                 rules.first(place, all, inherited)
@@ -61,75 +64,75 @@ public record HolderStep(
         }
         if (fleet.hasAskedAll()) {
 
-            TurnRules turns = new TurnRules(fleet, contenders, checked, heard.hasReturned());
+            TurnRules turns = new TurnRules(fleet, candidates, checked, heard.hasReturned());
             all.replaceAll((_, holder) -> rules.after(holder));
             all.replaceAll((_, holder) -> turns.applyTo(holder) ? turns.after(holder) : holder);
         }
         all.values().stream()
-                .filter(holder -> holder.hasEnded() && !contenders.byPlace().containsKey(holder.place()))
+                .filter(holder -> holder.hasEnded() && !candidates.byPlace().containsKey(holder.place()))
                 .skip(MAX_ENDED)
                 .map(HolderRecord::place)
                 .toList()
                 .forEach(all::remove);
-        HolderStep decided =
-                new HolderStep(heard.with(all, heard.notes()), fleet, contenders, checked);
+        HolderStep decided = new HolderStep(heard.with(all, heard.notes()), fleet, candidates, checked);
         return new HolderStep(
-                heard.with(all, new CandidateContainerStatusUpdater(before.ledger(), decided).all()),
+                heard.with(all, new CandidateContainerStatusUpdater(before.stored(), decided).all()),
                 fleet,
-                contenders,
+                candidates,
                 checked);
     }
 
     TurnRules turns() {
-        return new TurnRules(fleet, contenders, checked, ledger.hasReturned());
+        return new TurnRules(fleet, candidates, checked, stored.hasReturned());
     }
 
     Stream<HolderRecord> holders() {
-        return ledger.holders().values().stream();
+        return stored.holders().values().stream();
     }
 
-    /** Returns true if this node hears no peer, and has not caught up with them since its boot or the loss of its records. */
+    /**
+     * Returns true if this node hears no peer, and has not caught up with them since its boot or the loss of its
+     * records.
+     */
     boolean isAlone() {
-        return ledger.knowledge() != StoredHolders.Knowledge.INFORMED
+        return stored.knowledge() != StoredHolders.Knowledge.INFORMED
                 && fleet.peers().stream().noneMatch(fleet::hears);
     }
 
     public HolderReport report() {
-        List<HolderRecord> agreed =
-                holders().filter(HolderRecord::isAgreed).toList();
-        List<CandidateContainerStatus> own = ledger.notes().stream()
+        List<HolderRecord> agreed = holders().filter(HolderRecord::isAgreed).toList();
+        List<CandidateContainerStatus> own = stored.notes().stream()
                 .filter(note -> note.id().node().equals(fleet.self()))
                 .toList();
-        boolean unsure = ledger.isUnsure();
-        return agreed.isEmpty() && ledger.ranks().isEmpty() && !unsure
+        boolean unsure = stored.isUnsure();
+        return agreed.isEmpty() && stored.ranks().isEmpty() && !unsure
                 ? HolderReport.EMPTY
-                : new HolderReport(
-                        agreed, ledger.ranks(), ledger.addresses(), turns().toTell(agreed), own, unsure);
+                : new HolderReport(agreed, stored.ranks(), stored.addresses(), turns().toTell(agreed), own, unsure);
     }
 
     /** Returns what follows for the services. */
-    public HolderOutcome holdings() {
+    public HolderOutcome holderOutcome() {
         return new HolderOutcome(holders()
-                .filter(holder -> contenders.byPlace().containsKey(holder.place()))
+                .filter(holder -> candidates.byPlace().containsKey(holder.place()))
                 .collect(Collectors.toMap(HolderRecord::place, this::holding)));
     }
 
     private HolderOutcome.Holding holding(HolderRecord holder) {
         Map<ApplicationCopyId, HolderOutcome.Refused> refused = new HashMap<>();
-        contenders
+        candidates
                 .at(holder.place())
-                .filter(one -> refuses(holder, one))
-                .forEach(one -> refused.put(
-                        one.offerId(),
+                .filter(candidate -> refuses(holder, candidate))
+                .forEach(candidate -> refused.put(
+                        candidate.offerId(),
                         new HolderOutcome.Refused(
-                                holder.hasCopy(one) && holder.standing() != HolderRecord.Standing.UNDECIDED,
-                                new HolderText(this, holder).whyRefused(one))));
+                                holder.hasCopy(candidate) && holder.standing() != HolderRecord.Standing.UNDECIDED,
+                                new HolderText(this, holder).whyRefused(candidate))));
         // Traefik has one router for two projects of a node. It stays open while the holder is one of them.
-        contenders
+        candidates
                 .at(holder.place())
-                .filter(one -> !refuses(holder, one))
-                .forEach(one -> refused.remove(one.offerId()));
-        CopyPolicy word = contenders.word(holder);
+                .filter(candidate -> !refuses(holder, candidate))
+                .forEach(candidate -> refused.remove(candidate.offerId()));
+        CopyPolicy word = candidates.word(holder);
         Optional<ServiceTurn> turn = turn(holder, word);
         return new HolderOutcome.Holding(
                 word,
@@ -139,14 +142,18 @@ public record HolderStep(
                 turn.isPresent() ? turns().order(holder).toList() : List.of());
     }
 
-    /** Rivals for a host that is not {@code single} are left to the rules for names, which know their guards and priorities. */
-    boolean refuses(HolderRecord holder, HolderCandidate one) {
-        if (contenders.word(holder).isSingle()) {
-            return !holder.is(one)
-                    || (!holder.isServed() && (one.runs() || one.ended().isEmpty()));
+    /**
+     * Rivals for a host that is not {@code single} are left to the rules for names, which know their guards and
+     * priorities.
+     */
+    boolean refuses(HolderRecord holder, HolderCandidate candidate) {
+        if (candidates.word(holder).isSingle()) {
+            return !holder.is(candidate)
+                    || (!holder.isServed()
+                            && (candidate.runs() || candidate.ended().isEmpty()));
         }
         return holder.place().isPort()
-                && (!holder.hasCopy(one) || holder.standing() == HolderRecord.Standing.UNDECIDED);
+                && (!holder.hasCopy(candidate) || holder.standing() == HolderRecord.Standing.UNDECIDED);
     }
 
     /** Nodes of an earlier release go by their own checks, so all nodes do while the fleet has one. */
@@ -172,25 +179,33 @@ public record HolderStep(
                         : ServiceTurn.of(holder.turn().node()));
     }
 
-    /** Returns true while a {@code single} holder waits for the peers' records. Another node's Traefik refuses its old copy by itself. */
+    /**
+     * Returns true while a {@code single} holder waits for the peers' records. Another node's Traefik refuses its old
+     * copy by itself.
+     */
     boolean mayBeReplaced(HolderRecord holder) {
-        return ledger.waits()
+        return stored.waits()
                 && (holder.place().isByOwnLabel() || holder.node().equals(fleet.self()))
-                && contenders.word(holder).isSingle();
+                && candidates.word(holder).isSingle();
     }
 
-    /** Returns true if a stopped container has to stay among its node's offers, because it must not count as new when it starts again. */
+    /**
+     * Returns true if a stopped container has to stay among its node's offers, because it must not count as new when it
+     * starts again.
+     */
     public boolean remembers(ClaimedPlace place, ApplicationCopyId id) {
-        HolderRecord holder = ledger.holders().get(place);
+        HolderRecord holder = stored.holders().get(place);
         return holder != null
-                && contenders
+                && candidates
                         .at(place)
-                        .anyMatch(one -> one.offerId().equals(id)
-                                && one.isStopped()
-                                && (contenders.word(holder).takesTurns() || refuses(holder, one)));
+                        .anyMatch(candidate -> candidate.offerId().equals(id)
+                                && candidate.isStopped()
+                                && (candidates.word(holder).takesTurns() || refuses(holder, candidate)));
     }
 
-    /** Returns the places that {@code outrider forget} gives up for a service, a host or a port: none whose holder runs. */
+    /**
+     * Returns the places that {@code outrider forget} gives up for a service, a host or a port: none whose holder runs.
+     */
     public Set<ClaimedPlace> toForget(String name) {
         List<HolderRecord> called = holders()
                 .filter(holder -> new HolderText(this, holder).isCalled(name))
@@ -205,10 +220,11 @@ public record HolderStep(
     }
 
     boolean canBeForgotten(HolderRecord holder) {
-        boolean pool = !contenders.word(holder).takesTurns();
+        boolean pool = !candidates.word(holder).takesTurns();
         return switch (holder.standing()) {
-            case HOLDS -> contenders.copiesOf(holder).noneMatch(one -> one.lives() && (pool || holder.is(one)));
-            case REMOVED -> contenders.at(holder.place()).anyMatch(HolderCandidate::exists);
+            case HOLDS ->
+                candidates.copiesOf(holder).noneMatch(candidate -> candidate.lives() && (pool || holder.is(candidate)));
+            case REMOVED -> candidates.at(holder.place()).anyMatch(HolderCandidate::exists);
             case FORGOTTEN, UNDECIDED -> false;
         };
     }

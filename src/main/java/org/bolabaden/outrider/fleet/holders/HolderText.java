@@ -5,7 +5,7 @@ record HolderText(HolderStep decision, HolderRecord holder) {
     static final String OUTVOTED = "the unreachable nodes may have activated another copy";
     static final String WAITS = "this node has just started, and waits for the others to report which copy"
             + " is active, for "
-            + StoredHolders.LONGEST_WAIT.toSeconds() + " s at most";
+            + StoredHolders.MAX_WAIT.toSeconds() + " s at most";
 
     /** Returns the name of the service, or of the host. */
     String name() {
@@ -20,10 +20,9 @@ record HolderText(HolderStep decision, HolderRecord holder) {
         boolean shared = holder.place().isPort()
                 && decision.holders()
                         .filter(other -> !other.equals(holder)
-                                && decision.contenders().byPlace().containsKey(other.place()))
-                        .anyMatch(other -> new HolderText(decision, other)
-                                .name()
-                                .equalsIgnoreCase(name()));
+                                && decision.candidates().byPlace().containsKey(other.place()))
+                        .anyMatch(
+                                other -> new HolderText(decision, other).name().equalsIgnoreCase(name()));
         return shared ? holder.place().detail() : name();
     }
 
@@ -50,7 +49,7 @@ record HolderText(HolderStep decision, HolderRecord holder) {
         };
     }
 
-    String whyRefused(HolderCandidate one) {
+    String whyRefused(HolderCandidate candidate) {
         if (decision.canBeForgotten(holder)) {
             return state() + (holder.hasEnded() ? "" : ", also while it is down") + "; " + forget()
                     + " moves its traffic to a waiting container";
@@ -59,7 +58,7 @@ record HolderText(HolderStep decision, HolderRecord holder) {
             return state();
         }
         return state()
-                + (holder.place().isPort() && !holder.hasCopy(one)
+                + (holder.place().isPort() && !holder.hasCopy(candidate)
                         ? "; choose another port with outrider.tcp=OTHER_PORT:CONTAINER_PORT"
                         : ", and the labels say outrider.copies=single");
     }

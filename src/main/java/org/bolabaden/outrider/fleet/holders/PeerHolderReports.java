@@ -11,7 +11,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
  * @param reports empty for a peer of a release that keeps no holders
  * @param answering the peers that answer now, directly or by way of another node
  * @param pending the peers whose first request has not ended yet
- * @param overdue true once this process has asked for {@link StoredHolders#LONGEST_WAIT}
+ * @param overdue true once this process has asked for {@link StoredHolders#MAX_WAIT}
  */
 public record PeerHolderReports(
         Map<NodeName, Optional<HolderReport>> reports,
@@ -21,11 +21,9 @@ public record PeerHolderReports(
     /** The facts of a command that asks no peer. */
     public static final PeerHolderReports NONE = new PeerHolderReports(Map.of(), Set.of(), Set.of());
 
-    /** Creates the answers of a process that has not asked for long. */
+    /** Creates the responses of a process that has not asked for long. */
     public PeerHolderReports(
-            Map<NodeName, Optional<HolderReport>> reports,
-            Set<NodeName> answering,
-            Set<NodeName> pending) {
+            Map<NodeName, Optional<HolderReport>> reports, Set<NodeName> answering, Set<NodeName> pending) {
         this(reports, answering, pending, false);
     }
 

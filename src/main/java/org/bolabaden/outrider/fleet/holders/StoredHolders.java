@@ -18,7 +18,7 @@ import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 /**
  * The holders that this node has stored. Immutable.
  *
- * @param waits true from a boot, or a start without records, until the peers have answered or {@link #LONGEST_WAIT} is over
+ * @param waits true from a boot, or a start without records, until the peers have answered or {@link #MAX_WAIT} is over
  * @param ranks the order of the rivals for host names
  * @param addresses the addresses of the nodes, by the names that the records have for them
  */
@@ -31,7 +31,7 @@ public record StoredHolders(
         Map<NodeName, String> addresses) {
 
     /** Long enough for a private network to come up after a boot. */
-    public static final Duration LONGEST_WAIT = Duration.ofSeconds(30);
+    public static final Duration MAX_WAIT = Duration.ofSeconds(30);
     /** The ledger of a node that has no file of holders. */
     public static final StoredHolders UNSAVED = empty(Knowledge.UNSAVED);
 
@@ -132,20 +132,20 @@ public record StoredHolders(
     public StoredHolders promoting(Map<ClaimRank.Of, Instant> heirs) {
         Map<ClaimRank.Of, ClaimRank> all = new TreeMap<>(ClaimRank.Of.ORDER);
         ranks.forEach(rank -> all.put(rank.claim(), rank));
-        heirs.forEach(
-                (heir, since) -> all.merge(heir, ClaimRank.first(heir, since), (last, _) -> last.at(since)));
+        heirs.forEach((heir, since) -> all.merge(heir, ClaimRank.first(heir, since), (last, _) -> last.at(since)));
         return with(List.copyOf(all.values()));
     }
 
     /** Returns the Compose project of a {@code single} holder on that node. */
     public Optional<String> projectOn(NodeName node, ClaimedPlace place) {
         return Optional.ofNullable(holders.get(place))
-                .filter(holder -> holder.copies().isSingle() && holder.node().equals(node))
+                .filter(holder ->
+                        holder.copyPolicy().isSingle() && holder.node().equals(node))
                 .flatMap(holder -> holder.id().application().project());
     }
 
-    boolean hasNote(CandidateContainerStatus.Kind kind, ClaimedPlace place, HolderCandidate one) {
-        return notes.stream().anyMatch(note -> note.says(kind, place, one));
+    boolean hasNote(CandidateContainerStatus.Kind kind, ClaimedPlace place, HolderCandidate candidate) {
+        return notes.stream().anyMatch(note -> note.says(kind, place, candidate));
     }
 
     /** Returns true if the peers may have newer records. */
@@ -166,7 +166,10 @@ public record StoredHolders(
         return changed(one -> places.contains(one.place()) ? one.forgotten() : one);
     }
 
-    /** Returns the ledger of a node that starts under a new name. If it has no address, its peers can only learn that from a new term. */
+    /**
+     * Returns the ledger of a node that starts under a new name. If it has no address, its peers can only learn that
+     * from a new term.
+     */
     public StoredHolders renaming(NodeName former, NodeName self) {
         return former.equals(self) || addresses.containsKey(former)
                 ? this

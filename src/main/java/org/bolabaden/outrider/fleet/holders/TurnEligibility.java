@@ -4,7 +4,10 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.ownership.ClaimedPlace;
 import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 
-/** How fit a node finds one copy to have the turn, from the best to the worst. A copy that is not checked yet has no state. */
+/**
+ * How fit a node finds one copy to have the turn, from the best to the worst. A copy that is not checked yet has no
+ * state.
+ */
 public enum TurnEligibility implements LowerCaseEnum {
     UP,
     /** The copy answers here, but the same container is down or drained at another of its places. */

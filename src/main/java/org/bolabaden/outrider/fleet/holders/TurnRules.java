@@ -12,20 +12,21 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 /**
  * Passes the turn among the copies of a {@code one-at-a-time} application.
  *
- * <p>The node that has the turn hands it to the first copy that is fit, which is the holder whenever that is. Another node takes it only
- * from a node that it does not hear, and only if most nodes find that copy down or an operator has drained it from another node.
- * Of two nodes that are cut apart neither is a majority, so the turn stays. A node that may have been outvoted refuses its clients.
+ * <p>The node that has the turn hands it to the first copy that is fit, which is the holder whenever that is. Another
+ * node takes it only from a node that it does not hear, and only if most nodes find that copy down or an operator has
+ * drained it from another node. Of two nodes that are cut apart neither is a majority, so the turn stays. A node that
+ * may have been outvoted refuses its clients.
  *
  * @param checked the results of this node's checks
  * @param returned true if this node was off, and has not heard most nodes since
  */
 record TurnRules(
         FleetView fleet,
-        HolderCandidates contenders,
+        HolderCandidates candidates,
         Map<TurnEligibility.Of, TurnEligibility> checked,
         boolean returned) {
     boolean applyTo(HolderRecord holder) {
-        return holder.isAgreed() && contenders.word(holder).standsIn();
+        return holder.isAgreed() && candidates.word(holder).standsIn();
     }
 
     HolderRecord after(HolderRecord holder) {
@@ -44,14 +45,18 @@ record TurnRules(
                 .orElse(holder);
     }
 
-    /** Returns true if another node may take the turn. A drained one never does, so the node in turn need not fear it. */
+    /**
+     * Returns true if another node may take the turn. A drained one never does, so the node in turn need not fear it.
+     */
     private boolean isAbandoned(HolderRecord holder) {
         NodeName present = holder.turn().node();
         return !fleet.hears(present)
                 && (!fleet.isMember(present) || fleet.isDrainedByAnother(present) || isDownForMost(holder, present));
     }
 
-    /** Returns true if the nodes that this one does not hear could have given the turn to a copy that it does not reach. */
+    /**
+     * Returns true if the nodes that this one does not hear could have given the turn to a copy that it does not reach.
+     */
     boolean mayBeOutvoted(HolderRecord holder) {
         NodeName present = holder.turn().node();
         return (fleet.isOutnumbered() || returned || fleet.isDrainedByAnother(present))
@@ -62,7 +67,7 @@ record TurnRules(
     Stream<NodeName> unreached(HolderRecord holder) {
         return Stream.concat(
                         Stream.of(holder.turn().node()),
-                        contenders
+                        candidates
                                 .copiesOf(holder)
                                 .filter(HolderCandidate::exists)
                                 .map(HolderCandidate::node))
@@ -72,8 +77,8 @@ record TurnRules(
 
     /** Returns the nodes with a running copy: in the order of services.yaml, or else the holder's first. */
     Stream<NodeName> order(HolderRecord holder) {
-        List<NodeName> listed = contenders.listedFor(holder.place());
-        return contenders
+        List<NodeName> listed = candidates.listedFor(holder.place());
+        return candidates
                 .copiesOf(holder)
                 .filter(HolderCandidate::runs)
                 .map(HolderCandidate::node)
@@ -123,29 +128,33 @@ record TurnRules(
     }
 
     boolean runs(HolderRecord holder, NodeName node) {
-        return contenders.copiesOf(holder).anyMatch(one -> one.node().equals(node) && one.runs());
+        return candidates
+                .copiesOf(holder)
+                .anyMatch(candidate -> candidate.node().equals(node) && candidate.runs());
     }
 
-    /** Returns what this node knows of a copy. A node that answers may not have read its containers yet, so it alone says that it has none. */
+    /**
+     * Returns what this node knows of a copy. A node that answers may not have read its containers yet, so it alone
+     * says that it has none.
+     */
     private Optional<TurnEligibility> seen(HolderRecord holder, NodeName node) {
-        Optional<HolderCandidate> copy = contenders
+        Optional<HolderCandidate> copy = candidates
                 .copiesOf(holder)
-                .filter(one -> one.node().equals(node) && one.lives())
+                .filter(candidate -> candidate.node().equals(node) && candidate.lives())
                 .findFirst();
         if (copy.isEmpty()) {
             boolean certain = node.equals(fleet.self())
-                    ? contenders.knowsOwn(holder.place())
+                    ? candidates.knowsOwn(holder.place())
                     : !fleet.hears(node) || fleet.runsEarlierRelease(node);
             return certain ? Optional.of(TurnEligibility.DOWN) : Optional.empty();
         }
         return check(copy.get())
-                .map(state -> state == TurnEligibility.UP && failsElsewhere(copy.get())
-                        ? TurnEligibility.PARTLY_UP
-                        : state);
+                .map(state ->
+                        state == TurnEligibility.UP && failsElsewhere(copy.get()) ? TurnEligibility.PARTLY_UP : state);
     }
 
     private boolean failsElsewhere(HolderCandidate copy) {
-        return contenders
+        return candidates
                 .siblings(copy)
                 .anyMatch(other -> other.isStopped()
                         || (other.runs()
@@ -168,8 +177,7 @@ record TurnRules(
                         .forEach(node -> seen(holder, node)
                                 .filter(state -> state == TurnEligibility.DOWN
                                         || (node.equals(fleet.self()) && wouldHearOfItsTurn(holder)))
-                                .ifPresent(state ->
-                                        states.put(new TurnEligibility.Of(holder.place(), node), state))));
+                                .ifPresent(state -> states.put(new TurnEligibility.Of(holder.place(), node), state))));
         return states;
     }
 

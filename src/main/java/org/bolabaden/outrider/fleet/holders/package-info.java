@@ -1,10 +1,11 @@
 /**
- * Keeps who holds each port, and each name whose labels say {@code one-at-a-time} or {@code single}. Rivals for any other host name
- * have a stored {@link org.bolabaden.outrider.fleet.holders.ClaimRank}.
+ * Keeps who holds each port, and each name whose labels say {@code one-at-a-time} or {@code single}. Rivals for any
+ * other host name have a stored {@link org.bolabaden.outrider.fleet.holders.ClaimRank}.
  *
- * <p>In come the stored {@link org.bolabaden.outrider.fleet.holders.HolderRecord}s of this node and of its peers, the containers that ask for
- * their places, and the results of checks. Out go the records to store and to tell, the containers that are refused, and the copy that
- * has the turn. The package is pure. It never gets the time, and never moves clients because one node has lost sight of another.
+ * <p>In come the stored {@link org.bolabaden.outrider.fleet.holders.HolderRecord}s of this node and of its peers, the
+ * containers that ask for their places, and the results of checks. Out go the records to store and to tell, the
+ * containers that are refused, and the copy that has the turn. The package is pure. It never gets the time, and never
+ * moves clients because one node has lost sight of another.
  */
 @NullMarked
 package org.bolabaden.outrider.fleet.holders;

@@ -4,8 +4,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * One middleware that may keep a visitor out. It has no settings, since copies of an application may have their own hashes and their
- * own login server.
+ * One middleware that may keep a client out. It has no settings, since copies of an application may have their own
+ * hashes and their own auth server.
  *
  * @param kind such as {@code basicauth} or {@code plugin bouncer}
  * @param name the middleware's name without its provider

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  *
  * <p>A container that was started after the node's last sign of life counts as a replacement, and always inherits the
  * host name. A container that was there before is another application that had lost the name. It inherits only a name
- * without a guard: Outrider cannot compare two logins, and a node's death must not let in the visitors that the node
+ * without a guard: Outrider cannot compare two logins, and a node's death must not let in the clients that the node
  * refused.
  *
  * @param claims the oldest first
@@ -29,7 +29,7 @@ record DeadNodeClaimTakeover(List<RouteClaim> claims, AbsentNodes nodes) {
 
     boolean isReplaced(RouteClaim claim) {
         return nodes.isDead(claim.node())
-                && living().noneMatch(claim::isTwinOf)
+                && living().noneMatch(claim::isCopyOf)
                 && heir(claim).isPresent();
     }
 
@@ -54,19 +54,19 @@ record DeadNodeClaimTakeover(List<RouteClaim> claims, AbsentNodes nodes) {
      */
     private Stream<RejectedHostNameClaim> passOn(RouteClaim dead, RouteClaim heir) {
         Stream<RejectedHostNameClaim> keptOut = living().filter(claim -> dead.isGuarded() && !isAfterDeath(claim, dead))
-                .filter(claim -> claim.yieldsTo(dead) && !claim.isTwinOf(heir))
+                .filter(claim -> claim.yieldsTo(dead) && !claim.isCopyOf(heir))
                 .map(claim -> RejectedHostNameClaim.contested(claim, heir, nodes));
         return Stream.concat(Stream.of(RejectedHostNameClaim.replaced(dead, heir)), keptOut);
     }
 
     /**
-     * Returns true if the container of {@code claim} appeared after the node of {@code dead} died. If twins of
+     * Returns true if the container of {@code claim} appeared after the node of {@code dead} died. If copies of
      * {@code dead} are on dead nodes too, the last death counts.
      */
     private boolean isAfterDeath(RouteClaim claim, RouteClaim dead) {
         return claims.stream()
-                .filter(twin -> twin.isTwinOf(dead) && nodes.isDead(twin.node()))
-                .allMatch(twin -> claim.since().isAfter(death(twin)));
+                .filter(copy -> copy.isCopyOf(dead) && nodes.isDead(copy.node()))
+                .allMatch(copy -> claim.since().isAfter(death(copy)));
     }
 
     private Instant death(RouteClaim claim) {

@@ -37,7 +37,7 @@ final class HostNameConflictResolver {
         List<List<RouteClaim>> groups = new ArrayList<>();
         running().forEach(claim -> enter(claim, groups));
         List<NodeName> turns = turns(groups);
-        groups.forEach(twins -> twins.sort(Comparator.comparing(claim -> turns.indexOf(claim.node()))));
+        groups.forEach(copies -> copies.sort(Comparator.comparing(claim -> turns.indexOf(claim.node()))));
         return new HostNameOwnership(groups, refused);
     }
 
@@ -46,8 +46,7 @@ final class HostNameConflictResolver {
      * gone would otherwise take requests from a running one.
      */
     private List<RouteClaim> running() {
-        List<RouteClaim> running =
-                left.stream().filter(RouteClaim::runs).toList();
+        List<RouteClaim> running = left.stream().filter(RouteClaim::runs).toList();
         return running.isEmpty() ? List.copyOf(left) : running;
     }
 
@@ -83,9 +82,9 @@ final class HostNameConflictResolver {
     }
 
     /**
-     * Refuses the containers that had lost their rule to a guarded one which is gone for the moment, as during a restart, and that
-     * let in other visitors. A container that started after it had gone is its replacement. They also stay refused beside a
-     * twin or a guarded replacement, which may be younger than they are.
+     * Refuses the containers that had lost their rule to a guarded one which is gone for the moment, as during a
+     * restart, and that let in other clients. A container that started after it had gone is its replacement. They also
+     * stay refused beside a copy or a guarded replacement, which may be younger than they are.
      */
     private Stream<RejectedHostNameClaim> waitingForAGuardedOwner() {
         return left.stream()
@@ -96,7 +95,7 @@ final class HostNameConflictResolver {
                         .filter(claim -> RouteClaim.OLDEST_FIRST.compare(claim, gone) > 0)
                         .filter(claim -> !claim.letsInLike(gone) && losesTo(claim, gone))
                         .filter(claim -> gone.serves(EntryPointScheme.HTTPS) || !claim.serves(EntryPointScheme.HTTPS))
-                        .filter(claim -> replacements(gone).noneMatch(claim::isTwinOf))
+                        .filter(claim -> replacements(gone).noneMatch(claim::isCopyOf))
                         .map(claim -> RejectedHostNameClaim.contested(
                                 claim, replacements(gone).findFirst().orElse(gone), nodes)));
     }
@@ -107,7 +106,7 @@ final class HostNameConflictResolver {
 
     private static boolean replaces(RouteClaim claim, RouteClaim gone) {
         return claim.hasRuleOf(gone)
-                && (claim.isTwinOf(gone)
+                && (claim.isCopyOf(gone)
                         || claim.node().equals(gone.node())
                         || claim.since().isAfter(gone.gone().orElseThrow()));
     }
@@ -122,12 +121,13 @@ final class HostNameConflictResolver {
      * Adds a container's claim to a group of containers that serve a rule together, starts a new group, or refuses the
      * claim.
      *
-     * <p>Twins form a group. If services.yaml lists {@code nodes} for the host, so do containers with the same rule
-     * that let in the same visitors. Without that list, different applications may have the same rule if their
+     * <p>Copies form a group. If services.yaml lists {@code nodes} for the host, so do containers with the same rule
+     * that let in the same clients. Without that list, different applications may have the same rule if their
      * priorities differ: as in a single Traefik, the higher one gets the requests.
      *
-     * <p>An older container that serves only plain HTTP takes only that from a younger claim. A node reports its routers
-     * with one rule as one claim, though the one for HTTPS may belong to a container that nothing competes with.
+     * <p>An older container that serves only plain HTTP takes only that from a younger claim. A node reports its
+     * routers with one rule as one claim, though the one for HTTPS may belong to a container that nothing competes
+     * with.
      */
     private void enter(RouteClaim claim, List<List<RouteClaim>> groups) {
         Optional<RouteClaim> plainHolder = groups.stream()
@@ -140,10 +140,10 @@ final class HostNameConflictResolver {
             enter(claim.at(EntryPointScheme.HTTPS), groups);
             return;
         }
-        Optional<List<RouteClaim>> twins =
+        Optional<List<RouteClaim>> copies =
                 groups.stream().filter(group -> joins(claim, group.getFirst())).findFirst();
-        if (twins.isPresent()) {
-            twins.get().add(claim);
+        if (copies.isPresent()) {
+            copies.get().add(claim);
             return;
         }
         groups.stream()
@@ -156,7 +156,7 @@ final class HostNameConflictResolver {
     }
 
     private boolean joins(RouteClaim claim, RouteClaim older) {
-        return claim.isTwinOf(older) || (!listed.isEmpty() && claim.hasRuleOf(older) && claim.letsInLike(older));
+        return claim.isCopyOf(older) || (!listed.isEmpty() && claim.hasRuleOf(older) && claim.letsInLike(older));
     }
 
     private boolean losesTo(RouteClaim claim, RouteClaim older) {

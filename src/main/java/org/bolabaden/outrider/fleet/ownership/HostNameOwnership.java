@@ -15,7 +15,7 @@ import org.bolabaden.outrider.support.names.ClaimedHost;
 /**
  * The claims that serve their hosts, and those that were refused.
  *
- * @param served the claims that serve, the twins together; within each list in the order in which they take turns
+ * @param served the claims that serve, the copies together; within each list in the order in which they take turns
  * @param refused the other claims, except those that are gone from a host which another claim serves
  */
 public record HostNameOwnership(List<List<RouteClaim>> served, List<RejectedHostNameClaim> refused) {
@@ -25,8 +25,9 @@ public record HostNameOwnership(List<List<RouteClaim>> served, List<RejectedHost
     }
 
     /**
-     * Returns the ages that a node's guarded claims inherit. A twin or a replacement of a guarded owner may be younger than a rival
-     * that had lost to that owner. It takes an age just above the rival's, so that the name stays guarded when the owner is forgotten.
+     * Returns the ages that a node's guarded claims inherit. A copy or a replacement of a guarded owner may be younger
+     * than a rival that had lost to that owner. It takes an age just above the rival's, so that the name stays guarded
+     * when the owner is forgotten.
      */
     public Map<RouteClaim, Instant> inheritedAges(NodeName node) {
         Map<RouteClaim, Instant> ages = new HashMap<>();
@@ -59,7 +60,7 @@ public record HostNameOwnership(List<List<RouteClaim>> served, List<RejectedHost
         Predicate<RouteClaim> counts =
                 claim -> claim.source() == RouteClaim.Source.TRAEFIK && !taken.contains(claim.host());
         return new HostNameOwnership(
-                served.stream().filter(twins -> counts.test(twins.getFirst())).toList(),
+                served.stream().filter(copies -> counts.test(copies.getFirst())).toList(),
                 refused.stream().filter(refusal -> counts.test(refusal.claim())).toList());
     }
 }

@@ -5,7 +5,7 @@ import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 
 /**
- * A container's claim to a host name that was refused, so that other nodes send it no visitors.
+ * A container's claim to a host name that was refused, so that other nodes send it no clients.
  *
  * @param holder the claim that gets them instead; empty: services.yaml or the host's name decides
  * @param reason the cause and the remedy, for the user
@@ -33,7 +33,7 @@ public record RejectedHostNameClaim(RouteClaim claim, Kind kind, Optional<RouteC
         return new RejectedHostNameClaim(claim, kind, Optional.empty(), reason);
     }
 
-    /** Refuses a container without a guard the host that another node has for a guarded passed name. */
+    /** Refuses a container without a guard the host that another node has for a guarded passthrough name. */
     public static RejectedHostNameClaim guarded(RouteClaim claim, NodeName holder) {
         return of(
                 claim,

@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.routes.AuthMiddlewarePresence;
-import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 
@@ -20,8 +20,8 @@ import org.bolabaden.outrider.support.names.ClaimedHost;
  * A node's statement that one of its containers serves a host or a port, by any kind of label.
  *
  * @param host its text is empty for {@code outrider.tcp}, which asks for a port alone
- * @param port the port of a passed name or of {@code outrider.tcp}; else 0
- * @param id tells the claim from the others of its node. A passed name is one claim, whichever routers it has
+ * @param port the port of a passthrough name or of {@code outrider.tcp}; else 0
+ * @param id tells the claim from the others of its node. A passthrough name is one claim, whichever routers it has
  * @param since when its node first had the container
  * @param gone when the container went; empty while it runs
  */
@@ -33,7 +33,7 @@ public record RouteClaim(
         Asker asker,
         Requests requests,
         Guard guard,
-        CopyPolicy copies,
+        CopyPolicy copyPolicy,
         Sharing sharing,
         Instant since,
         Optional<Instant> gone) {
@@ -55,7 +55,7 @@ public record RouteClaim(
         CLIENT_CERTIFICATE
     }
 
-    /** What the other nodes do with the claim's clients. Only a passed name may be other than shared. */
+    /** What the other nodes do with the claim's clients. Only a passthrough name may be other than shared. */
     public enum Sharing {
         SHARED,
         /** They close its connections. */
@@ -67,9 +67,10 @@ public record RouteClaim(
     /**
      * The router or container that makes a claim.
      *
-     * @param name a router with its provider, or the name in a label of Outrider's; empty for a passed name that has stopped
+     * @param name a router with its provider, or the name in a label of Outrider's; empty for a passthrough name that
+     *     has stopped
      * @param project its Compose project, if its node tells that
-     * @param application the labels' names for the container, for the user; twins have the same
+     * @param application the labels' names for the container, for the user; copies have the same
      */
     public record Asker(Source source, String name, Optional<String> project, String application) {
 
@@ -100,14 +101,17 @@ public record RouteClaim(
      *
      * @param allowed the address ranges that it lets in; empty for all
      * @param middleware its login, or a middleware that may be one
-     * @param byAddress whether its answer may depend on the visitor's address
+     * @param byAddress whether its response may depend on the client's address
      * @param named its guards other than address lists; empty too if its node's release does not name them
      */
     public record Guard(
             List<String> allowed, AuthMiddlewarePresence middleware, boolean byAddress, List<AccessMiddleware> named) {
         public static final Guard NONE = new Guard(List.of(), AuthMiddlewarePresence.NONE, false);
 
-        /** The address list or the client certificates of a passed name. Only the rules for passed names compare them. */
+        /**
+         * The address list or the client certificates of a passthrough name. Only the rules for passthrough names
+         * compare them.
+         */
         public static final Guard OF_CONNECTIONS = new Guard(List.of(), AuthMiddlewarePresence.NONE, true);
 
         /** Creates the guard of a container whose node does not name its middlewares. */
@@ -115,7 +119,10 @@ public record RouteClaim(
             this(allowed, middleware, byAddress, List.of());
         }
 
-        /** Describes the guard for the user, as a suffix: {@code , with a login, behind staff (basicauth), for 10.0.0.0/8}. */
+        /**
+         * Describes the guard for the user, as a suffix: {@code , with a login, behind staff (basicauth), for
+         * 10.0.0.0/8}.
+         */
         public String description() {
             String names = named.stream()
                     .filter(guard -> !guard.equals(AccessMiddleware.BYPASSED_BY_PLAIN_HTTP))
@@ -129,7 +136,9 @@ public record RouteClaim(
                             : "");
         }
 
-        /** Returns false if the guards differ in their address lists, or in the kinds and numbers of their middlewares. */
+        /**
+         * Returns false if the guards differ in their address lists, or in the kinds and numbers of their middlewares.
+         */
         public boolean letsInLike(Guard other) {
             boolean bothNamed = isNamed() && other.isNamed();
             boolean sameKinds = bothNamed
@@ -149,17 +158,7 @@ public record RouteClaim(
         ClaimedHost name = new ClaimedHost(host);
         Asker label = Asker.label(RegistrySection.HTTP, host, Optional.empty());
         return new RouteClaim(
-                name,
-                0,
-                node,
-                host,
-                label,
-                Requests.ALL,
-                Guard.NONE,
-                CopyPolicy.UNSAID,
-                Sharing.SHARED,
-                since,
-                gone);
+                name, 0, node, host, label, Requests.ALL, Guard.NONE, CopyPolicy.UNSAID, Sharing.SHARED, since, gone);
     }
 
     public Source source() {
@@ -196,7 +195,7 @@ public record RouteClaim(
         Map<EntryPointScheme, Integer> priorities = new EnumMap<>(EntryPointScheme.class);
         Optional.ofNullable(requests.priorities().get(scheme)).ifPresent(priority -> priorities.put(scheme, priority));
         Requests part = new Requests(requests.rule(), requests.all(), requests.whole(), priorities);
-        return new RouteClaim(host, port, node, id, asker, part, guard, copies, sharing, since, gone);
+        return new RouteClaim(host, port, node, id, asker, part, guard, copyPolicy, sharing, since, gone);
     }
 
     public boolean serves(EntryPointScheme scheme) {
@@ -222,8 +221,8 @@ public record RouteClaim(
      * Returns true if both claims are for copies of one application. If both are labelled {@code one-at-a-time}, their
      * application names may differ.
      */
-    boolean isTwinOf(RouteClaim other) {
-        boolean inTurn = copies.takesTurns() && other.copies.takesTurns() && isGuarded() == other.isGuarded();
+    boolean isCopyOf(RouteClaim other) {
+        boolean inTurn = copyPolicy.takesTurns() && other.copyPolicy.takesTurns() && isGuarded() == other.isGuarded();
         return hasRuleOf(other) && letsInLike(other) && (application().equals(other.application()) || inTurn);
     }
 
@@ -268,7 +267,7 @@ public record RouteClaim(
                 .anyMatch(own ->
                         own.getValue() < other.requests.priorities().getOrDefault(own.getKey(), Integer.MIN_VALUE));
         return competesWith(other)
-                && !isTwinOf(other)
+                && !isCopyOf(other)
                 && (lower || (younger && (source() != other.source() || ranksLike(other))));
     }
 

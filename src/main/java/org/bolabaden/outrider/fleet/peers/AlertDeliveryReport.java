@@ -9,7 +9,8 @@ import org.bolabaden.outrider.support.observe.LowerCaseEnum;
  * What a node tells its peers about one of its receivers of messages.
  *
  * @param receiver a hash that is equal on all nodes that send to the same place
- * @param ticket the node's place in the queue of senders, from a few seconds before a message until the attempt has ended; otherwise 0
+ * @param ticket the node's place in the queue of senders, from a few seconds before a message until the attempt has
+ *     ended; otherwise 0
  * @param delivered what the receiver has accepted, from this node or from a peer that said so
  */
 public record AlertDeliveryReport(String receiver, long ticket, List<Delivered> delivered) {

@@ -11,7 +11,7 @@ import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 @RegisterForReflection(ignoreNested = false)
 record AlertDeliveryReportJson(String receiver, long ticket, List<DeliveredJson> delivered)
         implements SkipIfInvalidRecord {
-    private static final int LONGEST_HASH = 64;
+    private static final int MAX_HASH = 64;
 
     record DeliveredJson(String problem, String incident, String phase, String level, int messages)
             implements SkipIfInvalidRecord {
@@ -26,7 +26,7 @@ record AlertDeliveryReportJson(String receiver, long ticket, List<DeliveredJson>
 
         Optional<AlertDeliveryReport.Delivered> toDelivered() {
             return LowerCaseEnum.of(AlertDeliveryReport.Phase.values(), phase)
-                    .filter(_ -> incident.length() <= LONGEST_HASH)
+                    .filter(_ -> incident.length() <= MAX_HASH)
                     .flatMap(known -> LowerCaseEnum.of(Event.Level.values(), level)
                             .map(severity ->
                                     new AlertDeliveryReport.Delivered(problem, incident, known, severity, messages)));

@@ -33,21 +33,21 @@ public record BackendsToRecheck(Set<BackendId> down, Set<BackendId> up) {
             Function<BackendId, Optional<BackendVerdict.Status>> own) {
         Set<BackendId> down = new HashSet<>();
         Set<BackendId> up = new HashSet<>();
-        for (Peer member : after.members()) {
-            Map<BackendId, BackendVerdict.Status> was = notUp(before.of(member.node()));
-            Map<BackendId, BackendVerdict.Status> is = notUp(Optional.of(member));
-            if (was == is || !member.up()) {
+        for (Peer peer : after.members()) {
+            Map<BackendId, BackendVerdict.Status> was = notUp(before.of(peer.node()));
+            Map<BackendId, BackendVerdict.Status> is = notUp(Optional.of(peer));
+            if (was == is || !peer.up()) {
                 continue;
             }
             is.forEach((backend, status) -> {
                 boolean news = status == BackendVerdict.Status.DOWN && was.get(backend) != BackendVerdict.Status.DOWN;
-                if (news && assignment.observes(member.node(), backend) && isHeld(own, backend, false)) {
+                if (news && assignment.observes(peer.node(), backend) && isHeld(own, backend, false)) {
                     down.add(backend);
                 }
             });
             was.keySet().stream()
                     .filter(backend -> !is.containsKey(backend))
-                    .filter(backend -> assignment.observes(member.node(), backend) && isHeld(own, backend, true))
+                    .filter(backend -> assignment.observes(peer.node(), backend) && isHeld(own, backend, true))
                     .forEach(up::add);
         }
         return new BackendsToRecheck(down, up);

@@ -30,16 +30,16 @@ import org.bolabaden.outrider.support.tls.VertxPemFiles;
 import org.jspecify.annotations.Nullable;
 
 /**
- * etcd's v3 API over its JSON gateway (etcd's documentation, "Why gRPC gateway"): leases, keys, a watch. Keys and values are
- * base64, numbers of 64 bits are strings. Confined to one event loop.
+ * etcd's v3 API over its JSON gateway (etcd's documentation, "Why gRPC gateway"): leases, keys, a watch. Keys and
+ * values are base64, numbers of 64 bits are strings. Confined to one event loop.
  *
  * <p>The gateway has all six calls that are needed, so there is no gRPC client.
  */
 final class EtcdClient {
-    private static final int LARGEST_LINE = 8 * 1024 * 1024;
-    private static final int LARGEST_ANSWER = 4 * LARGEST_LINE;
-    private static final int LONGEST_REASON = 300;
-    private static final int LONGEST_PASSWORD = 4_096;
+    private static final int MAX_LINE = 8 * 1024 * 1024;
+    private static final int MAX_RESPONSE = 4 * MAX_LINE;
+    private static final int MAX_REASON = 300;
+    private static final int MAX_PASSWORD = 4_096;
     private static final Map<String, String> REMEDIES = Map.of(
             "CommonName", "use a certificate without a common name, and log in by user and password_file",
             "user name is empty", "set user and password_file in peers.etcd",
@@ -52,14 +52,14 @@ final class EtcdClient {
     private static final int UNAUTHENTICATED = 401;
 
     private final Vertx vertx;
-    private final HostResolver names;
+    private final HostResolver resolver;
     private final PeerStateStoreSettings.Etcd settings;
     private @Nullable HttpClient client;
     private Optional<String> token = Optional.empty();
 
     EtcdClient(Vertx vertx, PeerStateStoreSettings.Etcd settings) {
         this.vertx = vertx;
-        this.names = HostResolver.forClients(vertx);
+        this.resolver = HostResolver.forClients(vertx);
         this.settings = settings;
     }
 
@@ -78,15 +78,15 @@ final class EtcdClient {
             return Future.succeededFuture();
         }
         LoginCredentials login = settings.login().get();
-        return vertx.executeBlocking(() -> SecretFile.line(login.passwordFile(), LONGEST_PASSWORD), false)
+        return vertx.executeBlocking(() -> SecretFile.line(login.passwordFile(), MAX_PASSWORD), false)
                 .compose(password -> call(
                         at,
                         "/v3/auth/authenticate",
                         JsonTrees.object()
                                 .put("name", login.user().orElse("root"))
                                 .put("password", password)))
-                .map(answer -> {
-                    token = Optional.of(answer.path("token").asText());
+                .map(response -> {
+                    token = Optional.of(response.path("token").asText());
                     return null;
                 });
     }
@@ -94,13 +94,13 @@ final class EtcdClient {
     /** Creates a lease and returns its ID. */
     Future<String> grant(URI at, long seconds) {
         return call(at, "/v3/lease/grant", JsonTrees.object().put("TTL", Long.toString(seconds)))
-                .map(answer -> answer.path("ID").asText());
+                .map(response -> response.path("ID").asText());
     }
 
     /** Renews the lease, and returns false if it has already expired. */
     Future<Boolean> keepAlive(URI at, String lease) {
         return call(at, "/v3/lease/keepalive", JsonTrees.object().put("ID", lease))
-                .map(answer -> answer.path("result").path("TTL").asLong() > 0);
+                .map(response -> response.path("result").path("TTL").asLong() > 0);
     }
 
     Future<Void> put(URI at, String key, String value, String lease) {
@@ -140,7 +140,7 @@ final class EtcdClient {
         ObjectNode body = JsonTrees.object();
         body.set("create_request", range(prefix).put("start_revision", Long.toString(from)));
         return send(at, "/v3/watch", body).compose(response -> {
-            RecordParser lines = RecordParser.newDelimited("\n").maxRecordSize(LARGEST_LINE);
+            RecordParser lines = RecordParser.newDelimited("\n").maxRecordSize(MAX_LINE);
             lines.handler(line -> read(line)
                     .ifPresentOrElse(
                             said -> {
@@ -180,7 +180,7 @@ final class EtcdClient {
                         HttpMethod.POST, URI.create(at.toString().replaceFirst("/+$", "") + path))
                 .putHeader("Content-Type", "application/json");
         token.ifPresent(word -> request.putHeader("Authorization", word));
-        return names.request(client(), request)
+        return resolver.request(client(), request)
                 .compose(open -> open.send(Buffer.buffer(body.toString())))
                 .compose(response -> {
                     if (response.statusCode() == OK) {
@@ -195,8 +195,8 @@ final class EtcdClient {
     }
 
     private static Future<Buffer> whole(HttpClientResponse response) {
-        return VertxHttpClient.body(response, LARGEST_ANSWER)
-                .compose(body -> body.length() < LARGEST_ANSWER
+        return VertxHttpClient.body(response, MAX_RESPONSE)
+                .compose(body -> body.length() < MAX_RESPONSE
                         ? Future.succeededFuture(body)
                         : Future.failedFuture("the response is too large"));
     }
@@ -210,7 +210,7 @@ final class EtcdClient {
                 .strip();
         return said.isEmpty()
                 ? ""
-                : ": " + PrintableText.line(said, LONGEST_REASON)
+                : ": " + PrintableText.line(said, MAX_REASON)
                         + REMEDIES.entrySet().stream()
                                 .filter(known -> said.contains(known.getKey()))
                                 .map(known -> "; " + known.getValue())

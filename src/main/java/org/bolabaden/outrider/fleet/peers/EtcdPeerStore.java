@@ -42,9 +42,9 @@ public final class EtcdPeerStore extends PeerStoreClient {
     }
 
     @Override
-    public void follow(Set<NodeName> wanted) {
+    public void follow(Set<NodeName> desired) {
         post(() -> {
-            peers = Set.copyOf(wanted);
+            peers = Set.copyOf(desired);
             watching = false;
         });
     }
@@ -138,7 +138,8 @@ public final class EtcdPeerStore extends PeerStoreClient {
                 .map(peer -> {
                     present.add(peer);
                     return understood(peer, EtcdClient.text(pair.path("value")))
-                            .<Map<NodeName, StoredPeerState>>map(view -> Map.of(peer, new StoredPeerState.News(view)))
+                            .<Map<NodeName, StoredPeerState>>map(
+                                    report -> Map.of(peer, new StoredPeerState.News(report)))
                             .orElse(Map.of());
                 })
                 .orElse(Map.of());

@@ -32,8 +32,8 @@ import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.ObservableValue;
 
 /**
- * Keeps the {@link MemberList} and the calls of other nodes. It decides who is admitted, and whether this node itself was removed. Thread-safe.
- * It never blocks, except to read the machine's addresses.
+ * Keeps the {@link MemberList} and the calls of other nodes. It decides who is admitted, and whether this node itself
+ * was removed. Thread-safe. It never blocks, except to read the machine's addresses.
  */
 public final class FleetMembershipManager {
     private static final Duration MIN_SILENCE = Duration.ofSeconds(10);
@@ -50,7 +50,7 @@ public final class FleetMembershipManager {
     // The nodes that still answered when they left the list, each with the time until which it may call unremarked.
     private final Map<NodeName, Instant> leaving = new ConcurrentHashMap<>();
     private final ObservableValue<Map<NodeName, RegistryVersion>> editions = new ObservableValue<>(Map.of());
-    private volatile MemberList roster;
+    private volatile MemberList members;
     private volatile NodeSettings settings;
     private volatile NodeName self;
     private volatile Set<String> ownAddresses;
@@ -75,10 +75,10 @@ public final class FleetMembershipManager {
                 new FailureReportingStateWriter(events, "after a restart, the removed nodes would not be known");
         this.settings = settings;
         this.ownAddresses = inputs.machine().get();
-        this.roster = read();
-        this.self = roster.self().orElse(settings.node());
-        if (roster.isRemoved()) {
-            events.emit(MembershipDiagnostics.removal(roster));
+        this.members = read();
+        this.self = members.self().orElse(settings.node());
+        if (members.isRemoved()) {
+            events.emit(MembershipDiagnostics.removal(members));
         }
     }
 
@@ -95,7 +95,7 @@ public final class FleetMembershipManager {
     /** Takes the list of nodes from the configuration. */
     public void configure(Configuration running) {
         Registry registry = running.registry();
-        MemberList before = roster;
+        MemberList before = members;
         settings = running.settings();
         self = registry.nameOf(settings.node());
         Map<NodeName, String> listed = new TreeMap<>();
@@ -108,9 +108,7 @@ public final class FleetMembershipManager {
         settings.peers().list().stream()
                 .filter(peer -> !peer.node().couldBe(self))
                 .forEach(peer -> listed.putIfAbsent(
-                        peer.node(),
-                        KnownNodes.plain(
-                                Endpoint.of(peer.url()).host())));
+                        peer.node(), KnownNodes.plain(Endpoint.of(peer.url()).host())));
         if (!listed.equals(before.listed()) || !own.equals(before.ownEntry())) {
             readAddresses();
         }
@@ -127,8 +125,7 @@ public final class FleetMembershipManager {
     }
 
     private static String host(Node node) {
-        return KnownNodes.plain(
-                node.address().orElse(node.name().value()));
+        return KnownNodes.plain(node.address().orElse(node.name().value()));
     }
 
     /** Reads this machine's addresses again. */
@@ -151,8 +148,8 @@ public final class FleetMembershipManager {
     }
 
     /**
-     * Takes note of a peer's word that this node is removed. It does not count while another peer lists this node, since one of the two
-     * has an old registry and is about to fetch the other's.
+     * Takes note of a peer's word that this node is removed. It does not count while another peer lists this node,
+     * since one of the two has an old registry and is about to fetch the other's.
      */
     public void toldRemoved(NodeName peer) {
         boolean listed = inputs.fleet().get().members().stream()
@@ -166,7 +163,7 @@ public final class FleetMembershipManager {
 
     /** Returns true if this node was taken out of the fleet. */
     public boolean isRemoved() {
-        return roster.isRemoved();
+        return members.isRemoved();
     }
 
     /** Returns the value of {@link PeerRequestSender#HEADER} for this node's requests. */
@@ -175,41 +172,45 @@ public final class FleetMembershipManager {
     }
 
     /** Decides how a caller that knows the token is treated, and takes note of the call. */
-    public PeerAdmission admit(PeerRequestSender call) {
-        PeerAdmission admission = judge(call);
+    public PeerAdmission admit(PeerRequestSender sender) {
+        PeerAdmission admission = judge(sender);
         publishEditions();
         return admission;
     }
 
-    private PeerAdmission judge(PeerRequestSender call) {
-        Peers fleet = inputs.fleet().get();
-        Optional<MemberList.Former> former = roster.formerAs(
-                call, node -> fleet.of(node).filter(Peer::answersDirectly).isPresent());
+    private PeerAdmission judge(PeerRequestSender sender) {
+        Peers peers = inputs.fleet().get();
+        Optional<MemberList.Former> former = members.formerAs(
+                sender, node -> peers.of(node).filter(Peer::answersDirectly).isPresent());
         if (former.isPresent()) {
-            noteRemoved(former.get().node(), call);
-            if (call.withdrawn()) {
-                change(now -> now.withdrawn(call.source()));
+            noteRemoved(former.get().node(), sender);
+            if (sender.withdrawn()) {
+                change(now -> now.withdrawn(sender.source()));
             }
             return PeerAdmission.REMOVED;
         }
         // A node of an earlier release sends no name, and may call through NAT.
-        PeerAdmission admission = call.node().isEmpty() || roster.listedAs(call).isPresent()
-                ? PeerAdmission.LISTED
-                : PeerAdmission.UNLISTED;
-        call.node().ifPresent(name -> calls.note(roster.nameOf(name), call, admission, clock.instant()));
+        PeerAdmission admission =
+                sender.node().isEmpty() || members.listedAs(sender).isPresent()
+                        ? PeerAdmission.LISTED
+                        : PeerAdmission.UNLISTED;
+        sender.node().ifPresent(name -> calls.note(members.nameOf(name), sender, admission, clock.instant()));
         return admission;
     }
 
-    private void noteRemoved(NodeName node, PeerRequestSender call) {
+    private void noteRemoved(NodeName node, PeerRequestSender sender) {
         Instant now = clock.instant();
-        boolean begins = calls.note(node, call, PeerAdmission.REMOVED, now);
+        boolean begins = calls.note(node, sender, PeerAdmission.REMOVED, now);
         Instant until = leaving.get(node);
         if (until == null ? begins : now.isAfter(until) && leaving.remove(node, until)) {
-            events.emit(MembershipDiagnostics.returned(node, call));
+            events.emit(MembershipDiagnostics.returned(node, sender));
         }
     }
 
-    /** Forgets the callers that have stopped, and writes the state file again if that has failed. Call it every few seconds. */
+    /**
+     * Forgets the callers that have stopped, and writes the state file again if that has failed. Call it every few
+     * seconds.
+     */
     public void tidy() {
         calls.expire(
                 Collections.max(List.of(MIN_SILENCE, settings.peers().interval().multipliedBy(POLLS_MISSED))),
@@ -227,39 +228,39 @@ public final class FleetMembershipManager {
 
     synchronized void publishEditions() {
         Map<NodeName, RegistryVersion> all = new TreeMap<>();
-        fetchable().forEach((node, call) -> call.edition().ifPresent(edition -> all.put(node, edition)));
+        fetchable().forEach((node, sender) -> sender.edition().ifPresent(version -> all.put(node, version)));
         inputs.fleet().get().members().stream()
                 .filter(Peer::answersDirectly)
                 .forEach(peer ->
-                        peer.view().flatMap(NodeReport::edition).ifPresent(edition -> all.put(peer.node(), edition)));
+                        peer.view().flatMap(NodeReport::edition).ifPresent(version -> all.put(peer.node(), version)));
         editions.set(all);
     }
 
     /** Returns the last call of each node that polls this one, and does not answer where this node polls it. */
     public Map<NodeName, PeerRequestSender> fetchable() {
-        Peers fleet = inputs.fleet().get();
+        Peers peers = inputs.fleet().get();
         Map<NodeName, PeerRequestSender> all = new TreeMap<>();
         calls.all().stream()
                 .filter(call -> call.admission() != PeerAdmission.REMOVED
-                        || !roster.listed().containsKey(call.node()))
+                        || !members.listed().containsKey(call.node()))
                 .filter(call ->
-                        fleet.of(call.node()).filter(Peer::answersDirectly).isEmpty())
+                        peers.of(call.node()).filter(Peer::answersDirectly).isEmpty())
                 .forEach(call -> all.put(call.node(), call.said()));
         return all;
     }
 
     /** Returns true if this node lists that one, by its name or by the address that it calls from. */
     public boolean isListed(NodeName node) {
-        return roster.listed().containsKey(node)
+        return members.listed().containsKey(node)
                 || Optional.ofNullable(fetchable().get(node))
-                        .flatMap(roster::listedAs)
+                        .flatMap(members::listedAs)
                         .isPresent();
     }
 
     /** Returns what is known of the fleet's machines. It reads this machine's addresses anew. */
     public KnownNodes known() {
         readAddresses();
-        MemberList now = roster;
+        MemberList now = members;
         Map<NodeName, Set<String>> addresses = new HashMap<>(now.addresses());
         addresses.put(self, ownAddresses);
         Map<NodeName, String> callers = new HashMap<>();
@@ -274,24 +275,24 @@ public final class FleetMembershipManager {
 
     /** Returns the addresses of former nodes whose Traefik may still pass strangers' connections to this node. */
     public Set<String> closedAddresses() {
-        return roster.closedAddresses(clock.instant());
+        return members.closedAddresses(clock.instant());
     }
 
     /** Returns what is wrong with who is in the fleet. */
     public List<Cause> causes(Instant now) {
-        return new MembershipDiagnostics(roster, inputs.fleet().get(), now)
+        return new MembershipDiagnostics(members, inputs.fleet().get(), now)
                 .of(calls.all().stream()
                         .filter(call -> !leaving.containsKey(call.node()))
                         .toList());
     }
 
     private synchronized void change(UnaryOperator<MemberList> step) {
-        MemberList before = roster;
+        MemberList before = members;
         MemberList after = step.apply(before);
         if (after.equals(before)) {
             return;
         }
-        roster = after;
+        members = after;
         if (after.isRemoved() != before.isRemoved()) {
             events.emit(after.isRemoved() ? MembershipDiagnostics.removal(after) : MembershipDiagnostics.readmission());
         }
@@ -307,6 +308,6 @@ public final class FleetMembershipManager {
     }
 
     private void keep() {
-        inputs.disk().execute(() -> stateWriter.write(() -> file.write(roster)));
+        inputs.disk().execute(() -> stateWriter.write(() -> file.write(members)));
     }
 }

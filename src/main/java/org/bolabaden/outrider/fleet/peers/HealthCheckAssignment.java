@@ -38,8 +38,8 @@ public record HealthCheckAssignment(
     public static final HealthCheckAssignment ALL =
             new HealthCheckAssignment(new NodeName("everybody"), Map.of(), Map.of());
 
-    static final Duration SELDOM_AT_MOST = Duration.ofMinutes(5);
-    static final int SELDOM_AT_LEAST = 5;
+    static final Duration MAX_SELDOM = Duration.ofMinutes(5);
+    static final int MIN_SELDOM = 5;
 
     private static final long FNV_BASIS = 0xcbf29ce484222325L;
     private static final long FNV_PRIME = 0x100000001b3L;
@@ -73,9 +73,9 @@ public record HealthCheckAssignment(
 
     private static Duration pace(Duration interval, int nodes, int count) {
         Duration fair = interval.multipliedBy(nodes - count).dividedBy(count);
-        Duration least = interval.multipliedBy(SELDOM_AT_LEAST);
-        Duration most = SELDOM_AT_MOST.compareTo(least) < 0 ? least : SELDOM_AT_MOST;
-        return Collections.min(List.of(most, Collections.max(List.of(least, fair))));
+        Duration min = interval.multipliedBy(MIN_SELDOM);
+        Duration max = MAX_SELDOM.compareTo(min) < 0 ? min : MAX_SELDOM;
+        return Collections.min(List.of(max, Collections.max(List.of(min, fair))));
     }
 
     private static List<NodeName> heaviest(List<NodeName> nodes, long[] hashes, long backend, int count) {

@@ -35,7 +35,7 @@ public final class HealthCheckDeduplicator implements ReducedCheckFrequencyPolic
     private final ProbeEngine engine;
     private final Supplier<Configuration> running;
     private volatile HealthCheckAssignment assignment = HealthCheckAssignment.ALL;
-    private volatile Peers fleet = Peers.NONE;
+    private volatile Peers peers = Peers.NONE;
 
     /**
      * Creates the stage that shares out health checks among the nodes. Until it first does so, this node checks every
@@ -61,7 +61,7 @@ public final class HealthCheckDeduplicator implements ReducedCheckFrequencyPolic
      * @param trusted true if the store was read and written just now
      */
     synchronized void share(Peers present, boolean trusted) {
-        fleet = present;
+        peers = present;
         Configuration now = running.get();
         NodeSettings settings = now.settings();
         HealthCheckAssignment before = assignment;
@@ -81,7 +81,7 @@ public final class HealthCheckDeduplicator implements ReducedCheckFrequencyPolic
 
     /** Checks the backends for which an observer has just reported another status than this node has. */
     void heard(Peers before, Peers after) {
-        fleet = after;
+        peers = after;
         if (!after.isShared()) {
             return;
         }
@@ -94,8 +94,8 @@ public final class HealthCheckDeduplicator implements ReducedCheckFrequencyPolic
     }
 
     private void afterRandomDelay(Peers heardBy, Runnable check) {
-        long most = SPREAD_PER_NODE.multipliedBy(heardBy.members().size()).toMillis();
-        vertx.setTimer(1 + ThreadLocalRandom.current().nextLong(most + 1), now -> check.run());
+        long max = SPREAD_PER_NODE.multipliedBy(heardBy.members().size()).toMillis();
+        vertx.setTimer(1 + ThreadLocalRandom.current().nextLong(max + 1), now -> check.run());
     }
 
     private Optional<BackendVerdict.Status> status(BackendId backend) {
@@ -124,7 +124,7 @@ public final class HealthCheckDeduplicator implements ReducedCheckFrequencyPolic
      * normal interval.
      */
     private boolean agree(HealthCheckAssignment now, BackendId backend, BackendVerdict.Status settled) {
-        Peers present = fleet;
+        Peers present = peers;
         Registry registry = running.get().registry();
         for (NodeName observer : now.observers(backend)) {
             Optional<NodeReport> view = present.of(observer).filter(Peer::up).flatMap(Peer::view);

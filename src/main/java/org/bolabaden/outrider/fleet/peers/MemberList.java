@@ -25,7 +25,7 @@ import org.bolabaden.outrider.support.names.HostName;
  * @param addresses the addresses of each listed node that has ever answered, as it has told them
  * @param former the entries that have left the list, the oldest first
  * @param dropped true if this node's registry has listed it in a fleet, and no longer does
- * @param removedBy the peers whose last answer was that this node is removed
+ * @param removedBy the peers whose last response was that this node is removed
  */
 record MemberList(
         Optional<NodeName> self,
@@ -39,7 +39,7 @@ record MemberList(
             new MemberList(Optional.empty(), Map.of(), Optional.empty(), Map.of(), List.of(), false, Set.of());
 
     /** A removed node's address is kept from guarded names no longer than this, because another machine may get it. */
-    static final Duration LONGEST_CLOSED = Duration.ofDays(30);
+    static final Duration MAX_CLOSED = Duration.ofDays(30);
 
     private static final int MAX_FORMER = 200;
 
@@ -50,7 +50,9 @@ record MemberList(
      */
     record Former(NodeName node, String host, Instant since, boolean withdrawn) {}
 
-    /** Returns the roster for another list. A node whose address stays under a new name is renamed, and has not left. */
+    /**
+     * Returns the roster for another list. A node whose address stays under a new name is renamed, and has not left.
+     */
     MemberList following(NodeName name, Map<NodeName, String> next, Optional<String> nextOwn, Instant now) {
         List<Former> left = new ArrayList<>(former);
         listed.forEach((node, host) -> {
@@ -100,7 +102,7 @@ record MemberList(
         }
         Map<NodeName, Set<String>> known = new TreeMap<>(addresses);
         known.put(peer, itsAddresses);
-        // A peer of an earlier release answers every node, so its answer alone does not show that this node is back.
+        // A peer of an earlier release answers every node, so its response alone does not show that this node is back.
         Set<NodeName> by = new HashSet<>(listsThisNode ? Set.of() : removedBy);
         by.remove(peer);
         return new MemberList(self, listed, ownEntry, known, former, dropped, by);
@@ -131,32 +133,34 @@ record MemberList(
     }
 
     /** Returns the listed node that a call comes from, by its name or else by its address. */
-    Optional<NodeName> listedAs(PeerRequestSender call) {
-        return call.node()
+    Optional<NodeName> listedAs(PeerRequestSender sender) {
+        return sender.node()
                 .flatMap(name -> among(listed.keySet(), name))
                 .or(() -> new TreeMap<>(listed)
                         .entrySet().stream()
-                                .filter(entry -> entry.getValue().equals(call.source()))
+                                .filter(entry -> entry.getValue().equals(sender.source()))
                                 .map(Map.Entry::getKey)
                                 .findFirst());
     }
 
     /**
-     * Returns the former node that a call comes from. A machine under a listed name is one only if it is at that node's former address
-     * while another machine answers at the present one, as when a host was replaced and the old one boots.
+     * Returns the former node that a call comes from. A machine under a listed name is one only if it is at that node's
+     * former address while another machine answers at the present one, as when a host was replaced and the old one
+     * boots.
      *
-     * @param answers whether a listed node answers now
+     * @param responses whether a listed node answers now
      */
-    Optional<Former> formerAs(PeerRequestSender call, Predicate<NodeName> answers) {
-        if (listed.containsValue(call.source())) {
+    Optional<Former> formerAs(PeerRequestSender sender, Predicate<NodeName> responses) {
+        if (listed.containsValue(sender.source())) {
             return Optional.empty();
         }
         return former.reversed().stream()
-                .filter(one -> call.node()
+                .filter(one -> sender.node()
                         .map(one.node()::couldBe)
-                        .orElseGet(() -> one.host().equals(call.source())))
+                        .orElseGet(() -> one.host().equals(sender.source())))
                 .filter(one -> among(listed.keySet(), one.node())
-                        .map(heir -> one.host().equals(call.source()) && answers.test(heir) && isReplaced(one, heir))
+                        .map(heir ->
+                                one.host().equals(sender.source()) && responses.test(heir) && isReplaced(one, heir))
                         .orElse(true))
                 .findFirst();
     }
@@ -177,9 +181,8 @@ record MemberList(
     /** Returns the addresses of former nodes whose Traefik may still pass strangers' connections to this node. */
     Set<String> closedAddresses(Instant now) {
         return former.stream()
-                .filter(one -> !one.withdrawn()
-                        && one.since().plus(LONGEST_CLOSED).isAfter(now)
-                        && HostName.isAddress(one.host()))
+                .filter(one ->
+                        !one.withdrawn() && one.since().plus(MAX_CLOSED).isAfter(now) && HostName.isAddress(one.host()))
                 .filter(one -> among(listed.keySet(), one.node())
                         .map(heir -> isReplaced(one, heir))
                         .orElse(true))

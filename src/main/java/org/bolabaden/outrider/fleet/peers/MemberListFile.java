@@ -14,7 +14,10 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.support.files.StateFile;
 import org.bolabaden.outrider.support.json.JsonRecord;
 
-/** The {@link MemberList} on the disk: {@code members.json} in the state directory. With it a removal holds across restarts on both sides. */
+/**
+ * The {@link MemberList} on the disk: {@code members.json} in the state directory. With it a removal holds across
+ * restarts on both sides.
+ */
 record MemberListFile(Path stateDirectory) {
     private static final String NAME = "members.json";
     private static final StateFile<Stored> FILE =
@@ -56,26 +59,26 @@ record MemberListFile(Path stateDirectory) {
         return FILE.read(stateDirectory.resolve(NAME), Stored::toRoster).orElse(MemberList.NONE);
     }
 
-    void write(MemberList roster) throws IOException {
+    void write(MemberList members) throws IOException {
         Map<String, String> listed = new TreeMap<>();
-        roster.listed().forEach((node, host) -> listed.put(node.value(), host));
+        members.listed().forEach((node, host) -> listed.put(node.value(), host));
         Map<String, List<String>> addresses = new TreeMap<>();
-        roster.addresses()
+        members.addresses()
                 .forEach((node, all) ->
                         addresses.put(node.value(), all.stream().sorted().toList()));
         FILE.write(
                 stateDirectory.resolve(NAME),
                 new Stored(
-                        roster.self().map(NodeName::value),
+                        members.self().map(NodeName::value),
                         listed,
-                        roster.ownEntry(),
+                        members.ownEntry(),
                         addresses,
-                        roster.former().stream()
+                        members.former().stream()
                                 .map(one ->
                                         new FormerEntry(one.node().value(), one.host(), one.since(), one.withdrawn()))
                                 .toList(),
-                        roster.dropped(),
-                        roster.removedBy().stream()
+                        members.dropped(),
+                        members.removedBy().stream()
                                 .map(NodeName::value)
                                 .sorted()
                                 .toList()));

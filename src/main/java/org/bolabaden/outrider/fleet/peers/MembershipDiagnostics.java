@@ -13,18 +13,18 @@ import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.observe.Event;
 
 /** The causes and events about who is in the fleet. Pure. */
-record MembershipDiagnostics(MemberList roster, Peers fleet, Instant now) {
+record MembershipDiagnostics(MemberList members, Peers peers, Instant now) {
     // A caller is reported after this time, in which a changed list has reached both nodes.
     private static final Duration SETTLING = Duration.ofSeconds(10);
     private static final String UNINSTALL = "'sudo outrider uninstall --force'";
 
     List<Cause> of(List<LastIncomingPolls.Call> calls) {
-        if (roster.isRemoved()) {
+        if (members.isRemoved()) {
             return List.of(Cause.ofOutage(
                     CauseKind.REMOVED,
                     "",
                     "this node was removed from the fleet",
-                    whyRemoved(roster),
+                    whyRemoved(members),
                     "If that is intended, run here: " + UNINSTALL + ". If not, list it again on a node of the fleet, by"
                             + " 'sudo outrider node add' or in services.yaml.",
                     now,
@@ -64,10 +64,10 @@ record MembershipDiagnostics(MemberList roster, Peers fleet, Instant now) {
     private Optional<Cause> elsewhere(LastIncomingPolls.Call call) {
         NodeName node = call.node();
         String source = call.said().source();
-        boolean silent = fleet.of(node)
+        boolean silent = peers.of(node)
                 .filter(peer -> peer.failures() >= Peer.FALL && !call.last().isBefore(peer.since()))
                 .isPresent();
-        String listed = roster.listed().getOrDefault(node, source);
+        String listed = members.listed().getOrDefault(node, source);
         return silent && HostName.isAddress(listed) && !listed.equals(source)
                 ? cause(
                         CauseKind.ADDRESS,
@@ -82,28 +82,28 @@ record MembershipDiagnostics(MemberList roster, Peers fleet, Instant now) {
         return Optional.of(Cause.ofConfiguration(kind, node.value(), title, why, next, now));
     }
 
-    static Event removal(MemberList roster) {
-        return Event.warn("node_removed").reason("this node was removed from the fleet: " + whyRemoved(roster));
+    static Event removal(MemberList members) {
+        return Event.warn("node_removed").reason("this node was removed from the fleet: " + whyRemoved(members));
     }
 
     static Event readmission() {
         return Event.info("node_readmitted").reason("the fleet lists this node again");
     }
 
-    static Event returned(NodeName node, PeerRequestSender call) {
+    static Event returned(NodeName node, PeerRequestSender sender) {
         return Event.warn("removed_node_calls")
                 .backend(node)
-                .reason(node + " was removed from the fleet: " + returns(node, call));
+                .reason(node + " was removed from the fleet: " + returns(node, sender));
     }
 
-    private static String returns(NodeName node, PeerRequestSender call) {
-        return "the Outrider of " + node + " connects from " + call.source()
+    private static String returns(NodeName node, PeerRequestSender sender) {
+        return "the Outrider of " + node + " connects from " + sender.source()
                 + ", and is denied status reports, certificate keys and services.yaml";
     }
 
-    private static String whyRemoved(MemberList roster) {
-        Stream<String> by = roster.removedBy().stream().sorted().map(NodeName::value);
-        return (roster.dropped() ? "its services.yaml" : "services.yaml of " + by.collect(Collectors.joining(", ")))
+    private static String whyRemoved(MemberList members) {
+        Stream<String> by = members.removedBy().stream().sorted().map(NodeName::value);
+        return (members.dropped() ? "its services.yaml" : "services.yaml of " + by.collect(Collectors.joining(", ")))
                 + " no longer lists it, so it serves only its own containers and publishes no DNS record";
     }
 }

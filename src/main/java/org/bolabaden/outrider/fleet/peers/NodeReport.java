@@ -13,8 +13,8 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.certificates.NodeCertificateInventory;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
-import org.bolabaden.outrider.fleet.holders.HolderReport;
 import org.bolabaden.outrider.fleet.gone.GoneReport;
+import org.bolabaden.outrider.fleet.holders.HolderReport;
 import org.bolabaden.outrider.fleet.routing.ContainerNamesByService;
 import org.bolabaden.outrider.fleet.routing.reports.HostOwnershipTimestampReport;
 import org.bolabaden.outrider.health.drain.DrainId;
@@ -40,15 +40,16 @@ import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
  * @param offers the routes that its Traefik offers to the peers; empty if it sends none
  * @param containers the services that peers reach at ports which its containers publish
  * @param deadProxies for each of its proxies that it considers dead, the reason
- * @param healthyRoutes the keys of its routes whose containers it checks and finds healthy, and for a copy that is starting, stopping or
- *     impaired its key followed by that condition
+ * @param healthyRoutes the keys of its routes whose containers it checks and finds healthy, and for a copy that is
+ *     starting, stopping or impaired its key followed by that condition
  * @param certificates the certificates that it holds; empty without {@code certificates:}
  * @param edition the registry that it offers to its peers; empty unless distribution.yaml has {@code method: peers}
  * @param ages what it says about the ages of claims
  * @param faults why names that it asks for have no working router or container there
  * @param gone the names that it has lost, and the forgotten ones that it knows
  * @param addresses the addresses of its machine, by which the peers recognise its DNS records when it is dead
- * @param interfaces the addresses of all its interfaces, against which an edit of its entry is checked; earlier releases tell none
+ * @param interfaces the addresses of all its interfaces, against which an edit of its entry is checked; earlier
+ *     releases tell none
  * @param holders the holders that it has stored; empty from a release that keeps none
  * @param receivers what it has delivered to the receivers that people read; earlier releases tell none
  * @param runs the containers behind its copies; earlier releases tell none
@@ -131,8 +132,8 @@ public record NodeReport(
     }
 
     /**
-     * Returns true if the node serves the given registry. With another registry it may not know a backend at all. A node can also
-     * have the same files and lack a discovered backend, so the numbers of backends are compared too.
+     * Returns true if the node serves the given registry. With another registry it may not know a backend at all. A
+     * node can also have the same files and lack a discovered backend, so the numbers of backends are compared too.
      */
     boolean isOf(Registry other) {
         return registry.equals(other.files())
@@ -224,12 +225,12 @@ public record NodeReport(
             AllBackendsHealthSummary health,
             LocalDrains drains,
             Map<DrainId, RemainingSessions> left,
-            Peers fleet) {
+            Peers peers) {
         Map<NodeName, Boolean> sees = new HashMap<>();
-        fleet.members().stream()
-                .filter(member -> member.contact() != Peer.Contact.UNKNOWN)
-                .forEach(member -> sees.put(
-                        member.node(), member.up() && member.heardOnlyBy().isEmpty()));
+        peers.members().stream()
+                .filter(peer -> peer.contact() != Peer.Contact.UNKNOWN)
+                .forEach(peer ->
+                        sees.put(peer.node(), peer.up() && peer.heardOnlyBy().isEmpty()));
         return new NodeReport(
                 node,
                 software,
@@ -269,7 +270,9 @@ public record NodeReport(
         return with(drains.heardAt(now, earlier.map(NodeReport::drains).orElse(LocalDrains.NONE)));
     }
 
-    /** Returns a copy to send on. It carries this node's time, so that the receiver can convert the ends of the drains. */
+    /**
+     * Returns a copy to send on. It carries this node's time, so that the receiver can convert the ends of the drains.
+     */
     public NodeReport toldAt(Instant now) {
         return with(drains.toldAt(now));
     }

@@ -27,8 +27,8 @@ import org.bolabaden.outrider.fleet.certificates.NodeCertificateInventoryJson;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutesJson;
 import org.bolabaden.outrider.fleet.docker.ContainerSummary;
 import org.bolabaden.outrider.fleet.docker.services.PublishedServicesJson;
-import org.bolabaden.outrider.fleet.gone.GoneReportJson;
 import org.bolabaden.outrider.fleet.gone.GoneReport;
+import org.bolabaden.outrider.fleet.gone.GoneReportJson;
 import org.bolabaden.outrider.fleet.routing.ContainerNamesByService;
 import org.bolabaden.outrider.fleet.routing.reports.HostOwnershipTimestampReportJson;
 import org.bolabaden.outrider.fleet.routing.reports.RouteHolderElectionReportJson;
@@ -57,7 +57,8 @@ import org.bolabaden.outrider.support.observe.PrintableText;
  * A {@link NodeReport} as JSON, the form in which {@code /api/v1/local} returns it and {@code peers.json} keeps it.
  *
  * @param clock the time on the reporting node; earlier releases do not send it
- * @param vouched the keys of the routes whose containers the node finds healthy, and keys followed by a copy's condition
+ * @param vouched the keys of the routes whose containers the node finds healthy, and keys followed by a copy's
+ *     condition
  */
 @RegisterForReflection(ignoreNested = false)
 public record NodeReportJson(
@@ -100,8 +101,8 @@ public record NodeReportJson(
     private static final int MAX_CONTAINERS = 2_000;
     private static final int MAX_ADDRESSES = 16;
     private static final int MAX_INTERFACES = 1_000;
-    private static final int LONGEST_TEXT = 500;
-    private static final int LONGEST_PROBLEM = 300;
+    private static final int MAX_TEXT = 500;
+    private static final int MAX_PROBLEM = 300;
 
     record LoadedVersion(String version, Instant since) {}
 
@@ -174,46 +175,46 @@ public record NodeReportJson(
     }
 
     /** Writes a report as JSON. Equal reports give equal bytes. */
-    public static byte[] write(NodeReport view) {
-        return JsonRecordCodec.text(of(view)).getBytes(StandardCharsets.UTF_8);
+    public static byte[] write(NodeReport report) {
+        return JsonRecordCodec.text(of(report)).getBytes(StandardCharsets.UTF_8);
     }
 
-    static NodeReportJson of(NodeReport view) {
+    static NodeReportJson of(NodeReport report) {
         Map<String, Boolean> peers = new TreeMap<>();
-        view.sees().forEach((peer, up) -> peers.put(peer.value(), up));
+        report.sees().forEach((peer, up) -> peers.put(peer.value(), up));
         ArrayNode containers = JsonTrees.array();
-        PublishedServicesJson.write(view.containers(), containers);
+        PublishedServicesJson.write(report.containers(), containers);
         return new NodeReportJson(
-                view.node().value(),
-                view.software(),
-                new LoadedVersion(view.registry(), view.loaded()),
-                view.isolated(),
+                report.node().value(),
+                report.software(),
+                new LoadedVersion(report.registry(), report.loaded()),
+                report.isolated(),
                 Optional.of(new Backends(
-                        view.backends(),
-                        sorted(view.notUp(), (backend, status) -> new NotUp(backend.toString(), status.word())))),
-                DrainJson.made(view.drains()),
-                view.drains().clock().shown(),
-                DrainJson.undrained(view.drains()),
-                SiteHoldsJson.of(view.drains()),
-                sorted(view.left(), InForce::of),
+                        report.backends(),
+                        sorted(report.notUp(), (backend, status) -> new NotUp(backend.toString(), status.word())))),
+                DrainJson.made(report.drains()),
+                report.drains().clock().shown(),
+                DrainJson.undrained(report.drains()),
+                SiteHoldsJson.of(report.drains()),
+                sorted(report.left(), InForce::of),
                 peers,
-                view.offers().map(offers -> tree(offers, NodeRoutesJson::write)),
-                tree(view.ages(), HostOwnershipTimestampReportJson::write),
+                report.offers().map(routes -> tree(routes, NodeRoutesJson::write)),
+                tree(report.ages(), HostOwnershipTimestampReportJson::write),
                 containers,
-                new TreeMap<>(view.deadProxies()),
-                view.healthyRoutes().stream().sorted().toList(),
-                view.faults().stream().limit(MAX_FAULTS).map(FaultJson::of).toList(),
-                view.edition().map(RegistryVersion::toString),
-                view.certificates().map(held -> tree(held, NodeCertificateInventoryJson::write)),
-                view.gone().equals(GoneReport.NONE)
+                new TreeMap<>(report.deadProxies()),
+                report.healthyRoutes().stream().sorted().toList(),
+                report.faults().stream().limit(MAX_FAULTS).map(FaultJson::of).toList(),
+                report.edition().map(RegistryVersion::toString),
+                report.certificates().map(held -> tree(held, NodeCertificateInventoryJson::write)),
+                report.gone().equals(GoneReport.NONE)
                         ? Optional.empty()
-                        : Optional.of(GoneReportJson.of(view.gone())),
-                view.addresses().stream().limit(MAX_ADDRESSES).toList(),
-                view.interfaces().stream().sorted().toList(),
-                view.holders().map(RouteHolderElectionReportJson::of),
-                view.receivers().stream().map(AlertDeliveryReportJson::of).toList(),
-                Runs.of(view.runs()),
-                view.ejected().stream().sorted().toList());
+                        : Optional.of(GoneReportJson.of(report.gone())),
+                report.addresses().stream().limit(MAX_ADDRESSES).toList(),
+                report.interfaces().stream().sorted().toList(),
+                report.holders().map(RouteHolderElectionReportJson::of),
+                report.receivers().stream().map(AlertDeliveryReportJson::of).toList(),
+                Runs.of(report.runs()),
+                report.ejected().stream().sorted().toList());
     }
 
     private static <K, V, E> List<E> sorted(Map<K, V> all, BiFunction<K, V, E> entry) {
@@ -309,7 +310,7 @@ public record NodeReportJson(
     }
 
     private static String printable(String text) {
-        return PrintableText.line(text, LONGEST_TEXT);
+        return PrintableText.line(text, MAX_TEXT);
     }
 
     private Map<BackendId, BackendVerdict.Status> notUp() {
@@ -348,7 +349,7 @@ public record NodeReportJson(
     static Optional<String> problem(byte[] bytes) {
         try {
             String detail = JsonTrees.parse(bytes).path("detail").asText().replaceAll("\\p{Cntrl}+", " ");
-            return Optional.of(PrintableText.beginning(detail, LONGEST_PROBLEM)).filter(text -> !text.isBlank());
+            return Optional.of(PrintableText.beginning(detail, MAX_PROBLEM)).filter(text -> !text.isBlank());
         } catch (IOException foreign) {
             return Optional.empty();
         }

@@ -12,13 +12,13 @@ import org.bolabaden.outrider.support.observe.LowerCaseEnum;
  * @param url where the peer is asked
  * @param contact whether it answers
  * @param since when {@code contact} last changed; at first, when this node began to ask
- * @param failures how many requests in a row had no good answer
- * @param heard when the last good answer came; empty if none came since this process began
- * @param fault why the last request had no good answer; empty if it had one, or none was sent
+ * @param failures how many requests in a row had no good response
+ * @param heard when the last good response came; empty if none came since this process began
+ * @param fault why the last request had no good response; empty if it had one, or none was sent
  * @param view its last report, even one that an earlier process received; empty if there is none yet
  * @param sentToken true if it is sent the token of {@code peers.token_file} itself, as earlier releases require
  * @param relay the peer that passes its reports on while it does not answer this node's own requests
- * @param mistaken true if the last request had a wrong answer, such as another node's. That is no broken link, so no
+ * @param mistaken true if the last request had a wrong response, such as another node's. That is no broken link, so no
  *     relay hides it
  */
 public record Peer(
@@ -127,12 +127,12 @@ public record Peer(
         return failures >= FALL ? relay : Optional.empty();
     }
 
-    /** Returns the peer's last report; empty if no good answer has come since this process began. */
+    /** Returns the peer's last report; empty if no good response has come since this process began. */
     public Optional<NodeReport> heardView() {
         return heard.isPresent() ? view : Optional.empty();
     }
 
-    /** Returns true if the peer's last answer to this node's own request was good. */
+    /** Returns true if the peer's last response to this node's own request was good. */
     public boolean answersDirectly() {
         return up() && failures == 0;
     }
@@ -150,7 +150,7 @@ public record Peer(
         return failed(why, now, contact == Contact.UNKNOWN ? FALL_AT_FIRST : FALL);
     }
 
-    /** Returns this peer after a request to it had no answer, or a wrong one. */
+    /** Returns this peer after a request to it had no response, or a wrong one. */
     Peer failed(String why, boolean wrongAnswer, Instant now) {
         Peer judged = new Peer(
                 node,

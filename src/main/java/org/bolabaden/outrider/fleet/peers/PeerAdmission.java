@@ -9,7 +9,7 @@ public enum PeerAdmission {
     /** The caller was taken out of the list. It is told so, and gets nothing else. */
     REMOVED;
 
-    /** The ETag of the answer that tells a node of its removal. The answer's proof covers it. */
+    /** The ETag of the response that tells a node of its removal. The response's proof covers it. */
     public static final String REMOVED_TAG = "\"removed\"";
 
     /** Returns the reason that a caller which is not listed is given. */

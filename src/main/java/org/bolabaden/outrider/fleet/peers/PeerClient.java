@@ -34,12 +34,12 @@ import org.jspecify.annotations.Nullable;
  * request on. Connections that were made with the old certificates may finish their requests.
  */
 final class PeerClient implements AutoCloseable {
-    private static final int LARGEST = 4 * 1024 * 1024;
+    private static final int MAX = 4 * 1024 * 1024;
     // Only the connection to a former peer is ever idle, and Vert.x would look for one every second.
     private static final int CLEANING_MILLIS = 30_000;
 
     private final Vertx vertx;
-    private final HostResolver names;
+    private final HostResolver resolver;
     private final Peers settings;
     private final Duration deadline;
     private final Consumer<ReloadingTlsFiles.Look> onTlsFilesChecked;
@@ -55,12 +55,12 @@ final class PeerClient implements AutoCloseable {
      */
     PeerClient(
             Vertx vertx,
-            HostResolver names,
+            HostResolver resolver,
             Peers settings,
             Duration deadline,
             Consumer<ReloadingTlsFiles.Look> onTlsFilesChecked) {
         this.vertx = vertx;
-        this.names = names;
+        this.resolver = resolver;
         this.settings = settings;
         this.deadline = deadline;
         this.onTlsFilesChecked = onTlsFilesChecked;
@@ -78,15 +78,15 @@ final class PeerClient implements AutoCloseable {
      * Sends a GET request to a peer. A request without a complete answer in time ends its connection: a peer that has
      * lost its power never closes it, and all later requests would wait for that one connection.
      *
-     * @param within the time limit for getting a connection, and once more for the answer
-     * @param hungUp is called when the connection ends, which may be long after the answer
+     * @param within the time limit for getting a connection, and once more for the response
+     * @param hungUp is called when the connection ends, which may be long after the response
      * @return a future that fails when there is no complete answer, or the certificates cannot be used
      */
     Future<Answer> get(String url, Map<String, String> headers, Duration within, Runnable hungUp) {
         RequestOptions request =
                 VertxHttpClient.request(HttpMethod.GET, URI.create(url)).setConnectTimeout(within.toMillis());
         headers.forEach(request::putHeader);
-        return current().compose(via -> names.request(via, request)).compose(open -> {
+        return current().compose(via -> resolver.request(via, request)).compose(open -> {
             open.connection().closeHandler(closed -> hungUp.run());
             return open.send()
                     .compose(PeerClient::read)
@@ -106,12 +106,12 @@ final class PeerClient implements AutoCloseable {
     Future<List<InetAddress>> addresses(URI url) {
         // The host is parsed as the request parses it, because java.net.URI accepts no host with an underscore.
         String host = new RequestOptions().setAbsoluteURI(url.toString()).getHost();
-        return names.of(HostResolver.withoutBrackets(host));
+        return resolver.of(HostResolver.withoutBrackets(host));
     }
 
     private static Future<Answer> read(HttpClientResponse response) {
-        return VertxHttpClient.body(response, LARGEST)
-                .compose(body -> body.length() < LARGEST
+        return VertxHttpClient.body(response, MAX)
+                .compose(body -> body.length() < MAX
                         ? Future.succeededFuture(new Answer(
                                 response.request().connection(), response.statusCode(), response.headers(), body))
                         : Future.failedFuture("the response is too large"));

@@ -85,10 +85,10 @@ public record PeerDisagreements(Map<Topic, Since> open) {
      * @param assignment a peer's verdicts are compared only for the backends that it observes
      */
     public Step look(
-            NodeReport own, Collection<Backend> backends, Peers fleet, HealthCheckAssignment assignment, Instant now) {
+            NodeReport own, Collection<Backend> backends, Peers peers, HealthCheckAssignment assignment, Instant now) {
         Map<Topic, Since> next = new HashMap<>();
         List<Event> events = new ArrayList<>();
-        present(own, backends, fleet, assignment).forEach((topic, words) -> {
+        present(own, backends, peers, assignment).forEach((topic, words) -> {
             Since known = open.getOrDefault(topic, new Since(now, false, words));
             boolean due = !known.told() && !now.isBefore(known.at().plus(lasting(topic)));
             if (due) {
@@ -132,14 +132,14 @@ public record PeerDisagreements(Map<Topic, Since> open) {
     }
 
     private static Map<Topic, String> present(
-            NodeReport own, Collection<Backend> backends, Peers fleet, HealthCheckAssignment assignment) {
+            NodeReport own, Collection<Backend> backends, Peers peers, HealthCheckAssignment assignment) {
         Map<Topic, String> found = new TreeMap<>();
-        for (Peer member : fleet.members()) {
+        for (Peer peer : peers.members()) {
             // An isolated node is not compared: it sees every backend down, and reports its isolation itself.
-            if (member.up() && own.isolated().isEmpty()) {
-                member.view()
-                        .filter(view -> view.isolated().isEmpty())
-                        .ifPresent(view -> compare(own, backends, assignment, view, found));
+            if (peer.up() && own.isolated().isEmpty()) {
+                peer.view()
+                        .filter(report -> report.isolated().isEmpty())
+                        .ifPresent(report -> compare(own, backends, assignment, report, found));
             }
         }
         return found;

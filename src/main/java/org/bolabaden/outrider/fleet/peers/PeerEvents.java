@@ -15,33 +15,33 @@ public final class PeerEvents {
     /** Returns the events between two snapshots of the peers. The event for a drained node that goes down is muted. */
     public static List<Event> between(Peers before, Peers after, Drains drains, Instant now) {
         List<Event> events = new ArrayList<>();
-        for (Peer member : after.members()) {
-            Peer.Contact was = before.of(member.node()).map(Peer::contact).orElse(Peer.Contact.UNKNOWN);
-            if (was == member.contact()) {
+        for (Peer peer : after.members()) {
+            Peer.Contact was = before.of(peer.node()).map(Peer::contact).orElse(Peer.Contact.UNKNOWN);
+            if (was == peer.contact()) {
                 continue;
             }
-            if (member.contact() == Peer.Contact.DOWN) {
+            if (peer.contact() == Peer.Contact.DOWN) {
                 Event down = Event.warn("peer_down")
-                        .reason("the sidecar of " + member.node() + " does not answer: "
-                                + member.fault().orElse("")
+                        .reason("the sidecar of " + peer.node() + " does not answer: "
+                                + peer.fault().orElse("")
                                 + "; its drains stay in force");
-                events.add(drains.of(new DrainTarget.OfNode(member.node()))
+                events.add(drains.of(new DrainTarget.OfNode(peer.node()))
                         .map(drain -> down.muted(drain.toString()))
                         .orElse(down));
-            } else if (member.up() && (!after.isShared() || was == Peer.Contact.DOWN)) {
+            } else if (peer.up() && (!after.isShared() || was == Peer.Contact.DOWN)) {
                 // With a store, the first contact is not reported: a large fleet would log hundreds of these events at
                 // each start.
-                events.add(up(member, before, was, now));
+                events.add(up(peer, before, was, now));
             }
         }
         return events;
     }
 
-    private static Event up(Peer member, Peers before, Peer.Contact was, Instant now) {
-        Event event = Event.info("peer_up").reason("the sidecar of " + member.node() + " answers");
+    private static Event up(Peer peer, Peers before, Peer.Contact was, Instant now) {
+        Event event = Event.info("peer_up").reason("the sidecar of " + peer.node() + " answers");
         return was == Peer.Contact.DOWN
                 ? event.took(
-                        Duration.between(before.of(member.node()).orElseThrow().since(), now))
+                        Duration.between(before.of(peer.node()).orElseThrow().since(), now))
                 : event;
     }
 }

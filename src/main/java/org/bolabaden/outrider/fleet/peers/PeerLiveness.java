@@ -7,10 +7,10 @@ import org.bolabaden.outrider.fleet.discovery.hops.PeerContact;
 public final class PeerLiveness {
     private PeerLiveness() {}
 
-    public static PeerContact of(Peers fleet) {
+    public static PeerContact of(Peers peers) {
         return new PeerContact(
-                fleet.alive(),
-                fleet.members().stream()
+                peers.alive(),
+                peers.members().stream()
                         .filter(peer -> peer.contact() == Peer.Contact.DOWN)
                         .collect(Collectors.toMap(
                                 Peer::node, peer -> peer.heard().orElse(peer.since()))));

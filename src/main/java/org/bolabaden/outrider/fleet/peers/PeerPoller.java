@@ -28,9 +28,9 @@ import org.bolabaden.outrider.support.observe.TimerCoalescer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends requests to one peer, one after the other, and interprets its answers. The {@link PeerAuthHandshake} decides how each
- * request is authenticated, and only answers that are proven to be the peer's count. If no token is configured, all
- * answers count.
+ * Sends requests to one peer, one after the other, and interprets its responses. The {@link PeerAuthHandshake} decides
+ * how each request is authenticated, and only answers that are proven to be the peer's count. If no token is
+ * configured, all answers count.
  */
 final class PeerPoller implements AutoCloseable {
     private static final int OK = 200;
@@ -53,7 +53,7 @@ final class PeerPoller implements AutoCloseable {
     // another program may have taken the address. It is when the last connection ended, or the peer last answered
     // without being sent the token.
     private volatile Optional<Long> callsCountSince = Optional.empty();
-    // The ETag of the last answer, which the peer need not send again.
+    // The ETag of the last response, which the peer need not send again.
     private volatile Optional<String> tag = Optional.empty();
     private volatile Optional<NodeRoutes> offers = Optional.empty();
     private volatile Optional<NodeReport> lastReport = Optional.empty();
@@ -61,16 +61,16 @@ final class PeerPoller implements AutoCloseable {
     private volatile boolean closed;
 
     /**
-     * An answer of the peer.
+     * A response of the peer.
      *
      * @param byToken whether it was sent the token itself
      */
-    private record Heard(PeerClient.Answer answer, boolean byToken) {}
+    private record Heard(PeerClient.Answer response, boolean byToken) {}
 
     /** When the next request is sent, and with which token if that has been read already. */
     private record Next(Duration pause, Optional<PeerToken.Loaded> token) {}
 
-    /** Thrown for an answer that does not prove knowledge of the token. */
+    /** Thrown for a response that does not prove knowledge of the token. */
     private static final class NotBelieved extends Exception {
         private static final long serialVersionUID = 1;
 
@@ -82,7 +82,7 @@ final class PeerPoller implements AutoCloseable {
     /**
      * Starts polling the peer.
      *
-     * @param waiting whether the peer is asked to hold its answer until it has news
+     * @param waiting whether the peer is asked to hold its response until it has news
      */
     PeerPoller(
             Vertx vertx,
@@ -113,7 +113,7 @@ final class PeerPoller implements AutoCloseable {
     private void ask(Optional<PeerToken.Loaded> justRead) {
         if (!closed) {
             PollSchedule pace = new PollSchedule(interval(), waiting.getAsBoolean());
-            Duration patience = pace.patience(tag.isPresent());
+            Duration timeout = pace.timeout(tag.isPresent());
             Map<String, String> headers = new HashMap<>();
             headers.put(PeerRequestSender.HEADER, listener.introduction());
             tag.ifPresent(known -> headers.put("If-None-Match", known));
@@ -124,11 +124,11 @@ final class PeerPoller implements AutoCloseable {
                         .takeFor(peer)
                         .ifPresent(checks -> headers.put(ProbeRequestCountExchange.HEADER, checks));
             }
-            if (patience.isPositive()) {
-                headers.put(PeerReportCollector.WAIT, Long.toString(patience.toMillis()));
+            if (timeout.isPositive()) {
+                headers.put(PeerReportCollector.WAIT, Long.toString(timeout.toMillis()));
             }
             long began = System.nanoTime();
-            Duration within = PeerReportCollector.DEADLINE.plus(patience);
+            Duration within = PeerReportCollector.DEADLINE.plus(timeout);
             // Vert.x times a future that has no context on a thread of Netty's, which then never sleeps for long.
             VertxLoops.succeededOn(vertx.getOrCreateContext())
                     .compose(_ -> talk(justRead, headers, within))
@@ -145,7 +145,7 @@ final class PeerPoller implements AutoCloseable {
                 .map(file -> justRead.map(Future::succeededFuture)
                         .orElseGet(() -> vertx.executeBlocking(() -> token.read(file), false))
                         .compose(known -> new Talk(known, headers, within).begin()))
-                .orElseGet(() -> send(headers, within).map(answer -> new Heard(answer, false)));
+                .orElseGet(() -> send(headers, within).map(response -> new Heard(response, false)));
     }
 
     private Duration pause(PollSchedule pace, Outcome outcome, long began) {
@@ -176,7 +176,10 @@ final class PeerPoller implements AutoCloseable {
         }
     }
 
-    /** Returns the polling interval in whole milliseconds, shortened so that the answers come while this process is awake anyway. */
+    /**
+     * Returns the polling interval in whole milliseconds, shortened so that the responses come while this process is
+     * awake anyway.
+     */
     private Duration interval() {
         return Duration.ofMillis(
                 Math.ceilDiv(TimerCoalescer.pause(settings.interval()).toNanos(), 1_000_000));
@@ -190,7 +193,7 @@ final class PeerPoller implements AutoCloseable {
         callsCountSince = Optional.of(token.callers().now());
     }
 
-    /** Passes the peer's answer, or its failure, to the listener. Runs on a worker thread. */
+    /** Passes the peer's response, or its failure, to the listener. Runs on a worker thread. */
     private Outcome handleResult(@Nullable Heard heard, @Nullable Throwable failure) {
         if (closed) {
             return Outcome.FAILED;
@@ -198,47 +201,52 @@ final class PeerPoller implements AutoCloseable {
         if (heard == null) {
             return fail(failure == null ? "no answer" : PeerClient.why(failure), failure instanceof NotBelieved);
         }
-        PeerClient.Answer answer = heard.answer();
-        if (answer.status() == NOT_MODIFIED && tag.isPresent() && tag.equals(answer.tag())) {
+        PeerClient.Answer response = heard.response();
+        if (response.status() == NOT_MODIFIED && tag.isPresent() && tag.equals(response.tag())) {
             answered(Optional.empty(), heard.byToken());
             return Outcome.SAME;
         }
-        if (isRemoval(answer)) {
+        if (isRemoval(response)) {
             listener.membership().toldRemoved(peer);
         }
-        return answer.status() == OK
-                ? acceptReport(answer, heard.byToken())
-                : fail("HTTP " + answer.status() + remedy(answer));
+        return response.status() == OK
+                ? acceptReport(response, heard.byToken())
+                : fail("HTTP " + response.status() + remedy(response));
     }
 
-    /** Returns true if the peer says that this node is removed. The handshake has verified the proof of an answer that has one. */
-    private boolean isRemoval(PeerClient.Answer answer) {
+    /**
+     * Returns true if the peer says that this node is removed. The handshake has verified the proof of a response that
+     * has one.
+     */
+    private boolean isRemoval(PeerClient.Answer response) {
         boolean proven = settings.tokenFile().isEmpty()
-                || AuthenticationInfoHeader.read(answer.headers().get(AuthenticationInfoHeader.HEADER))
+                || AuthenticationInfoHeader.read(response.headers().get(AuthenticationInfoHeader.HEADER))
                         .isPresent();
-        return proven && answer.status() == FORBIDDEN && answer.tag().equals(Optional.of(PeerAdmission.REMOVED_TAG));
+        return proven
+                && response.status() == FORBIDDEN
+                && response.tag().equals(Optional.of(PeerAdmission.REMOVED_TAG));
     }
 
-    private static String remedy(PeerClient.Answer answer) {
-        return switch (answer.status()) {
+    private static String remedy(PeerClient.Answer response) {
+        return switch (response.status()) {
             case NOT_AUTHORIZED ->
                 ": the peer requires the token in its peers.token_file, which must be the same on" + " all nodes";
             case FORBIDDEN ->
-                NodeReportJson.problem(answer.body().getBytes())
+                NodeReportJson.problem(response.body().getBytes())
                         .map(detail -> ": " + detail)
                         .orElse("");
             default -> "";
         };
     }
 
-    private Outcome acceptReport(PeerClient.Answer answer, boolean byToken) {
+    private Outcome acceptReport(PeerClient.Answer response, boolean byToken) {
         try {
-            NodeReport view = NodeReportJson.read(answer.body().getBytes());
+            NodeReport view = NodeReportJson.read(response.body().getBytes());
             if (!view.node().couldBe(line.about())) {
                 return fail("it is the sidecar of " + view.node() + ", expected that of " + peer
                         + "; check that node's address in services.yaml or peers.list");
             }
-            tag = answer.tag();
+            tag = response.tag();
             // Unchanged offers keep their object, so that later comparisons succeed by identity.
             offers = view.offers().equals(offers) ? offers : view.offers();
             NodeReport report = view.of(line.about()).offering(offers, view.containers(), view.deadProxies());
@@ -275,7 +283,7 @@ final class PeerPoller implements AutoCloseable {
         return Outcome.FAILED;
     }
 
-    /** One request to the peer, and a second try if the first answer showed how the request must be authenticated. */
+    /** One request to the peer, and a second try if the first response showed how the request must be authenticated. */
     private final class Talk {
         private final PeerToken.Loaded known;
         private final Duration within;
@@ -300,44 +308,44 @@ final class PeerPoller implements AutoCloseable {
             }
             switch (ask) {
                 case Ask.Plain nothing -> {}
-                case Ask.Proof(PeerRequestNonces question) -> all.put("Authorization", question.header(known.key()));
+                case Ask.Proof(PeerRequestNonces nonces) -> all.put("Authorization", nonces.header(known.key()));
                 case Ask.Token itself -> all.put("Authorization", "Bearer " + known.text());
             }
             return send(all, within)
-                    .compose(answer -> isTrusted()
-                            .compose(trusted -> answer.body().length() == 0
-                                    ? Future.succeededFuture(step(ask, answer, again, trusted))
-                                    : vertx.executeBlocking(() -> step(ask, answer, again, trusted), false))
+                    .compose(response -> isTrusted()
+                            .compose(trusted -> response.body().length() == 0
+                                    ? Future.succeededFuture(step(ask, response, again, trusted))
+                                    : vertx.executeBlocking(() -> step(ask, response, again, trusted), false))
                             .compose(step -> switch (step) {
                                 case Step.Again more -> ask(more.ask(), true);
-                                case Step.Taken taken -> taken(answer, taken.byToken());
-                                case Step.Refused refused -> refused(answer, refused.why());
+                                case Step.Taken taken -> taken(response, taken.byToken());
+                                case Step.Refused refused -> refused(response, refused.why());
                             }));
         }
 
         /**
-         * Advances the handshake. Unless the answer is empty this runs on a worker thread, because a peer may send a
+         * Advances the handshake. Unless the response is empty this runs on a worker thread, because a peer may send a
          * large body to verify.
          */
-        private Step step(Ask ask, PeerClient.Answer answer, boolean again, boolean trusted) {
-            Step step = handshake.after(ask, reply(answer), call, again, trusted);
+        private Step step(Ask ask, PeerClient.Answer response, boolean again, boolean trusted) {
+            Step step = handshake.after(ask, reply(response), call, again, trusted);
             handshake = step.next();
             return step;
         }
 
-        private Future<Heard> taken(PeerClient.Answer answer, boolean byToken) {
+        private Future<Heard> taken(PeerClient.Answer response, boolean byToken) {
             if (!byToken) {
                 beginAnew();
             }
-            return Future.succeededFuture(new Heard(answer, byToken));
+            return Future.succeededFuture(new Heard(response, byToken));
         }
 
         /**
          * Closes the connection to a server that is not believed. The real peer may listen there soon, and must get the
          * next request.
          */
-        private Future<Heard> refused(PeerClient.Answer answer, String why) {
-            return answer.connection().close().transform(closed -> Future.failedFuture(new NotBelieved(why)));
+        private Future<Heard> refused(PeerClient.Answer response, String why) {
+            return response.connection().close().transform(closed -> Future.failedFuture(new NotBelieved(why)));
         }
 
         /** Returns true if the plain token may be sent to the peer's address now. */
@@ -349,13 +357,14 @@ final class PeerPoller implements AutoCloseable {
                     .map(addresses -> token.callers().know(addresses, known.key(), callsCountSince));
         }
 
-        private static Reply reply(PeerClient.Answer answer) {
+        private static Reply reply(PeerClient.Answer response) {
             return new Reply(
-                    answer.status(),
-                    PeerRequestNonces.nonceIn(String.join(", ", answer.headers().getAll("WWW-Authenticate"))),
-                    AuthenticationInfoHeader.read(answer.headers().get(AuthenticationInfoHeader.HEADER)),
-                    answer.tag().orElse(""),
-                    ByteBuffer.wrap(answer.body().getBytes()));
+                    response.status(),
+                    PeerRequestNonces.nonceIn(
+                            String.join(", ", response.headers().getAll("WWW-Authenticate"))),
+                    AuthenticationInfoHeader.read(response.headers().get(AuthenticationInfoHeader.HEADER)),
+                    response.tag().orElse(""),
+                    ByteBuffer.wrap(response.body().getBytes()));
         }
     }
 }

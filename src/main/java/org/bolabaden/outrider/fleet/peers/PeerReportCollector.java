@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PeerReportCollector implements AutoCloseable {
     /**
-     * The request header that says for how many milliseconds the peer may hold its answer, waiting for its offers to
+     * The request header that says for how many milliseconds the peer may hold its response, waiting for its offers to
      * differ from the report named by {@code If-None-Match}. Earlier releases ignore it and answer at once.
      */
     public static final String WAIT = "X-Outrider-Wait";
@@ -32,7 +32,7 @@ public final class PeerReportCollector implements AutoCloseable {
     static final Duration DEADLINE = Duration.ofMillis(1_500);
 
     private final Vertx vertx;
-    private final HostResolver names;
+    private final HostResolver resolver;
     private final PeerReportTracker listener;
     private final PeerToken token;
     private final Lines direct = new Lines();
@@ -51,7 +51,7 @@ public final class PeerReportCollector implements AutoCloseable {
     public PeerReportCollector(Vertx vertx, PeerToken token, PeerReportTracker listener) {
         this.vertx = vertx;
         this.token = token;
-        this.names = HostResolver.forClients(vertx);
+        this.resolver = HostResolver.forClients(vertx);
         this.listener = listener;
     }
 
@@ -60,15 +60,15 @@ public final class PeerReportCollector implements AutoCloseable {
      *
      * @param news true to ask the peers to answer at once when their offers change
      */
-    public synchronized void follow(Peers how, Map<NodeName, URI> wanted, boolean news) {
+    public synchronized void follow(Peers how, Map<NodeName, URI> desired, boolean news) {
         waiting = news;
         if (!how.equals(settings)) {
             close();
             settings = how;
         }
-        urls = wanted;
+        urls = desired;
         direct.keep(
-                wanted.entrySet().stream()
+                desired.entrySet().stream()
                         .map(one -> new PeerPollTarget(one.getKey(), one.getValue(), one.getKey()))
                         .toList(),
                 how,
@@ -104,17 +104,17 @@ public final class PeerReportCollector implements AutoCloseable {
         private final Map<PeerPollTarget, PeerPoller> open = new HashMap<>();
         private @Nullable PeerClient client;
 
-        void keep(List<PeerPollTarget> wanted, Peers how, BooleanSupplier waits) {
-            Set<PeerPollTarget> kept = Set.copyOf(wanted);
+        void keep(List<PeerPollTarget> desired, Peers how, BooleanSupplier waits) {
+            Set<PeerPollTarget> kept = Set.copyOf(desired);
             open.entrySet().stream()
                     .filter(one -> !kept.contains(one.getKey()))
                     .forEach(one -> one.getValue().close());
             open.keySet().retainAll(kept);
-            if (!wanted.isEmpty()) {
+            if (!desired.isEmpty()) {
                 PeerClient shared =
-                        client == null ? new PeerClient(vertx, names, how, DEADLINE, listener::looked) : client;
+                        client == null ? new PeerClient(vertx, resolver, how, DEADLINE, listener::looked) : client;
                 client = shared;
-                wanted.forEach(line -> open.computeIfAbsent(
+                desired.forEach(line -> open.computeIfAbsent(
                         line, none -> new PeerPoller(vertx, shared, listener, line, how, token, waits)));
             }
         }

@@ -64,7 +64,7 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider, Fail
     private final PeerReportsFile file;
     private final Map<NodeName, NodeReport> remembered;
     private final Object changing = new Object();
-    private volatile Peers fleet = Peers.NONE;
+    private volatile Peers peers = Peers.NONE;
     private final ObservableValue<LatestPeerReports> facts = new ObservableValue<>(Peers.NONE.facts());
     private volatile PeerDisagreements differences = PeerDisagreements.NONE;
     private final BackgroundWriter disk = new BackgroundWriter("peers-file");
@@ -86,7 +86,8 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider, Fail
      * @param drains supplies all drains in force, from this node or another; it must be quick
      * @param edition supplies the edition that this node offers
      * @param sharing assigns the checks to nodes, if the fleet has a store
-     * @param primaries gives the address of a service's offered primary; for an empty name, that of the only service with a primary
+     * @param primaries gives the address of a service's offered primary; for an empty name, that of the only service
+     *     with a primary
      */
     public record Inputs(
             Supplier<NodeReport> own,
@@ -166,13 +167,13 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider, Fail
 
     private PeerDisagreements look() {
         if (looks.incrementAndGet() % LOOKS_AN_ADDRESS_HOLDS == 0
-                && !fleet.members().isEmpty()) {
+                && !peers.members().isEmpty()) {
             membership.readAddresses();
         }
         membership.tidy();
         looksWithdrawn.set(membership.isRemoved() && !passesOn() ? looksWithdrawn.get() + 1 : 0);
         followers.registry().run();
-        return fleet.members().isEmpty() && differences.equals(PeerDisagreements.NONE)
+        return peers.members().isEmpty() && differences.equals(PeerDisagreements.NONE)
                 ? differences
                 : compare(
                         inputs.own().get(),
@@ -199,9 +200,12 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider, Fail
         return membership.header(inputs.edition().get(), looksWithdrawn.get() > 1);
     }
 
-    /** Returns true until each peer has answered or failed once. This node does not know so long whether it was removed while it was away. */
+    /**
+     * Returns true until each peer has answered or failed once. This node does not know so long whether it was removed
+     * while it was away.
+     */
     public boolean isAsking() {
-        Peers now = fleet;
+        Peers now = peers;
         return settings.isEmpty()
                 || (!now.isShared()
                         && now.members().stream()
@@ -224,16 +228,16 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider, Fail
     @Override
     public void configure(Configuration running) {
         membership.configure(running);
-        Map<NodeName, URI> wanted = PeerList.of(running.settings(), running.registry());
+        Map<NodeName, URI> desired = PeerList.of(running.settings(), running.registry());
         boolean byStore = running.settings().peers().store().isPresent();
-        change(now -> now.following(wanted, remembered, byStore, clock.instant()));
+        change(now -> now.following(desired, remembered, byStore, clock.instant()));
         settings = Optional.of(running.settings());
         Optional<HealthCheckTlsSettings.Credentials> own = running.settings().clientCredentials();
         exchange.follow(
                 running.settings().peers().showing(own),
-                byStore ? Map.of() : wanted,
+                byStore ? Map.of() : desired,
                 running.settings().discovery().isPresent());
-        store.follow(running, wanted.keySet());
+        store.follow(running, desired.keySet());
     }
 
     /** Returns the notices by which the nodes tell each other of their checks. */
@@ -241,11 +245,14 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider, Fail
         return checkNotices;
     }
 
-    /** Supplies the peers' drains. A plan may be made before this stage is configured, and then gets those that were saved. */
+    /**
+     * Supplies the peers' drains. A plan may be made before this stage is configured, and then gets those that were
+     * saved.
+     */
     public Supplier<PeerDrainSupplier> drains(Configuration first) {
-        Map<NodeName, URI> wanted = PeerList.of(first.settings(), first.registry());
-        Peers saved = Peers.NONE.following(wanted, remembered, false, clock.instant());
-        return () -> settings.isEmpty() ? saved : fleet;
+        Map<NodeName, URI> desired = PeerList.of(first.settings(), first.registry());
+        Peers saved = Peers.NONE.following(desired, remembered, false, clock.instant());
+        return () -> settings.isEmpty() ? saved : peers;
     }
 
     /** Publishes this node's report in the store soon, because it has changed. */
@@ -255,14 +262,14 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider, Fail
 
     private PeerDisagreements compare(NodeReport own, Configuration running, HealthCheckAssignment duties) {
         PeerDisagreements.Step step =
-                differences.look(own, running.registry().backends(), fleet, duties, clock.instant());
+                differences.look(own, running.registry().backends(), peers, duties, clock.instant());
         differences = step.next();
         step.events().forEach(events::emit);
         return differences;
     }
 
     /**
-     * Records a good answer from a peer.
+     * Records a good response from a peer.
      *
      * @param news its report; empty if that is unchanged
      * @param byToken true if the peer had to be sent the plain token
@@ -271,7 +278,7 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider, Fail
         change(now -> now.answered(peer, news, clock.instant()).sentToken(peer, byToken));
     }
 
-    /** Records that a peer's address gave a wrong answer. */
+    /** Records that a peer's address gave a wrong response. */
     void mistaken(NodeName peer, String why) {
         change(now -> now.mistaken(peer, why, clock.instant()));
     }
@@ -301,9 +308,9 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider, Fail
 
     private void change(UnaryOperator<Peers> step) {
         synchronized (changing) {
-            Peers before = fleet;
+            Peers before = peers;
             Peers after = step.apply(before).withoutLostRelays(clock.instant());
-            fleet = after;
+            peers = after;
             facts.set(after.facts());
             membership.publishEditions();
             after.members().stream()
@@ -331,7 +338,7 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider, Fail
     }
 
     private void keep() {
-        disk.submit(() -> stateWriter.write(() -> file.write(fleet)));
+        disk.submit(() -> stateWriter.write(() -> file.write(peers)));
     }
 
     @Override
@@ -348,7 +355,7 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider, Fail
 
     /** The peers, as they are seen from here. */
     public Peers fleet() {
-        return fleet;
+        return peers;
     }
 
     /** Returns the token with which this node and its peers authenticate each other. */

@@ -47,11 +47,11 @@ public record PeerReportsFile(Path path) {
      *
      * @throws IOException when the write fails; the file is then unchanged
      */
-    public void write(Peers fleet) throws IOException {
+    public void write(Peers peers) throws IOException {
         FILE.write(
                 path,
-                new Stored(fleet.members().stream()
-                        .flatMap(member -> member.view().stream())
+                new Stored(peers.members().stream()
+                        .flatMap(peer -> peer.view().stream())
                         .map(NodeReportJson::of)
                         .toList()));
     }

@@ -11,7 +11,8 @@ import org.bolabaden.outrider.support.names.HostName;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a request tells of the sidecar that sends it. With that a node hears of a peer that it does not poll, or polls at a wrong address.
+ * What a request tells of the sidecar that sends it. With that a node hears of a peer that it does not poll, or polls
+ * at a wrong address.
  *
  * @param node the caller's name; releases up to 0946195 do not send it
  * @param source the address that the request comes from
@@ -37,11 +38,7 @@ public record PeerRequestSender(
         Matcher words = VALUE.matcher(header == null ? "" : header);
         if (!words.matches() || !HostName.isValid(words.group(1))) {
             return new PeerRequestSender(
-                    Optional.empty(),
-                    KnownNodes.plain(source),
-                    PeerList.PORT,
-                    Optional.empty(),
-                    false);
+                    Optional.empty(), KnownNodes.plain(source), PeerList.PORT, Optional.empty(), false);
         }
         return new PeerRequestSender(
                 Optional.of(new NodeName(words.group(1))),

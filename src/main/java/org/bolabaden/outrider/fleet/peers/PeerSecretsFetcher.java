@@ -24,8 +24,8 @@ import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostResolver;
 
 /**
- * Fetches certificates with their private keys, and the registry, from peers. {@link EncryptedKeyExchange} protects them on the way.
- * They are fetched directly even if a store carries the reports.
+ * Fetches certificates with their private keys, and the registry, from peers. {@link EncryptedKeyExchange} protects
+ * them on the way. They are fetched directly even if a store carries the reports.
  */
 public final class PeerSecretsFetcher implements PeerCertificateSource, ReplicationPeers {
     private static final int OK = 200;
@@ -34,20 +34,20 @@ public final class PeerSecretsFetcher implements PeerCertificateSource, Replicat
     private static final Duration DEADLINE = Duration.ofSeconds(3);
 
     private final Vertx vertx;
-    private final HostResolver names;
+    private final HostResolver resolver;
     private final PeerReportTracker peers;
     private final Supplier<NodeSettings> settings;
 
     public PeerSecretsFetcher(Vertx vertx, PeerReportTracker peers, Supplier<NodeSettings> settings) {
         this.vertx = vertx;
-        this.names = HostResolver.forClients(vertx);
+        this.resolver = HostResolver.forClients(vertx);
         this.peers = peers;
         this.settings = settings;
     }
 
     /** Returns each peer's report of its certificates, and whether the peer answers. */
-    static List<PeerCertificateStatus> of(Peers fleet) {
-        return fleet.members().stream()
+    static List<PeerCertificateStatus> of(Peers peers) {
+        return peers.members().stream()
                 .map(peer -> new PeerCertificateStatus(
                         peer.node(),
                         switch (peer.contact()) {
@@ -86,10 +86,10 @@ public final class PeerSecretsFetcher implements PeerCertificateSource, Replicat
 
     @Override
     public String fetchEdition(NodeName peer) throws IOException, InterruptedException {
-        PeerRequestSender call = peers.membership().fetchable().get(peer);
+        PeerRequestSender sender = peers.membership().fetchable().get(peer);
         return sealed(
                 peer,
-                call == null ? listedAt(peer) : callingFrom(call),
+                sender == null ? listedAt(peer) : callingFrom(sender),
                 EncryptedKeyExchange.REGISTRY,
                 EncryptedKeyExchange.REGISTRY);
     }
@@ -99,10 +99,10 @@ public final class PeerSecretsFetcher implements PeerCertificateSource, Replicat
         return url.toString().replaceFirst("/+$", "");
     }
 
-    private String callingFrom(PeerRequestSender call) throws IOException {
+    private String callingFrom(PeerRequestSender sender) throws IOException {
         try {
             return (settings.get().api().tls().isPresent() ? "https://" : "http://")
-                    + new Endpoint(call.source(), call.port());
+                    + new Endpoint(sender.source(), sender.port());
         } catch (IllegalArgumentException unusable) {
             throw new IOException("it announces no API port", unusable);
         }
@@ -116,27 +116,27 @@ public final class PeerSecretsFetcher implements PeerCertificateSource, Replicat
                 peers.token().keyForCertificates(now.peers().tokenFile()), what, seal.publicKey());
         String url = base + path;
         NodeSettings.Peers how = now.peers().showing(now.clientCredentials());
-        try (PeerClient client = new PeerClient(vertx, names, how, DEADLINE, look -> {})) {
+        try (PeerClient client = new PeerClient(vertx, resolver, how, DEADLINE, look -> {})) {
             PeerClient.Answer first = ask(client, url, Map.of());
             String nonce = PeerRequestNonces.nonceIn(
                             String.join(", ", first.headers().getAll("WWW-Authenticate")))
                     .orElseThrow(() -> refusal(first));
-            PeerRequestNonces question =
+            PeerRequestNonces nonces =
                     new PeerRequestNonces(peer.value(), nonce, peers.token().random());
-            PeerClient.Answer answer = ask(
+            PeerClient.Answer response = ask(
                     client,
                     url,
                     Map.of(
                             "Authorization",
-                            question.header(key),
+                            nonces.header(key),
                             EncryptedKeyExchange.HEADER,
                             seal.publicKey(),
                             PeerRequestSender.HEADER,
                             peers.introduction()));
-            if (answer.status() != OK) {
-                throw refusal(answer);
+            if (response.status() != OK) {
+                throw refusal(response);
             }
-            return seal.open(answer.body().toString(), key, question);
+            return seal.open(response.body().toString(), key, nonces);
         } catch (GeneralSecurityException foreign) {
             throw new IOException("the answer is not encrypted with the token of peers.token_file", foreign);
         }
@@ -144,18 +144,18 @@ public final class PeerSecretsFetcher implements PeerCertificateSource, Replicat
 
     private PeerClient.Answer ask(PeerClient client, String url, Map<String, String> headers)
             throws IOException, InterruptedException {
-        Promise<PeerClient.Answer> answer = Promise.promise();
+        Promise<PeerClient.Answer> response = Promise.promise();
         // The whole request runs on one event loop. From this thread, the response could end before its handler is set.
         vertx.getOrCreateContext()
-                .runOnContext(_ -> client.get(url, headers, DEADLINE, () -> {}).onComplete(answer));
-        return VertxHttpClient.await(answer.future(), DEADLINE);
+                .runOnContext(_ -> client.get(url, headers, DEADLINE, () -> {}).onComplete(response));
+        return VertxHttpClient.await(response.future(), DEADLINE);
     }
 
-    private static IOException refusal(PeerClient.Answer answer) {
-        return new IOException("HTTP " + answer.status()
-                + (answer.status() == NOT_AUTHORIZED
+    private static IOException refusal(PeerClient.Answer response) {
+        return new IOException("HTTP " + response.status()
+                + (response.status() == NOT_AUTHORIZED
                         ? ": it has a different token in peers.token_file"
-                        : NodeReportJson.problem(answer.body().getBytes())
+                        : NodeReportJson.problem(response.body().getBytes())
                                 .map(why -> ": " + why)
                                 .orElse("")));
     }

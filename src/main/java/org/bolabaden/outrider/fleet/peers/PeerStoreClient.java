@@ -29,7 +29,7 @@ public abstract class PeerStoreClient implements AutoCloseable {
     static final int LIVES = 3;
 
     private static final int LOST_DEADLINE_FACTOR = 5;
-    private static final int LONGEST_REASON = 300;
+    private static final int MAX_REASON = 300;
 
     final Duration interval;
     private final Context loop;
@@ -73,7 +73,7 @@ public abstract class PeerStoreClient implements AutoCloseable {
     /** Closes the connections to the store. It is called after a failed round and at the end. */
     abstract void hangUp();
 
-    /** Returns what the user should check when a round gets no answer. */
+    /** Returns what the user should check when a round gets no response. */
     String remedyForSilence() {
         return "check that the store is running and can be reached";
     }
@@ -92,9 +92,9 @@ public abstract class PeerStoreClient implements AutoCloseable {
      * this node before the first call, or after the calls stop. A changed report starts a round at once. Any thread may
      * call this.
      */
-    public final void publish(NodeReport view) {
+    public final void publish(NodeReport report) {
         post(() -> {
-            StoredNodeReport next = StoredNodeReport.of(view);
+            StoredNodeReport next = StoredNodeReport.of(report);
             boolean news = own == null || !own.tag().equals(next.tag());
             own = next;
             published = Deadline.now();
@@ -148,7 +148,7 @@ public abstract class PeerStoreClient implements AutoCloseable {
         Optional<String> fault = Optional.ofNullable(failure)
                 .map(why -> why instanceof TimeoutException
                         ? "the store does not answer in time; " + remedyForSilence()
-                        : PrintableText.line(String.valueOf(why.getMessage()), LONGEST_REASON));
+                        : PrintableText.line(String.valueOf(why.getMessage()), MAX_REASON));
         inOrder(() -> listener.reached(fault));
         boolean soon = again && failure == null;
         again = false;
@@ -188,7 +188,7 @@ public abstract class PeerStoreClient implements AutoCloseable {
     static Optional<NodeReport> understood(NodeName peer, String text) {
         try {
             return Optional.of(NodeReportJson.read(text.getBytes(StandardCharsets.UTF_8)))
-                    .filter(view -> view.node().equals(peer));
+                    .filter(report -> report.node().equals(peer));
         } catch (IllegalArgumentException foreign) {
             return Optional.empty();
         }

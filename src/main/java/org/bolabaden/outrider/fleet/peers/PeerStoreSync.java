@@ -36,7 +36,7 @@ final class PeerStoreSync implements PeerStoreClient.Listener, AutoCloseable {
     private final Consumer<UnaryOperator<Peers>> change;
     private final AtomicBoolean publishScheduled = new AtomicBoolean();
     private volatile @Nullable Line line;
-    private volatile Peers fleet = Peers.NONE;
+    private volatile Peers peers = Peers.NONE;
     private volatile boolean trusted;
     private int failures;
     private Instant since;
@@ -65,19 +65,19 @@ final class PeerStoreSync implements PeerStoreClient.Listener, AutoCloseable {
 
     /** Follows these peers from now on, through the store that the settings name. */
     synchronized void follow(Configuration running, Set<NodeName> peers) {
-        NodeSettings.Peers wanted = running.settings().peers();
+        NodeSettings.Peers desired = running.settings().peers();
         Line open = line;
-        if (open != null && !open.settings().equals(wanted)) {
+        if (open != null && !open.settings().equals(desired)) {
             open.carrier().close();
             vertx.cancelTimer(open.timer());
             line = null;
             trusted = false;
         }
-        if (line == null && wanted.store().isPresent()) {
-            PeerStoreClient carrier =
-                    openClient(wanted, wanted.store().get(), running.settings().node());
-            long timer = vertx.setPeriodic(wanted.interval().toMillis(), tick -> publishSoon());
-            line = new Line(wanted, carrier, timer);
+        if (line == null && desired.store().isPresent()) {
+            PeerStoreClient carrier = openClient(
+                    desired, desired.store().get(), running.settings().node());
+            long timer = vertx.setPeriodic(desired.interval().toMillis(), tick -> publishSoon());
+            line = new Line(desired, carrier, timer);
             failures = 0;
             since = clock.instant();
             publishSoon();
@@ -124,7 +124,7 @@ final class PeerStoreSync implements PeerStoreClient.Listener, AutoCloseable {
 
     /** Passes a change of the peers on to the stage that shares out the checks. */
     void changed(Peers before, Peers after) {
-        fleet = after;
+        peers = after;
         if (!before.alive().equals(after.alive())) {
             share();
         }
@@ -132,7 +132,7 @@ final class PeerStoreSync implements PeerStoreClient.Listener, AutoCloseable {
     }
 
     private void share() {
-        inputs.sharing().get().share(fleet, trusted);
+        inputs.sharing().get().share(peers, trusted);
     }
 
     @Override

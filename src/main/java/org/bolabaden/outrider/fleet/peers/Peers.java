@@ -16,9 +16,9 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
-import org.bolabaden.outrider.fleet.holders.PeerHolderReports;
-import org.bolabaden.outrider.fleet.holders.HolderReport;
 import org.bolabaden.outrider.fleet.gone.GoneReport;
+import org.bolabaden.outrider.fleet.holders.HolderReport;
+import org.bolabaden.outrider.fleet.holders.PeerHolderReports;
 import org.bolabaden.outrider.fleet.routing.reports.HostOwnershipTimestampReport;
 import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
 import org.bolabaden.outrider.health.drain.Drain;
@@ -46,12 +46,12 @@ public final class Peers implements PeerDrainSupplier {
         this.shared = shared;
         Drains drains = Drains.NONE;
         Set<DrainId> ended = new HashSet<>();
-        for (Peer member : members.values()) {
-            if (member.view().isPresent()) {
-                for (Drain drain : member.view().get().drains().drains().all()) {
+        for (Peer peer : members.values()) {
+            if (peer.view().isPresent()) {
+                for (Drain drain : peer.view().get().drains().drains().all()) {
                     drains = drains.with(drain);
                 }
-                ended.addAll(member.view().get().drains().revoked());
+                ended.addAll(peer.view().get().drains().revoked());
             }
         }
         made = drains.holding(members.values().stream().flatMap(Peers::holdsOf).toList());
@@ -59,18 +59,20 @@ public final class Peers implements PeerDrainSupplier {
     }
 
     /** Unlike a drain, a hold ends with the Outrider that has it. */
-    private static Stream<SiteHold> holdsOf(Peer member) {
-        return member.heardView().filter(_ -> member.up()).stream()
-                .flatMap(view -> view.drains().drains().holds().stream())
-                .map(hold -> SiteHold.locking(hold.id(), member.node(), hold.locked(), hold.held()));
+    private static Stream<SiteHold> holdsOf(Peer peer) {
+        return peer.heardView().filter(_ -> peer.up()).stream()
+                .flatMap(report -> report.drains().drains().holds().stream())
+                .map(hold -> SiteHold.locking(hold.id(), peer.node(), hold.locked(), hold.held()));
     }
 
-    /** Returns the peers that answer, and have not confirmed this node's hold yet. An earlier release is not waited for. */
+    /**
+     * Returns the peers that answer, and have not confirmed this node's hold yet. An earlier release is not waited for.
+     */
     public List<NodeName> unawareOf(SiteHold hold) {
         return members.values().stream()
                 .filter(Peer::up)
-                .filter(member -> member.view()
-                        .flatMap(view -> view.drains().heardHolds())
+                .filter(peer -> peer.view()
+                        .flatMap(report -> report.drains().heardHolds())
                         .filter(heard -> !heard.contains(hold.id()))
                         .isPresent())
                 .map(Peer::node)
@@ -93,9 +95,9 @@ public final class Peers implements PeerDrainSupplier {
      * @param byStore true if the reports come through a store instead of direct requests
      */
     public Peers following(
-            Map<NodeName, URI> wanted, Map<NodeName, NodeReport> remembered, boolean byStore, Instant now) {
+            Map<NodeName, URI> desired, Map<NodeName, NodeReport> remembered, boolean byStore, Instant now) {
         Map<NodeName, Peer> next = new LinkedHashMap<>();
-        wanted.forEach((node, url) -> next.put(
+        desired.forEach((node, url) -> next.put(
                 node,
                 of(node).map(known -> known.at(url))
                         .orElseGet(() -> Peer.first(node, url, now, Optional.ofNullable(remembered.get(node))))));
@@ -115,10 +117,10 @@ public final class Peers implements PeerDrainSupplier {
     /** Returns the peers after a reading of the store. States of nodes that are not peers are ignored. */
     public Peers heard(Map<NodeName, StoredPeerState> states, Instant now) {
         Map<NodeName, Peer> next = new LinkedHashMap<>(members);
-        states.forEach((node, state) -> next.computeIfPresent(node, (same, member) -> switch (state) {
-            case StoredPeerState.Same said -> member.answered(Optional.empty(), now);
-            case StoredPeerState.News said -> member.answered(Optional.of(said.view()), now);
-            case StoredPeerState.Absent gone -> member.absent(now);
+        states.forEach((node, state) -> next.computeIfPresent(node, (same, peer) -> switch (state) {
+            case StoredPeerState.Same said -> peer.answered(Optional.empty(), now);
+            case StoredPeerState.News said -> peer.answered(Optional.of(said.report()), now);
+            case StoredPeerState.Absent gone -> peer.absent(now);
         }));
         return new Peers(next, shared);
     }
@@ -126,33 +128,33 @@ public final class Peers implements PeerDrainSupplier {
     /** Returns the peers with unknown contact, for the time in which the store is out of reach. */
     public Peers blind(String why, Instant now) {
         Map<NodeName, Peer> next = new LinkedHashMap<>(members);
-        next.replaceAll((node, member) -> member.unknown(why, now));
+        next.replaceAll((node, peer) -> peer.unknown(why, now));
         return new Peers(next, shared);
     }
 
     /** Returns the peers after one of them answered. Empty news mean an unchanged report. */
     public Peers answered(NodeName node, Optional<NodeReport> news, Instant now) {
-        return changed(node, member -> member.answered(news, now));
+        return changed(node, peer -> peer.answered(news, now));
     }
 
     /** Returns the peers with a note of whether that one is sent the plain token. */
     public Peers sentToken(NodeName node, boolean itself) {
-        return changed(node, member -> member.sentToken(itself));
+        return changed(node, peer -> peer.sentToken(itself));
     }
 
-    /** Returns the peers after a request to one of them had no answer. */
+    /** Returns the peers after a request to one of them had no response. */
     public Peers failed(NodeName node, String why, Instant now) {
-        return changed(node, member -> member.failed(why, false, now));
+        return changed(node, peer -> peer.failed(why, false, now));
     }
 
-    /** Returns the peers after one of them, or a program that listens in its place, gave a wrong answer. */
+    /** Returns the peers after one of them, or a program that listens in its place, gave a wrong response. */
     Peers mistaken(NodeName node, String why, Instant now) {
-        return changed(node, member -> member.failed(why, true, now));
+        return changed(node, peer -> peer.failed(why, true, now));
     }
 
     /** Returns the peers after {@code by} relayed the report of {@code node}. Empty news mean an unchanged report. */
     Peers relayed(NodeName node, NodeName by, Optional<NodeReport> news, Instant now) {
-        return changed(node, member -> member.relayed(by, news, now));
+        return changed(node, peer -> peer.relayed(by, news, now));
     }
 
     /**
@@ -161,9 +163,9 @@ public final class Peers implements PeerDrainSupplier {
      */
     Peers withoutLostRelays(Instant now) {
         Peers next = this;
-        for (Peer member : members.values()) {
-            if (member.relay().filter(by -> !relaysTo(member).contains(by)).isPresent()) {
-                next = next.unrelayed(member.node(), now);
+        for (Peer peer : members.values()) {
+            if (peer.relay().filter(by -> !relaysTo(peer).contains(by)).isPresent()) {
+                next = next.unrelayed(peer.node(), now);
             }
         }
         return next;
@@ -171,7 +173,7 @@ public final class Peers implements PeerDrainSupplier {
 
     /** Returns the peers after the report of one of them could not be fetched through a relay. */
     Peers unrelayed(NodeName node, Instant now) {
-        return changed(node, member -> member.unrelayed(now));
+        return changed(node, peer -> peer.unrelayed(now));
     }
 
     /**
@@ -180,23 +182,22 @@ public final class Peers implements PeerDrainSupplier {
      */
     Map<NodeName, NodeName> relays() {
         Map<NodeName, NodeName> relays = new LinkedHashMap<>();
-        for (Peer member : members.values()) {
-            List<NodeName> candidates =
-                    shared || member.failures() == 0 || member.mistaken() ? List.of() : relaysTo(member);
+        for (Peer peer : members.values()) {
+            List<NodeName> candidates = shared || peer.failures() == 0 || peer.mistaken() ? List.of() : relaysTo(peer);
             if (!candidates.isEmpty()) {
-                relays.put(member.node(), member.relay().orElse(candidates.get(member.failures() % candidates.size())));
+                relays.put(peer.node(), peer.relay().orElse(candidates.get(peer.failures() % candidates.size())));
             }
         }
         return relays;
     }
 
-    private List<NodeName> relaysTo(Peer member) {
+    private List<NodeName> relaysTo(Peer peer) {
         return members.values().stream()
-                .filter(other -> !other.node().equals(member.node())
+                .filter(other -> !other.node().equals(peer.node())
                         && other.up()
                         && other.relay().isEmpty())
                 .filter(other -> other.view()
-                        .filter(view -> Boolean.TRUE.equals(view.sees().get(member.node())))
+                        .filter(report -> Boolean.TRUE.equals(report.sees().get(peer.node())))
                         .isPresent())
                 .map(Peer::node)
                 .toList();
@@ -217,37 +218,37 @@ public final class Peers implements PeerDrainSupplier {
      * at which this node lost it. A node that is only cut off from this one is not included, since the others still see
      * it. With a store all nodes see the same, so the live nodes must be the majority.
      *
-     * <p>A peer that does not reach this node has no vote. Any two majorities share a node, so a node that has one is never itself
-     * lost for another, and two nodes cannot remove each other's DNS records.
+     * <p>A peer that does not reach this node has no vote. Any two majorities share a node, so a node that has one is
+     * never itself lost for another, and two nodes cannot remove each other's DNS records.
      *
      * @param self this node, as the peers call it
      */
     public Map<NodeName, Instant> lost(NodeName self) {
         Map<NodeName, Instant> lost = new LinkedHashMap<>();
         int nodes = members.size() + 1;
-        for (Peer member : members.values()) {
-            if (member.contact() == Peer.Contact.DOWN) {
+        for (Peer peer : members.values()) {
+            if (peer.contact() == Peer.Contact.DOWN) {
                 long others = members.values().stream()
                         .filter(Peer::up)
                         .flatMap(other -> other.view().stream())
-                        .filter(view -> shared || (misses(view, member.node()) && !misses(view, self)))
+                        .filter(report -> shared || (misses(report, peer.node()) && !misses(report, self)))
                         .count();
                 if (2 * (others + 1) > nodes) {
-                    lost.put(member.node(), member.since());
+                    lost.put(peer.node(), peer.since());
                 }
             }
         }
         return lost;
     }
 
-    private static boolean misses(NodeReport view, NodeName node) {
-        return Boolean.FALSE.equals(view.sees().get(node));
+    private static boolean misses(NodeReport report, NodeName node) {
+        return Boolean.FALSE.equals(report.sees().get(node));
     }
 
     /** Returns the Traefik routes offered by each peer that was heard since this process began. */
     public Map<NodeName, Optional<NodeRoutes>> offers() {
         Map<NodeName, Optional<NodeRoutes>> all = new LinkedHashMap<>();
-        members.forEach((node, member) -> member.heardView().ifPresent(view -> all.put(node, view.offers())));
+        members.forEach((node, peer) -> peer.heardView().ifPresent(report -> all.put(node, report.offers())));
         return all;
     }
 
@@ -257,9 +258,9 @@ public final class Peers implements PeerDrainSupplier {
      */
     public Map<NodeName, Set<String>> healthyRoutes() {
         Map<NodeName, Set<String>> all = new LinkedHashMap<>();
-        members.forEach((node, member) -> {
-            if (member.up()) {
-                member.view().ifPresent(view -> all.put(node, view.healthyRoutes()));
+        members.forEach((node, peer) -> {
+            if (peer.up()) {
+                peer.view().ifPresent(report -> all.put(node, report.healthyRoutes()));
             }
         });
         return all;
@@ -268,18 +269,18 @@ public final class Peers implements PeerDrainSupplier {
     /** Returns what the routing needs of the peers' reports. */
     public LatestPeerReports facts() {
         Map<NodeName, HostOwnershipTimestampReport> ages = new LinkedHashMap<>();
-        members.forEach((node, member) -> member.heardView().ifPresent(view -> ages.put(node, view.ages())));
+        members.forEach((node, peer) -> peer.heardView().ifPresent(report -> ages.put(node, report.ages())));
         Map<NodeName, GoneReport> gone = new LinkedHashMap<>();
-        members.forEach((node, member) -> member.heardView().ifPresent(view -> gone.put(node, view.gone())));
+        members.forEach((node, peer) -> peer.heardView().ifPresent(report -> gone.put(node, report.gone())));
         return new LatestPeerReports(
                         offers(),
                         containers(),
                         ages,
                         gone,
                         members.values().stream()
-                                .filter(member -> member.failures() > 0
-                                        && !member.mistaken()
-                                        && member.relay().isEmpty())
+                                .filter(peer -> peer.failures() > 0
+                                        && !peer.mistaken()
+                                        && peer.relay().isEmpty())
                                 .map(Peer::node)
                                 .collect(Collectors.toSet()))
                 .with(holders());
@@ -287,30 +288,30 @@ public final class Peers implements PeerDrainSupplier {
 
     private PeerHolderReports holders() {
         Map<NodeName, Optional<HolderReport>> reports = new LinkedHashMap<>();
-        members.forEach((node, member) -> member.heardView().ifPresent(view -> reports.put(node, view.holders())));
+        members.forEach((node, peer) -> peer.heardView().ifPresent(report -> reports.put(node, report.holders())));
         return new PeerHolderReports(
                 reports,
-                those(member -> member.answersDirectly()
-                        || (member.up() && member.relay().isPresent())),
-                those(member -> member.heard().isEmpty() && member.fault().isEmpty()));
+                those(peer ->
+                        peer.answersDirectly() || (peer.up() && peer.relay().isPresent())),
+                those(peer -> peer.heard().isEmpty() && peer.fault().isEmpty()));
     }
 
-    private Set<NodeName> those(Predicate<Peer> wanted) {
-        return members.values().stream().filter(wanted).map(Peer::node).collect(Collectors.toSet());
+    private Set<NodeName> those(Predicate<Peer> desired) {
+        return members.values().stream().filter(desired).map(Peer::node).collect(Collectors.toSet());
     }
 
     /** Returns the published containers of each peer that was heard since this process began. */
     public Map<NodeName, List<PublishedPortService>> containers() {
         Map<NodeName, List<PublishedPortService>> all = new LinkedHashMap<>();
-        members.forEach((node, member) -> member.heardView().ifPresent(view -> all.put(node, view.containers())));
+        members.forEach((node, peer) -> peer.heardView().ifPresent(report -> all.put(node, report.containers())));
         return all;
     }
 
     /** Returns what each peer that answers says about that receiver, by the peer's name. */
     public Map<String, AlertDeliveryReport> reportsOn(String receiver) {
         Map<String, AlertDeliveryReport> all = new LinkedHashMap<>();
-        members.forEach((node, member) -> member.heardView().filter(_ -> member.up()).stream()
-                .flatMap(view -> view.receivers().stream())
+        members.forEach((node, peer) -> peer.heardView().filter(_ -> peer.up()).stream()
+                .flatMap(report -> report.receivers().stream())
                 .filter(report -> report.receiver().equals(receiver))
                 .forEach(report -> all.merge(node.value(), report, AlertDeliveryReport::and)));
         return all;

@@ -12,7 +12,7 @@ import java.time.Duration;
  */
 record PollSchedule(Duration interval, boolean waiting) {
     /** The shortest pause: a peer that always has news is asked ten times a second. */
-    static final Duration SHORTEST = Duration.ofMillis(100);
+    static final Duration MIN = Duration.ofMillis(100);
 
     /** The outcome of a request to a peer. */
     enum Outcome {
@@ -20,16 +20,16 @@ record PollSchedule(Duration interval, boolean waiting) {
         NEWS,
         /** The peer's report is as before. */
         SAME,
-        /** The peer gave no answer, or a wrong one. */
+        /** The peer gave no response, or a wrong one. */
         FAILED
     }
 
     /**
-     * Returns how long a peer may delay its answer while it waits for news (long polling).
+     * Returns how long a peer may delay its response while it waits for news (long polling).
      *
-     * @param known true if its last answer is known; without that the peer has nothing to compare with
+     * @param known true if its last response is known; without that the peer has nothing to compare with
      */
-    Duration patience(boolean known) {
+    Duration timeout(boolean known) {
         return waiting && known ? interval : Duration.ZERO;
     }
 
@@ -37,21 +37,21 @@ record PollSchedule(Duration interval, boolean waiting) {
      * Returns the pause before the next request to the peer.
      *
      * @param before the outcome of the request before the last
-     * @param took the time from the last request to its answer
+     * @param took the time from the last request to its response
      */
     Duration pause(Outcome before, Outcome outcome, Duration took) {
         if (!waiting) {
             return interval;
         }
         return switch (outcome) {
-            case NEWS -> SHORTEST;
+            case NEWS -> MIN;
             // A peer may end a long poll for news that it has just told. Taking it for a peer that does not wait would
             // leave its next news unheard for an interval.
             case SAME -> {
                 if (took.compareTo(interval) >= 0) {
                     yield Duration.ZERO;
                 }
-                yield before == Outcome.NEWS ? SHORTEST : interval.minus(took);
+                yield before == Outcome.NEWS ? MIN : interval.minus(took);
             }
             case FAILED -> interval;
         };

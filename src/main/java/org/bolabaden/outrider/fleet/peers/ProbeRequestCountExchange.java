@@ -12,15 +12,18 @@ import org.bolabaden.outrider.support.observe.RequestCounts;
 
 /**
  * Tells each node how many of its containers' requests were Outrider's checks, since its Traefik counts those like
- * visitors. A node adds its checks of a peer to its next request to that peer, so an idle fleet sends nothing. A
+ * clients. A node adds its checks of a peer to its next request to that peer, so an idle fleet sends nothing. A
  * notice whose request fails is lost. Safe for use by several threads, and never blocks.
  */
 public final class ProbeRequestCountExchange {
-    /** The request header with the notices, such as {@code shop.example.org/ok/2/1800}: the checks, and their microseconds. */
+    /**
+     * The request header with the notices, such as {@code shop.example.org/ok/2/1800}: the checks, and their
+     * microseconds.
+     */
     public static final String HEADER = "X-Outrider-Checks";
 
     // Notices beyond this length wait for the next request.
-    private static final int LONGEST_HEADER = 3_000;
+    private static final int MAX_HEADER = 3_000;
 
     // Further services are left out while a list is full, as those of a node that is never asked.
     private static final int MAX_SERVICES = 2_000;
@@ -54,7 +57,9 @@ public final class ProbeRequestCountExchange {
         }
     }
 
-    /** Returns the header for the next request to a peer; empty if no container of that peer was checked since the last. */
+    /**
+     * Returns the header for the next request to a peer; empty if no container of that peer was checked since the last.
+     */
     synchronized Optional<String> takeFor(NodeName peer) {
         Map<Checked, RequestCounts> list = unsent.get(peer);
         if (list == null) {
@@ -62,7 +67,7 @@ public final class ProbeRequestCountExchange {
         }
         StringJoiner header = new StringJoiner(",");
         Iterator<Map.Entry<Checked, RequestCounts>> notices = list.entrySet().iterator();
-        while (notices.hasNext() && header.length() < LONGEST_HEADER) {
+        while (notices.hasNext() && header.length() < MAX_HEADER) {
             Map.Entry<Checked, RequestCounts> next = notices.next();
             header.add(next.getKey().service() + (next.getKey().failed() ? "/5xx/" : "/ok/")
                     + next.getValue().requests() + "/"

@@ -38,7 +38,7 @@ public final class RedisPeerStore extends PeerStoreClient {
     private static final int REPORT_LIVES = 30;
     // Only a few reports are fetched at once, because that of a node with thousands of backends takes a megabyte.
     private static final int AT_ONCE = 4;
-    private static final int LARGEST_ANSWER = 8 * 1024 * 1024;
+    private static final int MAX_RESPONSE = 8 * 1024 * 1024;
     private static final int NODES_PER_LOOK = 100;
 
     private final PeerStateStoreSettings.Redis settings;
@@ -86,17 +86,17 @@ public final class RedisPeerStore extends PeerStoreClient {
                 vertx,
                 vertx.createSharedWorkerExecutor("peer-store", 1),
                 HostResolver.forClients(vertx),
-                LARGEST_ANSWER,
+                MAX_RESPONSE,
                 withoutLogin -> {});
         post(this::now);
     }
 
     @Override
-    public void follow(Set<NodeName> wanted) {
-        List<NodeName> all = List.copyOf(wanted);
+    public void follow(Set<NodeName> desired) {
+        List<NodeName> all = List.copyOf(desired);
         post(() -> {
             peers = all;
-            known.keySet().retainAll(wanted);
+            known.keySet().retainAll(desired);
             looked = null;
         });
     }
@@ -296,8 +296,8 @@ public final class RedisPeerStore extends PeerStoreClient {
         nodes.forEach(node -> words.add(settings.prefix() + kind + node));
         return at.ask()
                 .ask(words.toArray(String[]::new))
-                .compose(answer -> answer.words().size() == nodes.size()
-                        ? Future.succeededFuture(answer.words())
+                .compose(response -> response.words().size() == nodes.size()
+                        ? Future.succeededFuture(response.words())
                         : Future.failedFuture(new RedisProtocolException("its answer to MGET is not understood")));
     }
 }

@@ -10,8 +10,8 @@ import java.util.UUID;
  * @param tag a hash that changes with the text
  */
 record StoredNodeReport(String text, String tag) {
-    static StoredNodeReport of(NodeReport view) {
-        return of(new String(NodeReportJson.write(view), StandardCharsets.UTF_8));
+    static StoredNodeReport of(NodeReport report) {
+        return of(new String(NodeReportJson.write(report), StandardCharsets.UTF_8));
     }
 
     static StoredNodeReport of(String text) {

@@ -16,9 +16,9 @@ import org.bolabaden.outrider.support.process.SocketOwners;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**
- * Tells which of the ports that labels ask for HAProxy may bind. A port at which a program of this host was found stays that program's
- * until the operator releases it. No wait would do: the program may only be restarting, and its clients would reach another
- * application's data.
+ * Tells which of the ports that labels ask for HAProxy may bind. A port at which a program of this host was found stays
+ * that program's until the operator releases it. No wait would do: the program may only be restarting, and its clients
+ * would reach another application's data.
  */
 final class BindablePorts {
     // HAProxy listens at a port that has left its file until it is reloaded.
@@ -43,12 +43,12 @@ final class BindablePorts {
      * @param rendered tells whether HAProxy's files have a port, such as one of services.yaml
      */
     synchronized Set<Integer> free(
-            Set<Integer> wanted, Set<Integer> bound, TcpBindAddresses addresses, IntPredicate rendered) {
-        ofPrograms.retainAll(wanted);
+            Set<Integer> desired, Set<Integer> bound, TcpBindAddresses addresses, IntPredicate rendered) {
+        ofPrograms.retainAll(desired);
         ofHaproxy.values().removeIf(Deadline::hasPassed);
         bound.forEach(this::noteHaproxyAt);
         Set<Integer> free = new HashSet<>();
-        for (int port : wanted) {
+        for (int port : desired) {
             if (ofPrograms.contains(port)) {
                 continue;
             }

@@ -11,68 +11,61 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.ConfigWithDiscoveredServices;
 import org.bolabaden.outrider.fleet.discovery.LocalRoutes;
 import org.bolabaden.outrider.fleet.discovery.TlsPassthroughDiscoveryAdapter;
-import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeMoves;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouteClassifier;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughReport;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouteClassifier;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouting;
 import org.bolabaden.outrider.fleet.discovery.passthrough.UnavailablePassthroughCopies;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredServicesMergeResult;
 import org.bolabaden.outrider.fleet.discovery.services.FleetWideRoutes;
 import org.bolabaden.outrider.fleet.discovery.services.RouteServices;
 import org.bolabaden.outrider.fleet.docker.services.SavedContainersFile;
-import org.bolabaden.outrider.fleet.holders.HolderOutcome;
 import org.bolabaden.outrider.fleet.gone.GoneNotes;
-import org.bolabaden.outrider.fleet.gone.GoneServicesResult;
 import org.bolabaden.outrider.fleet.gone.GoneServices;
+import org.bolabaden.outrider.fleet.gone.GoneServicesResult;
+import org.bolabaden.outrider.fleet.holders.HolderOutcome;
 import org.bolabaden.outrider.fleet.ownership.AbsentNodes;
 import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
 import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
-import org.bolabaden.outrider.fleet.routing.services.TurnApplier;
 import org.bolabaden.outrider.fleet.routing.services.HostNameOwners;
 import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
 import org.bolabaden.outrider.fleet.routing.services.RouteClaimOutcomes;
 import org.bolabaden.outrider.fleet.routing.services.ServicesFromOutriderLabels;
+import org.bolabaden.outrider.fleet.routing.services.TurnApplier;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 
 /** The steps of {@link FleetRoutingCalculator} that let the claims compete, and make services of the winners. Pure. */
 record ClaimResolutionSteps(
         FleetRoutingInput facts,
-        PreviousRoutingState memory,
-        Configuration files,
-        ConfiguredNodes members,
+        PreviousRoutingState previous,
+        Configuration configured,
+        ConfiguredNodes nodes,
         RoutingStepCache steps) {
 
     private record Passed(List<PassthroughService> services) {}
 
     HostNameOwners owners(
-            HopChoices choices,
-            FleetRouteClaims claims,
-            AbsentNodes nodes,
-            GoneNotes ledger,
-            HolderOutcome holdings) {
+            HopChoices choices, FleetRouteClaims claims, AbsentNodes nodes, GoneNotes notes, HolderOutcome holders) {
         long forgotten = claims.forgotten(facts.now());
         return steps.of(
                 HostNameOwners.class,
-                List.of(files, choices.offers(), claims, nodes, forgotten, ledger.missing(), holdings),
+                List.of(configured, choices.offers(), claims, nodes, forgotten, notes.missing(), holders),
                 () -> HostNameOwners.of(
-                        files.registry(), choices.offers(), claims, nodes, ledger, holdings, facts.now()));
+                        configured.registry(), choices.offers(), claims, nodes, notes, holders, facts.now()));
     }
 
     ServicesFromOutriderLabels labelled(
-            ReportedRoutes offers,
-            HostNameOwners owners,
-            HolderOutcome holdings,
-            GoneNotes ledger) {
+            ReportedRoutes routes, HostNameOwners owners, HolderOutcome holders, GoneNotes notes) {
         SavedContainersFile known = SavedContainersFile.binding(
-                offers.containers(), memory.ports, facts.own().freePorts());
+                routes.containers(), previous.ports, facts.own().freePorts());
         return steps.of(
                 ServicesFromOutriderLabels.class,
-                List.of(files, known, owners, holdings, ledger.missing()),
+                List.of(configured, known, owners, holders, notes.missing()),
                 () -> ServicesFromOutriderLabels.of(
-                        files, members.self(), known, owners.ownership(), holdings, ledger.stopping()));
+                        configured, nodes.self(), known, owners.ownership(), holders, notes.stopping()));
     }
 
     ConfigWithDiscoveredServices state(
@@ -82,34 +75,35 @@ record ClaimResolutionSteps(
             HostNameOwners owners,
             LocalRoutes own,
             TurnApplier turns) {
-        DiscoveredServicesMergeResult.Input known = new DiscoveredServicesMergeResult.Input(
+        DiscoveredServicesMergeResult.Input input = new DiscoveredServicesMergeResult.Input(
                 moves.offers(), own.containers(), choices.known(), facts.own().authorities(), turns.nodes());
-        Registry registry = labelled.files().registry();
+        Registry registry = labelled.configured().registry();
         RouteServices services = steps.after(
                 RouteServices.class,
-                List.of(labelled.files(), choices, owners, known),
+                List.of(labelled.configured(), choices, owners, input),
                 last -> new RouteServices(
-                        files.settings(),
+                        configured.settings(),
                         registry,
-                        known,
+                        input,
                         choices,
                         FleetWideRoutes.of(owners.routes(), owners.ownership(), registry),
                         last));
         return steps.of(ConfigWithDiscoveredServices.class, List.of(services, turns), () -> {
             DiscoveredServicesMergeResult shared = turns.addTo(
-                    DiscoveredServicesMergeResult.of(files.settings(), registry, known, choices, services),
+                    DiscoveredServicesMergeResult.of(configured.settings(), registry, input, choices, services),
                     labelled.names());
-            return ConfigWithDiscoveredServices.of(labelled.files(), known, choices, shared, memory.state, facts.now());
+            return ConfigWithDiscoveredServices.of(
+                    labelled.configured(), input, choices, shared, previous.state, facts.now());
         });
     }
 
-    PassthroughRouting passed(
+    PassthroughRouting passthrough(
             Optional<PassthroughRouteClassifier> ownNames,
-            ReportedRoutes offers,
+            ReportedRoutes routes,
             HostNameOwners owners,
             ServicesFromOutriderLabels labelled,
             HopChoices choices,
-            HolderOutcome holdings) {
+            HolderOutcome holders) {
         Set<DrainTarget> drained =
                 facts.drains().all().stream().map(Drain::target).collect(Collectors.toSet());
         UnavailablePassthroughCopies outages = new UnavailablePassthroughCopies(
@@ -117,10 +111,10 @@ record ClaimResolutionSteps(
                 facts.links().dead().keySet(),
                 facts.passing().portTests().silent(),
                 owners.waiting(),
-                holdings);
+                holders);
         Optional<PassthroughReport> dated =
-                Optional.ofNullable(offers.routes().get(members.self())).map(NodeRoutes::passed);
-        Configuration all = labelled.files();
+                Optional.ofNullable(routes.routes().get(nodes.self())).map(NodeRoutes::passed);
+        Configuration all = labelled.configured();
         Set<String> former = facts.peers().formerNodes();
         return steps.of(
                 PassthroughRouting.class,
@@ -130,7 +124,7 @@ record ClaimResolutionSteps(
                     // A host that a container has won by outrider.http is not passed through, like one of
                     // services.yaml.
                     boolean taken = ranked.claims().stream()
-                            .anyMatch(claim -> labelled.hasService(claim.name().host()));
+                            .anyMatch(route -> labelled.hasService(route.name().host()));
                     Optional<PassthroughRouteClassifier> names = taken
                             ? facts.own()
                                     .traefik()
@@ -147,41 +141,41 @@ record ClaimResolutionSteps(
                 });
     }
 
-    List<PassthroughService> passedServices(PassthroughRouting passed, ConfigWithDiscoveredServices state) {
-        Supplier<Passed> named = () -> new Passed(
-                PassthroughService.all(passed.copies(), state.running().registry(), members.self()));
-        return steps.of(Passed.class, List.of(passed, state), named).services();
+    List<PassthroughService> passedServices(PassthroughRouting passthrough, ConfigWithDiscoveredServices discovered) {
+        Supplier<Passed> named = () -> new Passed(PassthroughService.all(
+                passthrough.copies(), discovered.running().registry(), nodes.self()));
+        return steps.of(Passed.class, List.of(passthrough, discovered), named).services();
     }
 
     GoneServicesResult gone(
             FleetRouteClaims claims,
-            ConfigWithDiscoveredServices state,
+            ConfigWithDiscoveredServices discovered,
             HostNameOwners owners,
             ServicesFromOutriderLabels labelled,
             List<PassthroughService> passed,
-            GoneNotes ledger,
-            HolderOutcome holdings) {
+            GoneNotes notes,
+            HolderOutcome holders) {
         Set<NodeName> unanswered = facts.peers().unanswered();
-        GoneServices before = memory.gone.names().orElse(GoneServices.NONE);
+        GoneServices before = previous.gone.names().orElse(GoneServices.NONE);
         List<Object> inputs = List.of(
                 claims,
-                state,
+                discovered,
                 owners,
                 labelled,
                 passed,
-                ledger,
-                holdings,
+                notes,
+                holders,
                 facts.drains(),
                 unanswered,
                 before,
-                memory.gone.expired(facts.now()));
+                previous.gone.expired(facts.now()));
         return steps.of(
                 GoneServicesResult.class,
                 inputs,
                 () -> GoneServicesResult.of(
-                        new RouteClaimOutcomes(state, owners, labelled, passed, holdings)
-                                .input(claims, files.registry(), facts.drains(), unanswered),
-                        ledger,
+                        new RouteClaimOutcomes(discovered, owners, labelled, passed, holders)
+                                .input(claims, configured.registry(), facts.drains(), unanswered),
+                        notes,
                         before,
                         facts.now()));
     }

@@ -11,7 +11,9 @@ import org.bolabaden.outrider.fleet.docker.ContainersByLabelLookup;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
 import org.bolabaden.outrider.fleet.gone.RouteClaimOutcome;
 
-/** Which containers stand behind one node's copies, by the service's name. It decides nothing, and is only shown. Pure. */
+/**
+ * Which containers stand behind one node's copies, by the service's name. It decides nothing, and is only shown. Pure.
+ */
 public record ContainerNamesByService(Map<String, List<ContainerSummary>> byService) {
     public static final ContainerNamesByService NONE = new ContainerNamesByService(Map.of());
 

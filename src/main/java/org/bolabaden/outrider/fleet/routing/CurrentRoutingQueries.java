@@ -11,17 +11,17 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.ConfigWithDiscoveredServices;
 import org.bolabaden.outrider.fleet.discovery.DiscoveryStatus;
 import org.bolabaden.outrider.fleet.discovery.RequestDestination;
-import org.bolabaden.outrider.fleet.discovery.routes.LocalOnlyRouter;
-import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.fleet.discovery.hops.HaproxyToLocalTraefikHop;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughStatus;
+import org.bolabaden.outrider.fleet.discovery.routes.LocalOnlyRouter;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
 import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices.NotReached;
 import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 import org.bolabaden.outrider.support.observe.MemoizedResult;
 
-/** Answers other stages' questions from the last routing decision. Thread-safe, and never blocks. */
+/** Answers other stages' requests from the last routing decision. Thread-safe, and never blocks. */
 public final class CurrentRoutingQueries {
 
     private final Supplier<RoutingDecision> routing;
@@ -46,10 +46,10 @@ public final class CurrentRoutingQueries {
 
     /** Returns the least time between two checks of a healthy backend, or empty if its own interval holds. */
     public Optional<Duration> pace(BackendId backend) {
-        return routing.get().state().flatMap(state -> state.pace(backend));
+        return routing.get().state().flatMap(discovered -> discovered.pace(backend));
     }
 
-    /** Returns for each drained container of this node whether Traefik still sends it visitors. */
+    /** Returns for each drained container of this node whether Traefik still sends it clients. */
     public Map<BackendId, Boolean> drainedServing() {
         return sources.drained.serving();
     }
@@ -59,12 +59,15 @@ public final class CurrentRoutingQueries {
         return routing.get().report().offers();
     }
 
-    /** Returns true while a node that has lost its state does not know its containers. Its peers would take them for stopped. */
+    /**
+     * Returns true while a node that has lost its state does not know its containers. Its peers would take them for
+     * stopped.
+     */
     public boolean lacksOwnContainers() {
         return routing.get()
                 .discovered()
-                .map(DiscoveryRoutingResult::facts)
-                .filter(facts -> facts.recovering() && StateDirectoryLossRecovery.lacksContainers(facts))
+                .map(DiscoveryRoutingResult::input)
+                .filter(input -> input.recovering() && StateDirectoryLossRecovery.lacksContainers(input))
                 .isPresent();
     }
 
@@ -75,7 +78,7 @@ public final class CurrentRoutingQueries {
 
     /** Returns the state of each name that any node passes through. */
     public List<PassthroughStatus> passed() {
-        return routing.get().discovered().map(now -> now.passed().names()).orElse(List.of());
+        return routing.get().discovered().map(now -> now.passthrough().names()).orElse(List.of());
     }
 
     /** Returns the labels of Outrider's own that give no working service on this node, with the reasons. */
@@ -86,7 +89,9 @@ public final class CurrentRoutingQueries {
                 .orElse(List.of());
     }
 
-    /** Returns why names that this node asks for have no working router in its Traefik; none while that cannot be read. */
+    /**
+     * Returns why names that this node asks for have no working router in its Traefik; none while that cannot be read.
+     */
     public List<SiteRequestPathFault> labelFaults() {
         return sources.poller.fault().isPresent()
                 ? List.of()
@@ -116,7 +121,7 @@ public final class CurrentRoutingQueries {
     public ContainerNamesByService serviceContainers() {
         return routing.get()
                 .discovered()
-                .flatMap(now -> now.facts()
+                .flatMap(now -> now.input()
                         .own()
                         .docker()
                         .map(docker -> serviceContainers.of(
@@ -127,12 +132,12 @@ public final class CurrentRoutingQueries {
 
     /** Returns this node's hop to its own Traefik; empty without discovery. */
     public Optional<HaproxyToLocalTraefikHop> ownHop() {
-        return routing.get().state().map(state -> new HaproxyToLocalTraefikHop(state.choices()));
+        return routing.get().state().map(discovered -> new HaproxyToLocalTraefikHop(discovered.choices()));
     }
 
     /** Returns the node that relays this node's requests for the given one, or empty if they go there directly. */
     public Optional<NodeName> detour(NodeName node) {
-        return own().map(offers -> offers.links().detours().get(node));
+        return own().map(routes -> routes.links().detours().get(node));
     }
 
     /** Returns what gets a request such as {@code example.org/api} at this node, or empty if no router takes it. */
@@ -154,7 +159,7 @@ public final class CurrentRoutingQueries {
         Optional<String> fault = sources.poller.fault();
         List<String> faults = sources.faults();
         return status.of(
-                List.of(now.state(), home, fault, now.advice(), faults),
-                () -> now.state().status(home, fault, now.advice(), faults));
+                List.of(now.state(), home, fault, now.remedy(), faults),
+                () -> now.state().status(home, fault, now.remedy(), faults));
     }
 }

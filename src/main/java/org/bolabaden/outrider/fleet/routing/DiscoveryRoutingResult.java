@@ -15,11 +15,11 @@ import org.bolabaden.outrider.fleet.discovery.ConfigWithDiscoveredServices;
 import org.bolabaden.outrider.fleet.discovery.RequestDestination;
 import org.bolabaden.outrider.fleet.discovery.TlsPassthroughDiscoveryAdapter;
 import org.bolabaden.outrider.fleet.discovery.TraefikPollResult;
-import org.bolabaden.outrider.fleet.discovery.routes.LocalOnlyRouter;
 import org.bolabaden.outrider.fleet.discovery.hops.AcmeChallengeRelayStatus;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeMoveDiagnostics;
 import org.bolabaden.outrider.fleet.discovery.hops.TraefikHopRemedies;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouting;
+import org.bolabaden.outrider.fleet.discovery.routes.LocalOnlyRouter;
 import org.bolabaden.outrider.fleet.discovery.services.AccessControlMismatch;
 import org.bolabaden.outrider.fleet.discovery.services.UndeclaredPoolWarnings;
 import org.bolabaden.outrider.fleet.docker.Container;
@@ -36,50 +36,53 @@ import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.observe.Event;
 
-/** The details of a decision on a node with discovery: what its stage has to do, and what the operator is told. Immutable. */
+/**
+ * The details of a decision on a node with discovery: what its stage has to do, and what the operator is told.
+ * Immutable.
+ */
 public final class DiscoveryRoutingResult {
 
-    private final FleetRoutingInput facts;
-    private final ConfigWithDiscoveredServices state;
+    private final FleetRoutingInput input;
+    private final ConfigWithDiscoveredServices discovered;
     private final ServicesFromOutriderLabels labelled;
     private final UndeclaredPoolWarnings.Present served;
-    private final PassthroughRouting passed;
+    private final PassthroughRouting passthrough;
     private final AcmeChallengeRelayStatus challenges;
     private final List<RouteClaimOutcome> ownCopies;
     private final SavedRouting saved;
-    private final PreviousRoutingState memory;
+    private final PreviousRoutingState previous;
 
     DiscoveryRoutingResult(
-            FleetRoutingInput facts,
-            ConfigWithDiscoveredServices state,
+            FleetRoutingInput input,
+            ConfigWithDiscoveredServices discovered,
             ServicesFromOutriderLabels labelled,
             UndeclaredPoolWarnings.Present served,
-            PassthroughRouting passed,
+            PassthroughRouting passthrough,
             AcmeChallengeRelayStatus challenges,
             List<RouteClaimOutcome> ownCopies,
             SavedRouting saved,
-            PreviousRoutingState memory) {
-        this.facts = facts;
-        this.state = state;
+            PreviousRoutingState previous) {
+        this.input = input;
+        this.discovered = discovered;
         this.labelled = labelled;
         this.served = served;
-        this.passed = passed;
+        this.passthrough = passthrough;
         this.challenges = challenges;
         this.ownCopies = ownCopies;
         this.saved = saved;
-        this.memory = memory;
+        this.previous = previous;
     }
 
-    FleetRoutingInput facts() {
-        return facts;
+    FleetRoutingInput input() {
+        return input;
     }
 
     ConfigWithDiscoveredServices state() {
-        return state;
+        return discovered;
     }
 
-    public PassthroughRouting passed() {
-        return passed;
+    public PassthroughRouting passthrough() {
+        return passthrough;
     }
 
     List<RouteClaimOutcome> ownCopies() {
@@ -99,20 +102,20 @@ public final class DiscoveryRoutingResult {
     Stream<Event> events(Optional<DiscoveryRoutingResult> before, PreviousRoutingState remembered) {
         return Stream.concat(
                 routeEvents(before, remembered),
-                memory.holders.findings().flatMap(now -> now.eventsSince(remembered.holders.ledger())));
+                previous.holders.findings().flatMap(now -> now.eventsSince(remembered.holders.stored())));
     }
 
     private Stream<Event> routeEvents(Optional<DiscoveryRoutingResult> before, PreviousRoutingState remembered) {
         HostNameLabelConflicts contested =
                 before.map(last -> last.labelled.contests()).orElse(HostNameLabelConflicts.NONE);
-        if (before.filter(last -> last.state.equals(state)
+        if (before.filter(last -> last.discovered.equals(discovered)
                         && last.labelled.pools().equals(labelled.pools())
-                        && last.memory.gone.ledger().equals(memory.gone.ledger()))
+                        && last.previous.gone.notes().equals(previous.gone.notes()))
                 .isPresent()) {
             return labelled.contests().since(contested);
         }
         return Stream.of(
-                        before.stream().flatMap(last -> state.eventsSince(last.state)),
+                        before.stream().flatMap(last -> discovered.eventsSince(last.discovered)),
                         remembered.pools.events(served),
                         labelled.contests().since(contested))
                 .flatMap(Function.identity());
@@ -120,23 +123,26 @@ public final class DiscoveryRoutingResult {
 
     /** Returns the events for the names that this decision has found lost, back, removed or forgotten. */
     Stream<Event> goneEvents() {
-        return memory.gone.events().news().stream();
+        return previous.gone.events().news().stream();
     }
 
     /** Returns the findings on gone names, owners, pools, taken ports and moved nodes for the verdict. */
     List<Cause> causes(Instant now) {
         return Stream.of(
                         labelled.contests().causes(now).stream(),
-                        state.causes(now),
-                        new UnclosedFailoverConnectionWarnings(state.running(), passed, memory.holders.holdings())
+                        discovered.causes(now),
+                        new UnclosedFailoverConnectionWarnings(
+                                        discovered.running(), passthrough, previous.holders.holders())
                                 .causes(now),
-                        memory.holders.findings().flatMap(holders -> holders.causes(now)),
-                        memory.gone.names().stream().flatMap(gone -> gone.causes(now)),
-                        memory.pools.note(served, now).stream(),
+                        previous.holders.findings().flatMap(holders -> holders.causes(now)),
+                        previous.gone.names().stream().flatMap(gone -> gone.causes(now)),
+                        previous.pools.note(served, now).stream(),
                         labelled.taken().stream().map(port -> port.cause(now)),
-                        NodeMoveDiagnostics.of(memory.moves, now),
+                        NodeMoveDiagnostics.of(previous.moves, now),
                         FleetSizeLimit.of(
-                                state.copies().size() + passed.copies().size(), now)
+                                discovered.copies().size()
+                                        + passthrough.copies().size(),
+                                now)
                                 .stream())
                 .flatMap(Function.identity())
                 .toList();
@@ -145,23 +151,27 @@ public final class DiscoveryRoutingResult {
     /** Returns the labels of Outrider's own that give no working service on this node, with the reasons. */
     List<NotReached> notReached() {
         return Stream.of(
-                        facts.own().docker().stream().flatMap(seen -> seen.home().stream()),
-                        new PeerContainers(facts.peers().containers()).refused().stream(),
+                        input.own().docker().stream().flatMap(seen -> seen.home().stream()),
+                        new PeerContainers(input.peers().containers()).refused().stream(),
                         labelled.notReached().stream())
                 .flatMap(Function.identity())
                 .distinct()
                 .toList();
     }
 
-    /** Returns why names that this node asks for have no working router in its Traefik, or no service by Outrider's labels. */
+    /**
+     * Returns why names that this node asks for have no working router in its Traefik, or no service by Outrider's
+     * labels.
+     */
     List<SiteRequestPathFault> labelFaults() {
-        NodeName self = state.choices().self();
-        Optional<String> address =
-                Optional.ofNullable(facts.files().registry().nodes().get(self)).flatMap(Node::address);
-        Stream<SiteRequestPathFault> ofOwnLabels = facts.own().docker().stream()
+        NodeName self = discovered.choices().self();
+        Optional<String> address = Optional.ofNullable(
+                        input.configured().registry().nodes().get(self))
+                .flatMap(Node::address);
+        Stream<SiteRequestPathFault> ofOwnLabels = input.own().docker().stream()
                 .flatMap(seen -> seen.home().stream())
                 .map(label -> label.fault(self, address));
-        return Stream.concat(memory.faults.at(facts.now()).stream(), ofOwnLabels)
+        return Stream.concat(previous.faults.at(input.now()).stream(), ofOwnLabels)
                 .toList();
     }
 
@@ -172,40 +182,40 @@ public final class DiscoveryRoutingResult {
 
     /** Returns the containers that run on this node; none if Docker is not read. */
     List<Container> containers() {
-        return facts.own().docker().map(LocalPublishedServices::running).orElse(List.of());
+        return input.own().docker().map(LocalPublishedServices::running).orElse(List.of());
     }
 
     /** Returns the services whose copies have guards of the same kinds, but with other names. */
     public Set<ServiceName> unlikeGuards() {
-        return AccessControlMismatch.among(state.shared().routes())
+        return AccessControlMismatch.among(discovered.shared().routes())
                 .map(copies -> copies.route().name())
                 .collect(Collectors.toSet());
     }
 
-    /** Returns how Traefik would reach a login server on the way to the host, if its address has a container's name. */
+    /** Returns how Traefik would reach an auth server on the way to the host, if its address has a container's name. */
     public Optional<String> loginRemedy(String host) {
-        Registry files = facts.files().registry();
-        Optional<String> address = Optional.ofNullable(
-                        files.nodes().get(files.nameOf(facts.files().settings().node())))
+        Registry files = input.configured().registry();
+        Optional<String> address = Optional.ofNullable(files.nodes()
+                        .get(files.nameOf(input.configured().settings().node())))
                 .flatMap(Node::address)
                 .filter(HostName::isAddress);
-        return facts.own()
+        return input.own()
                 .traefik()
                 .flatMap(read -> new AuthServerRemedy(containers(), read.config(), address).remedyFor(host));
     }
 
     /** Returns the routers of this node that no other node serves. */
     List<LocalOnlyRouter> home() {
-        return TlsPassthroughDiscoveryAdapter.home(memory.own.traefik().home(), passed);
+        return TlsPassthroughDiscoveryAdapter.home(previous.own.traefik().home(), passthrough);
     }
 
     /** Returns the advice on the settings of this node's Traefik; empty if it was never read. */
-    Optional<TraefikHopRemedies> advice() {
-        return facts.own().traefik().map(TraefikPollResult::advice);
+    Optional<TraefikHopRemedies> remedy() {
+        return input.own().traefik().map(TraefikPollResult::remedy);
     }
 
     /** Returns what gets a request such as {@code example.org/api} at this node, or empty if no router takes it. */
     Optional<RequestDestination> taker(String asked) {
-        return state.taker(memory.own.traefik().home(), asked);
+        return discovered.taker(previous.own.traefik().home(), asked);
     }
 }

@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.RegistrySection;
+import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.gone.GoneService;
@@ -19,14 +19,18 @@ import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServicePlan;
 
 /**
- * Turns the services that the proxies have into those that the operator wants, for the verdict, the API and the metrics. The two differ
- * where containers are gone. The proxies keep a removed name for a while, and have nothing for a stopped TCP router or path. Pure.
+ * Turns the services that the proxies have into those that the operator wants, for the verdict, the API and the
+ * metrics. The two differ where containers are gone. The proxies keep a removed name for a while, and have nothing for
+ * a stopped TCP router or path. Pure.
  */
 public final class ExpectedServicesCalculator {
 
     private ExpectedServicesCalculator() {}
 
-    /** Returns the plan without the services that have ended, and with a service without backends for each other gone name. */
+    /**
+     * Returns the plan without the services that have ended, and with a service without backends for each other gone
+     * name.
+     */
     public static Plan of(Plan plan) {
         PlannedRouting routing = PlannedRouting.of(plan);
         GoneServices gone = routing.gone();
@@ -52,14 +56,9 @@ public final class ExpectedServicesCalculator {
 
     private static ServicePlan withoutBackends(ServiceName name, RouteClaimKey gone) {
         Service service = gone.port() == 0
-                ? Service.ofContainers(
-                        name, RegistrySection.HTTP, OptionalInt.empty(), List.of(), CopyPolicy.UNSAID)
+                ? Service.ofContainers(name, RegistrySection.HTTP, OptionalInt.empty(), List.of(), CopyPolicy.UNSAID)
                 : Service.ofContainers(
-                        name,
-                        RegistrySection.TCP,
-                        OptionalInt.of(gone.port()),
-                        List.of(),
-                        CopyPolicy.UNSAID);
+                        name, RegistrySection.TCP, OptionalInt.of(gone.port()), List.of(), CopyPolicy.UNSAID);
         return new ServicePlan(service, List.of(), Optional.empty(), Map.of(), false);
     }
 }

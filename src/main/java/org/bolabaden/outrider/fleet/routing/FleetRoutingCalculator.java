@@ -20,22 +20,22 @@ import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouting;
 import org.bolabaden.outrider.fleet.discovery.services.UndeclaredPoolWarnings;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
 import org.bolabaden.outrider.fleet.docker.RouterLabelSettings;
-import org.bolabaden.outrider.fleet.holders.HolderOutcome;
-import org.bolabaden.outrider.fleet.holders.ClaimRank;
 import org.bolabaden.outrider.fleet.gone.GoneNotes;
-import org.bolabaden.outrider.fleet.gone.GoneServicesResult;
 import org.bolabaden.outrider.fleet.gone.GoneServices;
+import org.bolabaden.outrider.fleet.gone.GoneServicesResult;
+import org.bolabaden.outrider.fleet.holders.ClaimRank;
+import org.bolabaden.outrider.fleet.holders.HolderOutcome;
 import org.bolabaden.outrider.fleet.ownership.AbsentNodes;
 import org.bolabaden.outrider.fleet.routing.names.RequestedNames;
 import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
 import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
 import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
-import org.bolabaden.outrider.fleet.routing.services.TurnApplier;
 import org.bolabaden.outrider.fleet.routing.services.HolderCandidateCollector;
 import org.bolabaden.outrider.fleet.routing.services.HostNameOwners;
 import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
 import org.bolabaden.outrider.fleet.routing.services.ServicesFromOutriderLabels;
+import org.bolabaden.outrider.fleet.routing.services.TurnApplier;
 
 /**
  * Decides who serves each name. {@link #decide} is pure: nodes with the same facts choose the same owners.
@@ -45,121 +45,121 @@ import org.bolabaden.outrider.fleet.routing.services.ServicesFromOutriderLabels;
  * <ol>
  *   <li>This node's routers become its offers, as far as its labels share them.
  *   <li>The peers' offers are added, and rivals for a host get their stored ranks.
- *   <li>The hop to each node is chosen. The offers that count then become the {@link FleetRouteClaims} that the later steps read.
+ *   <li>The hop to each node is chosen. The offers that count then become the {@link FleetRouteClaims} that the later
+ *       steps read.
  *   <li>The stored holders of ports and of copies are brought up to date ({@link HolderState}).
  *   <li>Claims to host names compete, by Traefik's labels and by {@code outrider.http}.
  *   <li>The winners become services: first those of Outrider's labels, then those of Traefik's.
  *   <li>The names that cannot end their TLS here are passed through.
  *   <li>The names whose container or node is gone are judged: down, replaced, removed or forgotten.
- *   <li>The table of names, and the small files for the proxies, follow from all that ({@link RoutingDecisionAssembler}).
+ *   <li>The table of names, and the small files for the proxies, follow from all that
+ *       ({@link RoutingDecisionAssembler}).
  * </ol>
  */
 public final class FleetRoutingCalculator {
 
-    private final FleetRoutingInput facts;
-    private final PreviousRoutingState memory;
+    private final FleetRoutingInput input;
+    private final PreviousRoutingState previous;
     private final Instant now;
     private final RoutingStepCache steps;
     private final RouterLabelSettings labels;
-    private final Configuration files;
-    private final ConfiguredNodes members;
+    private final Configuration configured;
+    private final ConfiguredNodes configuredNodes;
 
-    private FleetRoutingCalculator(FleetRoutingInput facts, PreviousRoutingState memory) {
-        this.facts = facts;
-        this.memory = memory;
-        this.now = facts.now();
-        this.steps = new RoutingStepCache(memory.results);
-        this.labels = labels(facts, memory.labels);
+    private FleetRoutingCalculator(FleetRoutingInput input, PreviousRoutingState previous) {
+        this.input = input;
+        this.previous = previous;
+        this.now = input.now();
+        this.steps = new RoutingStepCache(previous.results);
+        this.labels = labels(input, previous.labels);
         HealthCheckLabels checks =
-                facts.own().docker().map(docker -> docker.news().checks()).orElse(HealthCheckLabels.NONE);
-        this.files = steps.of(
+                input.own().docker().map(docker -> docker.news().checks()).orElse(HealthCheckLabels.NONE);
+        this.configured = steps.of(
                 Configuration.class,
-                List.of(facts.files(), labels.settings(), checks),
-                () -> labels.addTo(facts.files(), checks));
-        boolean removed = facts.peers().removed();
-        this.members = steps.of(
+                List.of(input.configured(), labels.settings(), checks),
+                () -> labels.addTo(input.configured(), checks));
+        boolean removed = input.peers().removed();
+        this.configuredNodes = steps.of(
                 ConfiguredNodes.class,
-                List.of(facts.files(), removed),
-                () -> removed ? ConfiguredNodes.of(facts.files()).alone() : ConfiguredNodes.of(facts.files()));
+                List.of(input.configured(), removed),
+                () -> removed
+                        ? ConfiguredNodes.of(input.configured()).alone()
+                        : ConfiguredNodes.of(input.configured()));
     }
 
     /** Decides from the present facts, and from what the last decision has left. */
-    public static RoutingDecision decide(FleetRoutingInput facts, PreviousRoutingState memory) {
-        NodeSettings settings = facts.files().settings();
+    public static RoutingDecision decide(FleetRoutingInput input, PreviousRoutingState previous) {
+        NodeSettings settings = input.configured().settings();
         if (settings.discovery().isEmpty()) {
-            RequestedNames names = RequestedNames.of(
-                    RequestedNames.written(facts.files().registry()));
+            RequestedNames names =
+                    RequestedNames.of(RequestedNames.written(input.configured().registry()));
             PlannedRouting planned = new PlannedRouting(
-                    names,
-                    List.of(),
-                    List.of(),
-                    ProxyFilePlanner.none(settings),
-                    false,
-                    false,
-                    GoneServices.NONE);
-            return new RoutingDecision(facts.files(), planned, LocalRoutingReport.NONE, Optional.empty(), memory);
+                    names, List.of(), List.of(), ProxyFilePlanner.none(settings), false, false, GoneServices.NONE);
+            return new RoutingDecision(
+                    input.configured(), planned, LocalRoutingReport.NONE, Optional.empty(), previous);
         }
-        return new FleetRoutingCalculator(facts, memory).decide();
+        return new FleetRoutingCalculator(input, previous).decide();
     }
 
     /** Until Docker has answered, the labels that an earlier process knew count. */
-    private static RouterLabelSettings labels(FleetRoutingInput facts, RouterLabelSettings last) {
-        boolean asksDocker = facts.files()
+    private static RouterLabelSettings labels(FleetRoutingInput input, RouterLabelSettings last) {
+        boolean asksDocker = input.configured()
                 .settings()
                 .discovery()
                 .flatMap(DiscoverySettings::docker)
                 .isPresent();
-        return facts.own()
+        return input.own()
                 .docker()
-                .map(docker -> last.after(docker.routers(), facts.now()))
+                .map(docker -> last.after(docker.routers(), input.now()))
                 .orElse(asksDocker ? last : RouterLabelSettings.NONE);
     }
 
     private RoutingDecision decide() {
         ReportedRoutesCollector offering =
-                new ReportedRoutesCollector(facts, memory, files, members, steps);
+                new ReportedRoutesCollector(input, previous, configured, configuredNodes, steps);
         Optional<PassthroughRouteClassifier> ownNames = offering.ownNames();
         LocalRouteClaims found = offering.own(ownNames);
         FleetRouteClaims before = offering.before();
-        GoneNotes ledger = offering.ledger(found, before);
-        RankedRoutes offers = offering.offers(found, before, ledger);
-        LocalRouteClaims own = found.rankedAs(offers.all(), members.self());
+        GoneNotes notes = offering.notes(found, before);
+        RankedRoutes offers = offering.offers(found, before, notes);
+        LocalRouteClaims own = found.rankedAs(offers.all(), configuredNodes.self());
 
         NodeMoves moves = moves(offers.all());
-        AbsentNodes nodes = moves.states(facts.links().dead());
+        AbsentNodes nodes = moves.states(input.links().dead());
         HopChoices choices = choices(moves);
 
         FleetRouteClaims claims = claims(choices, offers.all());
-        HolderState held = holders(choices, claims, offers.ranks(), nodes, ledger);
-        HolderOutcome holdings = held.holdings();
-        ClaimResolutionSteps serving = new ClaimResolutionSteps(facts, memory, files, members, steps);
-        HostNameOwners owners = serving.owners(choices, claims, nodes, ledger, holdings);
-        HolderState holders = held.promoting(owners.inheritedRanks(members.self()));
-        ServicesFromOutriderLabels labelled = serving.labelled(offers.all(), owners, holdings, ledger);
-        ConfigWithDiscoveredServices state = serving.state(
-                labelled, moves, choices, owners, own.traefik(), new TurnApplier(holdings, nodes));
-        PassthroughRouting passed = serving.passed(ownNames, offers.all(), owners, labelled, choices, holdings);
+        HolderState held = holders(choices, claims, offers.ranks(), nodes, notes);
+        HolderOutcome holderOutcome = held.holders();
+        ClaimResolutionSteps serving = new ClaimResolutionSteps(input, previous, configured, configuredNodes, steps);
+        HostNameOwners owners = serving.owners(choices, claims, nodes, notes, holderOutcome);
+        HolderState holders = held.promoting(owners.inheritedRanks(configuredNodes.self()));
+        ServicesFromOutriderLabels labelled = serving.labelled(offers.all(), owners, holderOutcome, notes);
+        ConfigWithDiscoveredServices discovered =
+                serving.state(labelled, moves, choices, owners, own.traefik(), new TurnApplier(holderOutcome, nodes));
+        PassthroughRouting passthrough =
+                serving.passthrough(ownNames, offers.all(), owners, labelled, choices, holderOutcome);
         AcmeChallengeRelayStatus challenges = challenges(choices);
 
-        List<PassthroughService> passedServices = serving.passedServices(passed, state);
+        List<PassthroughService> passedServices = serving.passedServices(passthrough, discovered);
         GoneServicesResult gone =
-                serving.gone(claims, state, owners, labelled, passedServices, ledger, holdings);
-        RoutingDecisionAssembler results = new RoutingDecisionAssembler(facts, files, members, steps);
-        LocalRoutingReport report = results.report(own, passed, gone.ledger(), holders.report());
+                serving.gone(claims, discovered, owners, labelled, passedServices, notes, holderOutcome);
+        RoutingDecisionAssembler results = new RoutingDecisionAssembler(input, configured, configuredNodes, steps);
+        LocalRoutingReport report = results.report(own, passthrough, gone.notes(), holders.report());
         UndeclaredPoolWarnings.Present served = steps.of(
                 UndeclaredPoolWarnings.Present.class,
-                List.of(state, labelled, gone.ledger()),
-                () -> labelled.beside(state, gone.ledger()));
+                List.of(discovered, labelled, gone.notes()),
+                () -> labelled.beside(discovered, gone.notes()));
         UndeclaredPoolWarnings pools =
-                steps.of(UndeclaredPoolWarnings.class, List.of(served), () -> memory.pools.after(served, now));
-        SavedRouting saved = results.saved(holders.ledger(), offers.all(), report, labelled, pools, gone.ledger());
+                steps.of(UndeclaredPoolWarnings.class, List.of(served), () -> previous.pools.after(served, now));
+        SavedRouting saved = results.saved(holders.stored(), offers.all(), report, labelled, pools, gone.notes());
         PlannedRouting planned = new PlannedRouting(
-                results.names(choices, claims, owners, labelled, passed, gone.names()),
+                results.names(choices, claims, owners, labelled, passthrough, gone.names()),
                 passedServices,
-                passed.relays(),
-                results.ownFiles(choices, moves, challenges, passed),
+                passthrough.relays(),
+                results.ownFiles(choices, moves, challenges, passthrough),
                 results.awaitsNodes(moves),
-                facts.recovering(),
+                input.recovering(),
                 gone.names());
         PreviousRoutingState next = new PreviousRoutingState(
                 labels,
@@ -168,75 +168,73 @@ public final class FleetRoutingCalculator {
                 moves,
                 labelled.known().ports(),
                 pools,
-                memory.faults.after(results.labelFaults(choices), now),
-                Optional.of(state),
+                previous.faults.after(results.labelFaults(choices), now),
+                Optional.of(discovered),
                 steps.kept(),
-                memory.gone.after(gone, members, now),
+                previous.gone.after(gone, configuredNodes, now),
                 holders);
-        DiscoveryRoutingResult details =
-                new DiscoveryRoutingResult(facts, state, labelled, served, passed, challenges, gone.own(), saved, next);
-        return new RoutingDecision(state.running(), planned, report, Optional.of(details), next);
+        DiscoveryRoutingResult details = new DiscoveryRoutingResult(
+                input, discovered, labelled, served, passthrough, challenges, gone.own(), saved, next);
+        return new RoutingDecision(discovered.running(), planned, report, Optional.of(details), next);
     }
 
-    private NodeMoves moves(ReportedRoutes offers) {
-        HopProbeSnapshot hops = facts.links().hops();
-        Instant time = memory.moves.isAtRest() ? Instant.EPOCH : now;
+    private NodeMoves moves(ReportedRoutes routes) {
+        HopProbeSnapshot hops = input.links().hops();
+        Instant time = previous.moves.isAtRest() ? Instant.EPOCH : now;
         return steps.of(
                 NodeMoves.class,
-                List.of(files, offers.routes(), hops, time),
-                () -> memory.moves.after(files, offers.routes(), hops, now));
+                List.of(configured, routes.routes(), hops, time),
+                () -> previous.moves.after(configured, routes.routes(), hops, now));
     }
 
-    /** HAProxy refuses a file that names a missing copy of the authorities, so there is no PROXY hop without that copy. */
+    /**
+     * HAProxy refuses a file that names a missing copy of the authorities, so there is no PROXY hop without that copy.
+     */
     private HopChoices choices(NodeMoves moves) {
-        boolean lacksCopy = NodeCaCertificates.isWanted(files.settings(), moves.hops())
-                && (facts.own().authorities().isEmpty() || !facts.own().authoritiesCopied());
+        boolean lacksCopy = NodeCaCertificates.isWanted(configured.settings(), moves.hops())
+                && (input.own().authorities().isEmpty() || !input.own().authoritiesCopied());
         return steps.of(
                 HopChoices.class,
-                List.of(files, moves.offers(), moves.hops(), lacksCopy),
+                List.of(configured, moves.offers(), moves.hops(), lacksCopy),
                 () -> HopChoices.of(
-                        files.settings(),
-                        files.registry(),
+                        configured.settings(),
+                        configured.registry(),
                         moves.offers(),
                         lacksCopy ? moves.hops().withoutKey() : moves.hops()));
     }
 
-    private FleetRouteClaims claims(HopChoices choices, ReportedRoutes offers) {
+    private FleetRouteClaims claims(HopChoices choices, ReportedRoutes routes) {
         return steps.of(
                 FleetRouteClaims.class,
-                List.of(choices.offers(), offers.containers()),
-                () -> FleetRouteClaims.of(choices.offers(), offers.containers()));
+                List.of(choices.offers(), routes.containers()),
+                () -> FleetRouteClaims.of(choices.offers(), routes.containers()));
     }
 
     private HolderState holders(
-            HopChoices choices,
-            FleetRouteClaims claims,
-            List<ClaimRank> ranks,
-            AbsentNodes nodes,
-            GoneNotes ledger) {
-        HolderCandidateCollector contenders = new HolderCandidateCollector(
-                members.self(),
-                files.registry(),
+            HopChoices choices, FleetRouteClaims claims, List<ClaimRank> ranks, AbsentNodes nodes, GoneNotes notes) {
+        HolderCandidateCollector candidates = new HolderCandidateCollector(
+                configuredNodes.self(),
+                configured.registry(),
                 claims,
                 choices.offers().keySet(),
                 nodes,
-                ledger,
-                facts.own().docker().flatMap(LocalPublishedServices::states));
-        return memory.holders
+                notes,
+                input.own().docker().flatMap(LocalPublishedServices::states));
+        return previous.holders
                 .with(ranks)
                 .after(
-                        facts,
-                        members,
-                        contenders,
-                        memory.state.map(last -> last.files().registry()),
+                        input,
+                        configuredNodes,
+                        candidates,
+                        previous.state.map(last -> last.configured().registry()),
                         steps);
     }
 
     private AcmeChallengeRelayStatus challenges(HopChoices choices) {
-        Optional<TraefikHopRemedies> traefik = facts.own().traefik().map(TraefikPollResult::advice);
+        Optional<TraefikHopRemedies> traefik = input.own().traefik().map(TraefikPollResult::remedy);
         return steps.of(
                 AcmeChallengeRelayStatus.class,
-                List.of(files, traefik, choices),
-                () -> AcmeChallengeRelayStatus.of(files.settings(), traefik, choices));
+                List.of(configured, traefik, choices),
+                () -> AcmeChallengeRelayStatus.of(configured.settings(), traefik, choices));
     }
 }

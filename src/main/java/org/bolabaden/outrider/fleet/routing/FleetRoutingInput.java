@@ -19,13 +19,13 @@ import org.bolabaden.outrider.health.drain.Drains;
 /**
  * Everything that the routing of this node depends on, at one moment. Immutable. A source only replaces its part.
  *
- * @param files the configuration in the user's files
+ * @param configured the configuration in the user's files
  * @param drains the drains in force, from all nodes
  * @param recovering true during a {@link StateDirectoryLossRecovery}
  * @param checked what this node's checks say of the copies that take turns
  */
 public record FleetRoutingInput(
-        Configuration files,
+        Configuration configured,
         OwnNode own,
         LatestPeerReports peers,
         LinkFacts links,
@@ -37,14 +37,14 @@ public record FleetRoutingInput(
 
     /** Creates the facts of a node that has its state, or has never had any. */
     public FleetRoutingInput(
-            Configuration files,
+            Configuration configured,
             OwnNode own,
             LatestPeerReports peers,
             LinkFacts links,
             PassthroughObservedState passing,
             Drains drains,
             Instant now) {
-        this(files, own, peers, links, passing, drains, now, false, Map.of());
+        this(configured, own, peers, links, passing, drains, now, false, Map.of());
     }
 
     /**

@@ -29,8 +29,8 @@ import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughStateCollec
 import org.bolabaden.outrider.fleet.docker.DockerContainerWatcher;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
-import org.bolabaden.outrider.fleet.holders.TurnEligibility;
 import org.bolabaden.outrider.fleet.holders.StoredHolders;
+import org.bolabaden.outrider.fleet.holders.TurnEligibility;
 import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.fleet.traefik.TraefikApi;
@@ -50,7 +50,7 @@ final class FleetRoutingInputSources implements AutoCloseable {
     final SettingsFromHaproxyConfig rendered;
     final BindablePorts ports;
     private final StateDirectoryLossRecovery recovery;
-    private final Deadline waitForRecords = Deadline.after(StoredHolders.LONGEST_WAIT);
+    private final Deadline waitForRecords = Deadline.after(StoredHolders.MAX_WAIT);
     final TraefikPoller poller;
     final DockerContainerWatcher docker;
     final PeerConnectivityMonitor links;
@@ -66,7 +66,8 @@ final class FleetRoutingInputSources implements AutoCloseable {
      *
      * @param routing supplies the last decision; it is not called before the sources start
      * @param changed is run when a source has news, and must not block
-     * @param updates is told at once of the containers that are being replaced, since a decision may take seconds on a busy host
+     * @param updates is told at once of the containers that are being replaced, since a decision may take seconds on a
+     *     busy host
      */
     FleetRoutingInputSources(
             RoutingDecisionLoop.Inputs inputs,
@@ -79,7 +80,7 @@ final class FleetRoutingInputSources implements AutoCloseable {
         Path stateDirectory = inputs.stateDirectory();
         this.inputs = inputs;
         this.clock = clock;
-        this.relay = new AcmeChallengeRelay(inputs.visitors());
+        this.relay = new AcmeChallengeRelay(inputs.clients());
         NodeSettings settings = inputs.files().get().settings();
         this.rendered = settings.discovery().isPresent()
                 ? SettingsFromHaproxyConfig.read(settings)
@@ -88,7 +89,7 @@ final class FleetRoutingInputSources implements AutoCloseable {
         this.recovery = new StateDirectoryLossRecovery(settings, saved);
         this.links = new PeerConnectivityMonitor(
                 inputs.files(),
-                () -> routing.get().memory().offers.routes(),
+                () -> routing.get().previous().routes.routes(),
                 stateDirectory,
                 new PeerConnectivityMonitor.Restored(
                         saved.links(inputs.files().get()), saved.owners().dead(), rendered.hopKey()),
@@ -163,19 +164,19 @@ final class FleetRoutingInputSources implements AutoCloseable {
     }
 
     /** Collects the present facts. It reads a file or two, and waits for no other program. */
-    FleetRoutingInput facts(PreviousRoutingState memory, Map<TurnEligibility.Of, TurnEligibility> checked) {
-        Configuration files = inputs.files().get();
+    FleetRoutingInput input(PreviousRoutingState previous, Map<TurnEligibility.Of, TurnEligibility> checked) {
+        Configuration configured = inputs.files().get();
         LatestPeerReports peers = inputs.peers().get();
         Optional<LocalPublishedServices> containers = docker.seen();
         FleetRoutingInput.OwnNode own = new FleetRoutingInput.OwnNode(
                 traefik,
                 containers,
-                freePorts(memory, peers, containers, files.settings()),
-                authorities.text(files.settings()),
+                freePorts(previous, peers, containers, configured.settings()),
+                authorities.text(configured.settings()),
                 inputs.authoritiesFault().get().isEmpty(),
                 relayPort);
         return new FleetRoutingInput(
-                files,
+                configured,
                 own,
                 peers.with(peers.holders().overdue(waitForRecords.hasPassed())),
                 new FleetRoutingInput.LinkFacts(links.hops(), links.links(), links.dead()),
@@ -187,50 +188,50 @@ final class FleetRoutingInputSources implements AutoCloseable {
     }
 
     private Set<Integer> freePorts(
-            PreviousRoutingState memory,
+            PreviousRoutingState previous,
             LatestPeerReports peers,
             Optional<LocalPublishedServices> own,
             NodeSettings settings) {
-        Set<Integer> wanted = Stream.of(
-                        memory.offers.containers().values(),
+        Set<Integer> desired = Stream.of(
+                        previous.routes.containers().values(),
                         peers.containers().values(),
                         own.map(LocalPublishedServices::offers).stream().toList())
                 .flatMap(Collection::stream)
                 .flatMap(List::stream)
                 .map(PublishedPortService::port)
-                .filter(port -> port > 0 && !memory.ports.contains(port))
+                .filter(port -> port > 0 && !previous.ports.contains(port))
                 .collect(Collectors.toSet());
         Set<Integer> free = ports.free(
-                wanted,
-                memory.ports,
+                desired,
+                previous.ports,
                 settings.haproxy().tcpBind(),
                 port -> SettingsFromHaproxyConfig.read(settings).binds(port));
-        return wanted.stream()
+        return desired.stream()
                 .filter(port -> free.contains(port) || (recovery.isUnderWay() && rendered.binds(port)))
                 .collect(Collectors.toSet());
     }
 
     /**
-     * Does what must be done before the decision's routers are written: it saves the leases, and opens the relay for challenges.
-     * Returns true if that has changed the facts.
+     * Does what must be done before the decision's routers are written: it saves the leases, and opens the relay for
+     * challenges. Returns true if that has changed the facts.
      */
     boolean prepare(DiscoveryRoutingResult decided) {
         OptionalInt before = relayPort;
         keepRelay(decided.challenges());
-        boolean saved = passing.follow(decided.passed());
+        boolean saved = passing.follow(decided.passthrough());
         boolean recovered =
                 recovery.endsWith(decided, () -> inputs.contact().get().silent().keySet());
         if (recovered) {
-            passing.recall(decided.passed(), clock.instant());
+            passing.recall(decided.passthrough(), clock.instant());
         }
         return saved || recovered || !relayPort.equals(before);
     }
 
-    private void keepRelay(AcmeChallengeRelayStatus wanted) {
+    private void keepRelay(AcmeChallengeRelayStatus desired) {
         try {
-            if (wanted instanceof AcmeChallengeRelayStatus.Relayed relayed) {
+            if (desired instanceof AcmeChallengeRelayStatus.Relayed relayed) {
                 relayPort = OptionalInt.of(relay.open(relayed.api(), relayed.edges()));
-            } else if (wanted instanceof AcmeChallengeRelayStatus.None) {
+            } else if (desired instanceof AcmeChallengeRelayStatus.None) {
                 relay.close();
                 relayPort = OptionalInt.empty();
             }

@@ -12,7 +12,10 @@ final class FleetSizeLimit {
 
     private FleetSizeLimit() {}
 
-    /** Returns the warning for that many shared containers, of which one with several hosts or paths counts once for each. */
+    /**
+     * Returns the warning for that many shared containers, of which one with several hosts or paths counts once for
+     * each.
+     */
     static Optional<Cause> of(long containers, Instant now) {
         if (containers <= MAX_CONTAINERS) {
             return Optional.empty();

@@ -14,12 +14,12 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.LocalRoutes;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
 import org.bolabaden.outrider.fleet.docker.ContainerStates;
+import org.bolabaden.outrider.fleet.gone.GoneEvents;
 import org.bolabaden.outrider.fleet.gone.GoneNotes;
 import org.bolabaden.outrider.fleet.gone.GoneReasonFinder;
 import org.bolabaden.outrider.fleet.gone.GoneService;
-import org.bolabaden.outrider.fleet.gone.GoneEvents;
-import org.bolabaden.outrider.fleet.gone.GoneServicesResult;
 import org.bolabaden.outrider.fleet.gone.GoneServices;
+import org.bolabaden.outrider.fleet.gone.GoneServicesResult;
 import org.bolabaden.outrider.fleet.gone.RouteClaimKey;
 import org.bolabaden.outrider.fleet.ownership.RouteClaim;
 import org.bolabaden.outrider.fleet.ownership.StoppedContainerClaimRetention;
@@ -31,29 +31,27 @@ import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
  *
  * @param names the gone names; empty before the first decision of this process
  */
-record GoneState(
-        GoneNotes ledger, Optional<GoneServices> names, GoneEvents events) {
+record GoneState(GoneNotes notes, Optional<GoneServices> names, GoneEvents events) {
 
     static GoneState restored(GoneNotes saved) {
         return new GoneState(saved, Optional.empty(), GoneEvents.NONE);
     }
 
-    GoneState after(GoneServicesResult decision, ConfiguredNodes members, Instant now) {
+    GoneState after(GoneServicesResult decision, ConfiguredNodes nodes, Instant now) {
         Predicate<NodeName> inFleet =
-                node -> node.equals(members.self()) || members.peers().contains(node);
+                node -> node.equals(nodes.self()) || nodes.peers().contains(node);
         // What had ended before this process began is no news.
         GoneEvents last = names.isPresent() ? events : GoneEvents.knowing(decision.names());
-        return new GoneState(
-                decision.ledger(), Optional.of(decision.names()), last.after(decision, inFleet, now));
+        return new GoneState(decision.notes(), Optional.of(decision.names()), last.after(decision, inFleet, now));
     }
 
     GoneState forgetting(List<GoneService> gone, Instant now) {
-        return new GoneState(ledger.forgetting(gone, now), names, events);
+        return new GoneState(notes.forgetting(gone, now), names, events);
     }
 
     /** Returns the ids of this node's stopped names that stay among its offers beyond the usual ten minutes. */
     Set<String> kept(NodeName self) {
-        return names.map(known -> known.down(self)).orElseGet(() -> ledger.waiting(self));
+        return names.map(known -> known.down(self)).orElseGet(() -> notes.waiting(self));
     }
 
     /**
@@ -71,7 +69,7 @@ record GoneState(
             Instant now) {
         Map<RouteClaimKey, Instant> lacking = new HashMap<>();
         Set<String> present = new HashSet<>();
-        Set<String> known = ledger.of(self).stream().map(one -> one.name().id()).collect(Collectors.toSet());
+        Set<String> known = notes.of(self).stream().map(one -> one.key().id()).collect(Collectors.toSet());
         for (RouteClaim claim : own.all()) {
             Optional<NodeRoute> route = own.route(claim);
             Optional<Instant> since = claim.gone().or(() -> route.flatMap(routes.missed()::lackingSince));
@@ -88,7 +86,7 @@ record GoneState(
         before.all().stream()
                 .filter(claim -> claim.isPassed() && claim.isShared() && !present.contains(claim.id()))
                 .forEach(claim -> lacking.put(RouteClaimKey.of(claim), now));
-        Set<String> awaited = names.map(gone -> gone.faults(self)).orElseGet(() -> ledger.waiting(self));
+        Set<String> awaited = names.map(gone -> gone.faults(self)).orElseGet(() -> notes.waiting(self));
         return new GoneReasonFinder(lacking, present, docker, asksDocker, awaited);
     }
 
@@ -100,7 +98,7 @@ record GoneState(
                         StoppedContainerClaimRetention.isOver(gone.missing().since(), now))
                 .count();
         return missing
-                + (ledger.forgotten().isEmpty()
+                + (notes.forgotten().isEmpty()
                         ? 0
                         : now.truncatedTo(ChronoUnit.DAYS).getEpochSecond());
     }

@@ -10,13 +10,13 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.holders.HolderCandidates;
-import org.bolabaden.outrider.fleet.holders.FleetView;
-import org.bolabaden.outrider.fleet.holders.HolderOutcome;
 import org.bolabaden.outrider.fleet.holders.ClaimRank;
-import org.bolabaden.outrider.fleet.holders.HolderStep;
+import org.bolabaden.outrider.fleet.holders.FleetView;
+import org.bolabaden.outrider.fleet.holders.HolderCandidates;
+import org.bolabaden.outrider.fleet.holders.HolderOutcome;
 import org.bolabaden.outrider.fleet.holders.HolderReport;
 import org.bolabaden.outrider.fleet.holders.HolderReporter;
+import org.bolabaden.outrider.fleet.holders.HolderStep;
 import org.bolabaden.outrider.fleet.holders.StoredHolders;
 import org.bolabaden.outrider.fleet.ownership.ClaimedPlace;
 import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
@@ -32,9 +32,9 @@ import org.bolabaden.outrider.health.drain.DrainTarget;
  * @param kept the ids of this node's stopped names that stay among its offers
  */
 record HolderState(
-        StoredHolders ledger,
+        StoredHolders stored,
         Optional<HolderStep> decision,
-        HolderOutcome holdings,
+        HolderOutcome holders,
         HolderReport report,
         Set<String> kept) {
     static HolderState restored(SavedRouting saved, NodeName self) {
@@ -46,9 +46,8 @@ record HolderState(
                         : saved.holders().renaming(saved.owners().self().orElse(self), self));
     }
 
-    private static HolderState of(StoredHolders ledger) {
-        return new HolderState(
-                ledger, Optional.empty(), HolderOutcome.NONE, HolderReport.EMPTY, Set.of());
+    private static HolderState of(StoredHolders stored) {
+        return new HolderState(stored, Optional.empty(), HolderOutcome.NONE, HolderReport.EMPTY, Set.of());
     }
 
     /**
@@ -57,31 +56,28 @@ record HolderState(
      * @param last the services of the last decision
      */
     HolderState after(
-            FleetRoutingInput facts,
-            ConfiguredNodes members,
+            FleetRoutingInput input,
+            ConfiguredNodes nodes,
             HolderCandidateCollector offers,
             Optional<Registry> last,
             RoutingStepCache steps) {
         List<Boolean> read = List.of(
-                StateDirectoryLossRecovery.lacksContainers(facts),
-                facts.own().traefik().isPresent(),
-                facts.recovering());
+                StateDirectoryLossRecovery.lacksContainers(input),
+                input.own().traefik().isPresent(),
+                input.recovering());
         return steps.of(
                 HolderState.class,
-                List.of(this, members, offers, last, facts.peers().holders(), facts.checked(), facts.drains(), read),
-                () -> decided(facts, members, offers, last));
+                List.of(this, nodes, offers, last, input.peers().holders(), input.checked(), input.drains(), read),
+                () -> decided(input, nodes, offers, last));
     }
 
     private HolderState decided(
-            FleetRoutingInput facts,
-            ConfiguredNodes members,
-            HolderCandidateCollector offers,
-            Optional<Registry> last) {
-        FleetView fleet = view(facts, members);
-        HolderCandidates contenders = offers.all(
-                ledger.hearing(fleet),
-                !StateDirectoryLossRecovery.lacksContainers(facts),
-                facts.own().traefik().isPresent());
+            FleetRoutingInput input, ConfiguredNodes nodes, HolderCandidateCollector offers, Optional<Registry> last) {
+        FleetView fleet = view(input, nodes);
+        HolderCandidates candidates = offers.all(
+                stored.hearing(fleet),
+                !StateDirectoryLossRecovery.lacksContainers(input),
+                input.own().traefik().isPresent());
         Map<ClaimedPlace, String> names = new HashMap<>();
         last.stream()
                 .flatMap(registry -> registry.services().values().stream())
@@ -90,35 +86,35 @@ record HolderState(
                 .forEach(service ->
                         names.put(ClaimedPlace.of(service), service.name().value()));
         HolderStep next = HolderStep.of(
-                new HolderStep.Before(ledger, names), fleet, contenders, facts.checked(), offers::isRemoved);
+                new HolderStep.Before(stored, names), fleet, candidates, input.checked(), offers::isRemoved);
         return new HolderState(
-                next.ledger(), Optional.of(next), next.holdings(), next.report(), offers.kept(next));
+                next.stored(), Optional.of(next), next.holderOutcome(), next.report(), offers.kept(next));
     }
 
-    static FleetView view(FleetRoutingInput facts, ConfiguredNodes members) {
+    static FleetView view(FleetRoutingInput input, ConfiguredNodes nodes) {
         Map<NodeName, String> addresses = new HashMap<>();
-        members.nodes().forEach((name, node) -> node.address().ifPresent(address -> addresses.put(name, address)));
+        nodes.nodes().forEach((name, node) -> node.address().ifPresent(address -> addresses.put(name, address)));
 
         Map<NodeName, Set<NodeName>> drained = new HashMap<>();
-        for (Drain drain : facts.drains().all()) {
+        for (Drain drain : input.drains().all()) {
             if (drain.target() instanceof DrainTarget.OfNode(NodeName node)) {
                 drained.computeIfAbsent(node, _ -> new HashSet<>())
-                        .add(facts.files().registry().nameOf(drain.by()));
+                        .add(input.configured().registry().nameOf(drain.by()));
             }
         }
         return new FleetView(
-                members.self(), members.peers(), addresses, facts.peers().holders(), drained, facts.recovering());
+                nodes.self(), nodes.peers(), addresses, input.peers().holders(), drained, input.recovering());
     }
 
     HolderState with(List<ClaimRank> ranks) {
-        return ranks.equals(ledger.ranks())
+        return ranks.equals(stored.ranks())
                 ? this
-                : new HolderState(ledger.with(ranks), decision, holdings, report, kept);
+                : new HolderState(stored.with(ranks), decision, holders, report, kept);
     }
 
     /** Moves these claims up. That counts, and is told, from the next decision on. */
     HolderState promoting(Map<ClaimRank.Of, Instant> heirs) {
-        return heirs.isEmpty() ? this : with(ledger.promoting(heirs).ranks());
+        return heirs.isEmpty() ? this : with(stored.promoting(heirs).ranks());
     }
 
     Set<ClaimedPlace> toForget(String name) {
@@ -126,7 +122,7 @@ record HolderState(
     }
 
     HolderState forgetting(Set<ClaimedPlace> places) {
-        return new HolderState(ledger.forgetting(places), decision, holdings, report, kept);
+        return new HolderState(stored.forgetting(places), decision, holders, report, kept);
     }
 
     Stream<HolderReporter> findings() {

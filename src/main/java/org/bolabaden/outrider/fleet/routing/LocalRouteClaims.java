@@ -10,33 +10,28 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.HopSecret;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.LocalRoutes;
-import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouteClassifier;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughReport;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouteClassifier;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.fleet.ownership.ClaimedPlace;
 import org.bolabaden.outrider.fleet.ownership.StoppedContainerClaimRetention;
 import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
 
 /**
- * The one memory of what this node offers by all kinds of label, with what has {@linkplain StoppedContainerClaimRetention stopped}. Immutable and pure.
+ * The one memory of what this node offers by all kinds of label, with what has
+ * {@linkplain StoppedContainerClaimRetention stopped}. Immutable and pure.
  *
  * @param passed the names that are passed through, without their leases
  * @param containers the containers with Outrider's own labels
  * @param begun when the node began without state, for ten minutes. Its containers may be yet to start so long
  */
 record LocalRouteClaims(
-        LocalRoutes traefik,
-        PassthroughReport passed,
-        List<PublishedPortService> containers,
-        Optional<Instant> begun) {
+        LocalRoutes traefik, PassthroughReport passed, List<PublishedPortService> containers, Optional<Instant> begun) {
 
-    static LocalRouteClaims restored(
-            ReportedRoutes saved, NodeName self, HopSecret mark, Instant now) {
-        Optional<NodeRoutes> own =
-                Optional.ofNullable(saved.routes().get(self));
-        PassthroughReport passed =
-                own.map(NodeRoutes::passed).orElse(PassthroughReport.NONE);
+    static LocalRouteClaims restored(ReportedRoutes saved, NodeName self, HopSecret mark, Instant now) {
+        Optional<NodeRoutes> own = Optional.ofNullable(saved.routes().get(self));
+        PassthroughReport passed = own.map(NodeRoutes::passed).orElse(PassthroughReport.NONE);
         return new LocalRouteClaims(
                 LocalRoutes.restored(own, mark),
                 PassthroughReport.NONE.with(passed.claims(), passed.stopped()),
@@ -44,7 +39,9 @@ record LocalRouteClaims(
                 saved.routes().isEmpty() && saved.containers().isEmpty() ? Optional.of(now) : Optional.empty());
     }
 
-    /** Takes what Traefik and Docker have now. Until one has answered, the claims that an earlier process knew count. */
+    /**
+     * Takes what Traefik and Docker have now. Until one has answered, the claims that an earlier process knew count.
+     */
     LocalRouteClaims after(
             LocalRoutes routes,
             Optional<PassthroughRouteClassifier> names,
@@ -103,8 +100,8 @@ record LocalRouteClaims(
         return FleetRouteClaims.of(self, offers(), containers);
     }
 
-    /** Returns the routes and passed names; empty if no process has read Traefik. */
+    /** Returns the routes and passthrough names; empty if no process has read Traefik. */
     Optional<NodeRoutes> offers() {
-        return traefik.offers().map(said -> said.with(passed));
+        return traefik.offers().map(routes -> routes.with(passed));
     }
 }

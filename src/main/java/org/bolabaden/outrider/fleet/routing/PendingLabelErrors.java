@@ -8,8 +8,9 @@ import java.util.Map;
 import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 
 /**
- * The faults of this node's labels, each with the time at which it was first found. Docker and Traefik learn of a change one after the
- * other, and Traefik's providers start in any order. So a fault counts only once it has lasted. Immutable and pure.
+ * The faults of this node's labels, each with the time at which it was first found. Docker and Traefik learn of a
+ * change one after the other, and Traefik's providers start in any order. So a fault counts only once it has lasted.
+ * Immutable and pure.
  */
 record PendingLabelErrors(Map<SiteRequestPathFault, Instant> since) {
 

@@ -22,12 +22,13 @@ import org.bolabaden.outrider.plan.Plan;
  * The part of a routing decision that travels in the plan, beside the services.
  *
  * @param names every name and port that anything asks for
- * @param passed the passed names that this node is to serve
- * @param relays the ways of passed names through HAProxy
+ * @param passed the passthrough names that this node is to serve
+ * @param relays the ways of passthrough names through HAProxy
  * @param files the small files that are to lie beside the rendered ones
- * @param awaitsNodes true if neither this process nor an earlier one has heard a peer, or if a peer's name is not resolved yet. A file
- *     that is rendered now would lack that peer's routes
- * @param recovering true while this node learns again what it has lost with its state directory. Its files stay as they are so long
+ * @param awaitsNodes true if neither this process nor an earlier one has heard a peer, or if a peer's name is not
+ *     resolved yet. A file that is rendered now would lack that peer's routes
+ * @param recovering true while this node learns again what it has lost with its state directory. Its files stay as they
+ *     are so long
  * @param gone the names whose container or node is gone
  */
 public record PlannedRouting(
@@ -42,13 +43,7 @@ public record PlannedRouting(
 
     /** The routing of a plan that is made without a routing decision. */
     public static final PlannedRouting NONE = new PlannedRouting(
-            RequestedNames.EMPTY,
-            List.of(),
-            List.of(),
-            PlannedProxyFiles.NONE,
-            false,
-            false,
-            GoneServices.NONE);
+            RequestedNames.EMPTY, List.of(), List.of(), PlannedProxyFiles.NONE, false, false, GoneServices.NONE);
 
     /** Returns the routing that travels in the plan. */
     public static PlannedRouting of(Plan plan) {
@@ -81,7 +76,7 @@ public record PlannedRouting(
         return healthy;
     }
 
-    /** Returns a copy with these passed names. */
+    /** Returns a copy with these passthrough names. */
     public PlannedRouting with(List<PassthroughService> others) {
         return new PlannedRouting(names, others, relays, files, awaitsNodes, recovering, gone);
     }
@@ -91,7 +86,7 @@ public record PlannedRouting(
         return new PlannedRouting(names, passed, relays, others, awaitsNodes, recovering, gone);
     }
 
-    /** Returns the registry with the passed names added, among which a drain finds its targets. */
+    /** Returns the registry with the passthrough names added, among which a drain finds its targets. */
     public Registry addPassedTo(Registry running) {
         if (passed.isEmpty()) {
             return running;
@@ -101,7 +96,7 @@ public record PlannedRouting(
         return running.with(all, "passed");
     }
 
-    /** Returns the copies of all passed names, by their names as backends. */
+    /** Returns the copies of all passthrough names, by their names as backends. */
     public Map<BackendId, PassthroughCopies.Copy> passedCopies() {
         Map<BackendId, PassthroughCopies.Copy> all = new HashMap<>();
         passed.forEach(one -> one.byBackend().forEach((backend, copy) -> all.put(backend.id(), copy)));

@@ -22,7 +22,7 @@ public final class PreviousRoutingState {
 
     final RouterLabelSettings labels;
     final LocalRouteClaims own;
-    final ReportedRoutes offers;
+    final ReportedRoutes routes;
     final NodeMoves moves;
     final Set<Integer> ports;
     final UndeclaredPoolWarnings pools;
@@ -35,7 +35,7 @@ public final class PreviousRoutingState {
     PreviousRoutingState(
             RouterLabelSettings labels,
             LocalRouteClaims own,
-            ReportedRoutes offers,
+            ReportedRoutes routes,
             NodeMoves moves,
             Set<Integer> ports,
             UndeclaredPoolWarnings pools,
@@ -46,7 +46,7 @@ public final class PreviousRoutingState {
             HolderState holders) {
         this.labels = labels;
         this.own = own;
-        this.offers = offers;
+        this.routes = routes;
         this.moves = moves;
         this.ports = ports;
         this.pools = pools;
@@ -62,15 +62,14 @@ public final class PreviousRoutingState {
      *
      * @param mark becomes the mark of this node's requests, unless one was saved
      */
-    public static PreviousRoutingState of(
-            SavedRouting saved, Configuration files, HopSecret mark, Instant now) {
-        ConfiguredNodes members = ConfiguredNodes.of(files);
-        ReportedRoutes offers = new ReportedRoutes(
-                saved.routesFor(members.self()), saved.containers().services(), members.nodes(), Map.of(), Set.of());
+    public static PreviousRoutingState of(SavedRouting saved, Configuration configured, HopSecret mark, Instant now) {
+        ConfiguredNodes nodes = ConfiguredNodes.of(configured);
+        ReportedRoutes routes = new ReportedRoutes(
+                saved.routesFor(nodes.self()), saved.containers().services(), nodes.nodes(), Map.of(), Set.of());
         return new PreviousRoutingState(
                 RouterLabelSettings.restored(saved.labels()),
-                LocalRouteClaims.restored(offers, members.self(), mark, now),
-                offers,
+                LocalRouteClaims.restored(routes, nodes.self(), mark, now),
+                routes,
                 NodeMoves.NONE,
                 saved.containers().ports(),
                 new UndeclaredPoolWarnings(saved.owners().pools()),
@@ -78,13 +77,13 @@ public final class PreviousRoutingState {
                 Optional.empty(),
                 RoutingStepCache.Kept.NONE,
                 GoneState.restored(saved.gone()),
-                HolderState.restored(saved, members.self()));
+                HolderState.restored(saved, nodes.self()));
     }
 
     /** Returns this memory without the results that only save time, for a test that they do no more than that. */
     public PreviousRoutingState withoutResults() {
         return new PreviousRoutingState(
-                labels, own, offers, moves, ports, pools, faults, state, RoutingStepCache.Kept.NONE, gone, holders);
+                labels, own, routes, moves, ports, pools, faults, state, RoutingStepCache.Kept.NONE, gone, holders);
     }
 
     /** Returns true if {@code outrider forget} has anything to end for this host, service or port. */
@@ -96,7 +95,9 @@ public final class PreviousRoutingState {
         return gone.names().map(known -> known.toForget(name)).orElse(List.of());
     }
 
-    /** Returns this memory after {@code outrider forget}: the name's outage has ended, and its holder has given it up. */
+    /**
+     * Returns this memory after {@code outrider forget}: the name's outage has ended, and its holder has given it up.
+     */
     public PreviousRoutingState forgetting(String name, Instant now) {
         List<GoneService> names = goneNames(name);
         Set<ClaimedPlace> places = new HashSet<>(holders.toForget(name));
@@ -107,7 +108,7 @@ public final class PreviousRoutingState {
         return new PreviousRoutingState(
                 labels,
                 own,
-                offers,
+                routes,
                 moves,
                 ports,
                 pools,

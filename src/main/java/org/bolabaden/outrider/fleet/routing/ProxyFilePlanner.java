@@ -36,7 +36,8 @@ final class ProxyFilePlanner {
     }
 
     /**
-     * Adds the routers with which the other nodes test their hops to this one. They stay as they are until Traefik was read.
+     * Adds the routers with which the other nodes test their hops to this one. They stay as they are until Traefik was
+     * read.
      *
      * @param holding true if a redeploy wants to hold requests, for which a node that is alone tests its own hop
      */
@@ -46,13 +47,15 @@ final class ProxyFilePlanner {
         } else if (!choices.ownEntryPoints().isEmpty()) {
             Optional<Endpoint> listener =
                     choices.carries() ? settings.discovery().map(DiscoverySettings::hopBind) : Optional.empty();
-            keep(new HopProbeRouters(
-                    choices.ownEntryPoints(), choices.nodes().ofAll(), listener));
+            keep(new HopProbeRouters(choices.ownEntryPoints(), choices.nodes().ofAll(), listener));
         }
         return this;
     }
 
-    /** Adds the routers to the relay for HTTP-01 challenges. They stay as they are while the relay is wanted and does not listen. */
+    /**
+     * Adds the routers to the relay for HTTP-01 challenges. They stay as they are while the relay is wanted and does
+     * not listen.
+     */
     ProxyFilePlanner challenges(AcmeChallengeRelayStatus challenges, OptionalInt relayPort) {
         if (challenges instanceof AcmeChallengeRelayStatus.Relayed relayed) {
             relayPort.ifPresent(port -> keep(relayed.routers(port)));
@@ -63,19 +66,18 @@ final class ProxyFilePlanner {
     }
 
     /** Adds the routers that pass connections through. They stay as they are until Traefik was read. */
-    ProxyFilePlanner passed(PassthroughRouting passed) {
-        if (passed.isDecided()) {
-            routers.put(OutriderOwnedRouterFile.PASSED, passed.routers().map(OutriderOwnedRouters.class::cast));
+    ProxyFilePlanner passed(PassthroughRouting passthrough) {
+        if (passthrough.isDecided()) {
+            routers.put(OutriderOwnedRouterFile.PASSED, passthrough.routers().map(OutriderOwnedRouters.class::cast));
         }
         return this;
     }
 
     PlannedProxyFiles with(Optional<PlannedProxyFiles.Authorities> authorities) {
-        return new PlannedProxyFiles(
-                OutriderOwnedRouterFile.rendered(settings.templates()), routers, authorities);
+        return new PlannedProxyFiles(OutriderOwnedRouterFile.rendered(settings.templates()), routers, authorities);
     }
 
-    private void keep(OutriderOwnedRouters wanted) {
-        routers.put(wanted.file(), Optional.of(wanted));
+    private void keep(OutriderOwnedRouters desired) {
+        routers.put(desired.file(), Optional.of(desired));
     }
 }

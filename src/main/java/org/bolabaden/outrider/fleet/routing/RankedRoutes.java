@@ -7,14 +7,17 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughReservation;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRoute;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRoute;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughReservation;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.fleet.holders.ClaimRank;
 
-/** The offers of all nodes with the holders' ranks written into them, as the later steps and earlier releases read them. Pure. */
+/**
+ * The offers of all nodes with the holders' ranks written into them, as the later steps and earlier releases read them.
+ * Pure.
+ */
 record RankedRoutes(ReportedRoutes all, List<ClaimRank> ranks) {
 
     static RankedRoutes of(ReportedRoutes told, List<ClaimRank> ranks) {
@@ -26,7 +29,7 @@ record RankedRoutes(ReportedRoutes all, List<ClaimRank> ranks) {
                         rank -> rank.claim().node(),
                         Collectors.toMap(rank -> rank.claim().id(), ClaimRank::since)))
                 .forEach((node, since) -> {
-                    routes.computeIfPresent(node, (_, offers) -> ranked(offers, since));
+                    routes.computeIfPresent(node, (_, nodeRoutes) -> ranked(nodeRoutes, since));
                     containers.computeIfPresent(
                             node,
                             (_, all) -> all.stream()
@@ -34,21 +37,20 @@ record RankedRoutes(ReportedRoutes all, List<ClaimRank> ranks) {
                                     .toList());
                 });
         return new RankedRoutes(
-                new ReportedRoutes(routes, containers, told.nodes(), told.withoutOffers(), told.longDead()),
-                ranks);
+                new ReportedRoutes(routes, containers, told.nodes(), told.withoutOffers(), told.longDead()), ranks);
     }
 
-    private static NodeRoutes ranked(NodeRoutes offers, Map<String, Instant> since) {
-        List<NodeRoute> routes = offers.routes().stream()
+    private static NodeRoutes ranked(NodeRoutes nodeRoutes, Map<String, Instant> since) {
+        List<NodeRoute> routes = nodeRoutes.routes().stream()
                 .map(one -> Optional.ofNullable(since.get(one.key()))
                         .map(one::since)
                         .orElse(one))
                 .toList();
-        List<PassthroughRoute> names = offers.passed().claims().stream()
+        List<PassthroughRoute> names = nodeRoutes.passed().claims().stream()
                 .map(one ->
                         one.with(one.standing(), since.getOrDefault(one.name().toString(), one.since())))
                 .toList();
-        List<PassthroughReservation> stopped = offers.passed().stopped().stream()
+        List<PassthroughReservation> stopped = nodeRoutes.passed().stopped().stream()
                 .map(one -> new PassthroughReservation(
                         one.name(),
                         one.kind(),
@@ -56,9 +58,8 @@ record RankedRoutes(ReportedRoutes all, List<ClaimRank> ranks) {
                         since.getOrDefault(one.name().toString(), one.since()),
                         one.gone()))
                 .toList();
-        NodeRoutes next =
-                offers.withRoutes(routes).with(offers.passed().with(names, stopped));
+        NodeRoutes next = nodeRoutes.withRoutes(routes).with(nodeRoutes.passed().with(names, stopped));
         // Unchanged offers keep their object, so that later comparisons succeed by identity.
-        return next.equals(offers) ? offers : next;
+        return next.equals(nodeRoutes) ? nodeRoutes : next;
     }
 }

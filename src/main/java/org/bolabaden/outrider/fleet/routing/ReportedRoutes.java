@@ -18,13 +18,14 @@ import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
 import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
 
 /**
- * The latest offers of every node, this one included, by all kinds of label. A node that is out of reach keeps its last ones.
- * Immutable and pure.
+ * The latest offers of every node, this one included, by all kinds of label. A node that is out of reach keeps its last
+ * ones. Immutable and pure.
  *
- * <p>So does, for ten minutes, a node that answers but reports nothing of its Traefik. Discovery may be off there, or the sidecar has
- * just started without its state directory. Its Traefik may still serve, and the checks show whether it does.
+ * <p>So does, for ten minutes, a node that answers but reports nothing of its Traefik. Discovery may be off there, or
+ * the sidecar has just started without its state directory. Its Traefik may still serve, and the checks show whether it
+ * does.
  *
- * @param routes the routes and passed names of each node's Traefik
+ * @param routes the routes and passthrough names of each node's Traefik
  * @param containers the containers with Outrider's own labels
  * @param nodes the nodes of services.yaml at that time, to recognise those that are renamed later
  * @param withoutOffers since when each such node has answered without offers
@@ -41,27 +42,28 @@ record ReportedRoutes(
      * Takes over what was heard, and forgets the nodes that have left the fleet.
      */
     ReportedRoutes after(
-            ConfiguredNodes members, LatestPeerReports heard, LocalRouteClaims own, Set<NodeName> dead, Instant now) {
+            ConfiguredNodes nodes, LatestPeerReports heard, LocalRouteClaims own, Set<NodeName> dead, Instant now) {
         Map<NodeName, NodeRoutes> nextRoutes = new TreeMap<>(routes);
         Map<NodeName, Instant> since = new HashMap<>();
         heard.offers()
                 .forEach((node, offers) -> offers.ifPresentOrElse(
-                        said -> nextRoutes.put(node, said),
+                        routes -> nextRoutes.put(node, routes),
                         () -> since.put(node, withoutOffers.getOrDefault(node, now))));
-        nextRoutes.keySet().retainAll(members.peers());
+        nextRoutes.keySet().retainAll(nodes.peers());
         nextRoutes.keySet().removeAll(overdue(since, now));
         since.keySet().retainAll(nextRoutes.keySet());
-        own.offers().ifPresent(offers -> nextRoutes.put(members.self(), offers));
+        own.offers().ifPresent(routes -> nextRoutes.put(nodes.self(), routes));
         return new ReportedRoutes(
-                nextRoutes, containersAfter(members, heard, own.containers()), members.nodes(), since, dead);
+                nextRoutes, containersAfter(nodes, heard, own.containers()), nodes.nodes(), since, dead);
     }
 
     private Map<NodeName, List<PublishedPortService>> containersAfter(
-            ConfiguredNodes members, LatestPeerReports heard, List<PublishedPortService> own) {
-        Map<NodeName, List<PublishedPortService>> all = NodeRenameMigrator.carry(containers, nodes, members.nodes());
+            ConfiguredNodes configuredNodes, LatestPeerReports heard, List<PublishedPortService> own) {
+        Map<NodeName, List<PublishedPortService>> all =
+                NodeRenameMigrator.carry(containers, nodes, configuredNodes.nodes());
         all.putAll(new PeerContainers(heard.containers()).understood());
-        all.keySet().retainAll(members.peers());
-        all.put(members.self(), own);
+        all.keySet().retainAll(configuredNodes.peers());
+        all.put(configuredNodes.self(), own);
         all.values().removeIf(List::isEmpty);
         return all;
     }

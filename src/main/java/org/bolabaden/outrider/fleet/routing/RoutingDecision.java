@@ -5,14 +5,15 @@ import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.discovery.ConfigWithDiscoveredServices;
+import org.bolabaden.outrider.fleet.docker.ContainerInTransition;
 import org.bolabaden.outrider.fleet.docker.ContainerStates;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
-import org.bolabaden.outrider.fleet.docker.ContainerInTransition;
 import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
 import org.bolabaden.outrider.plan.Planner;
 
 /**
- * One decision of {@link FleetRoutingCalculator}: who serves each name, and what this node has to write, tell and keep for that. Immutable.
+ * One decision of {@link FleetRoutingCalculator}: who serves each name, and what this node has to write, tell and keep
+ * for that. Immutable.
  *
  * @param running the user's configuration, with a service for each name that containers' labels give to the fleet
  * @param planned what the plan takes besides these services
@@ -24,7 +25,7 @@ public record RoutingDecision(
         PlannedRouting planned,
         LocalRoutingReport report,
         Optional<DiscoveryRoutingResult> discovered,
-        PreviousRoutingState memory) {
+        PreviousRoutingState previous) {
 
     Optional<ConfigWithDiscoveredServices> state() {
         return discovered.map(DiscoveryRoutingResult::state);
@@ -33,7 +34,7 @@ public record RoutingDecision(
     /** Returns this node's containers that are coming or going. */
     public List<ContainerInTransition> containerChanges() {
         return discovered
-                .flatMap(now -> now.facts().own().docker())
+                .flatMap(now -> now.input().own().docker())
                 .flatMap(LocalPublishedServices::states)
                 .map(ContainerStates::changes)
                 .orElse(List.of());
@@ -42,7 +43,8 @@ public record RoutingDecision(
     /**
      * Returns the part of this decision that the plan takes.
      *
-     * @param removed true if the fleet has removed this node, which then gives up a floating address as a drained node does
+     * @param removed true if the fleet has removed this node, which then gives up a floating address as a drained node
+     *     does
      */
     public Planner.Routed forPlan(boolean removed) {
         NodeSettings settings = running.settings();

@@ -15,8 +15,6 @@ import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.OwnersFile;
 import org.bolabaden.outrider.fleet.discovery.TraefikPollResult;
-import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
-import org.bolabaden.outrider.fleet.discovery.routes.PeerTraefikUrlValidator;
 import org.bolabaden.outrider.fleet.discovery.hops.AcmeChallengeRelayStatus;
 import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeCaCertificates;
@@ -24,14 +22,16 @@ import org.bolabaden.outrider.fleet.discovery.hops.NodeMoves;
 import org.bolabaden.outrider.fleet.discovery.localroutes.RouterErrorRemedies;
 import org.bolabaden.outrider.fleet.discovery.localroutes.UnloadedTraefikFileDetector;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouting;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
+import org.bolabaden.outrider.fleet.discovery.routes.PeerTraefikUrlValidator;
 import org.bolabaden.outrider.fleet.discovery.services.UndeclaredPoolWarnings;
 import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
 import org.bolabaden.outrider.fleet.docker.faults.DroppedRouters;
-import org.bolabaden.outrider.fleet.holders.HolderReport;
-import org.bolabaden.outrider.fleet.holders.StoredHolders;
 import org.bolabaden.outrider.fleet.gone.GoneNotes;
 import org.bolabaden.outrider.fleet.gone.GoneServices;
+import org.bolabaden.outrider.fleet.holders.HolderReport;
+import org.bolabaden.outrider.fleet.holders.StoredHolders;
 import org.bolabaden.outrider.fleet.routing.names.ContainerRequestedHosts;
 import org.bolabaden.outrider.fleet.routing.names.GoneNameRetention;
 import org.bolabaden.outrider.fleet.routing.names.RequestedNames;
@@ -48,55 +48,52 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 
 /**
- * The last steps of a decision, which choose nothing. They put what {@link FleetRoutingCalculator} has decided into the forms that
- * the peers, the disk, the proxies and the operator get. Pure.
+ * The last steps of a decision, which choose nothing. They put what {@link FleetRoutingCalculator} has decided into the
+ * forms that the peers, the disk, the proxies and the operator get. Pure.
  *
- * @param files the user's configuration, with the settings that this node's labels add
+ * @param configured the user's configuration, with the settings that this node's labels add
  */
 record RoutingDecisionAssembler(
-        FleetRoutingInput facts, Configuration files, ConfiguredNodes members, RoutingStepCache steps) {
+        FleetRoutingInput input, Configuration configured, ConfiguredNodes nodes, RoutingStepCache steps) {
 
     private record Awaited(boolean any) {}
 
     private record LabelFaults(List<SiteRequestPathFault> all) {}
 
     LocalRoutingReport report(
-            LocalRouteClaims own,
-            PassthroughRouting passed,
-            GoneNotes gone,
-            HolderReport holders) {
+            LocalRouteClaims own, PassthroughRouting passthrough, GoneNotes gone, HolderReport holders) {
 
         // The peers keep this node's last offers meanwhile. New ones would lack the leases that it has granted.
         Optional<NodeRoutes> routes =
-                facts.recovering() ? Optional.empty() : own.traefik().offers();
+                input.recovering() ? Optional.empty() : own.traefik().offers();
         return steps.of(
                 LocalRoutingReport.class,
-                List.of(routes, passed.offers(), own.containers(), own.begun(), members, gone, holders),
+                List.of(routes, passthrough.offers(), own.containers(), own.begun(), nodes, gone, holders),
                 () -> new LocalRoutingReport(
-                        routes.map(said -> said.with(passed.offers())),
+                        routes.map(nodeRoutes -> nodeRoutes.with(passthrough.offers())),
                         own.containers(),
-                        HostOwnershipTimestampReport.of(own.begun(), holders.ranks(), members.self()),
-                        gone.report(members.self()),
+                        HostOwnershipTimestampReport.of(own.begun(), holders.ranks(), nodes.self()),
+                        gone.report(nodes.self()),
                         holders));
     }
 
     SavedRouting saved(
             StoredHolders holders,
-            ReportedRoutes offers,
+            ReportedRoutes reported,
             LocalRoutingReport report,
             ServicesFromOutriderLabels labelled,
             UndeclaredPoolWarnings pools,
             GoneNotes gone) {
-        OwnersFile owners = new OwnersFile(
-                Optional.of(members.self()), facts.links().dead(), pools.told());
-        Map<NodeName, NodeRoutes> routes = new TreeMap<>(offers.routes());
-        report.offers().ifPresent(own -> routes.put(members.self(), own));
+        OwnersFile owners =
+                new OwnersFile(Optional.of(nodes.self()), input.links().dead(), pools.told());
+        Map<NodeName, NodeRoutes> routes = new TreeMap<>(reported.routes());
+        report.offers().ifPresent(own -> routes.put(nodes.self(), own));
         return new SavedRouting(
                 routes,
                 labelled.known(),
                 owners,
                 gone,
-                files.registry().discovery().labelled(),
+                configured.registry().discovery().labelled(),
                 holders);
     }
 
@@ -105,72 +102,69 @@ record RoutingDecisionAssembler(
             FleetRouteClaims claims,
             HostNameOwners owners,
             ServicesFromOutriderLabels labelled,
-            PassthroughRouting passed,
+            PassthroughRouting passthrough,
             GoneServices gone) {
-        Optional<TraefikConfig> traefik = facts.own().traefik().map(TraefikPollResult::config);
+        Optional<TraefikConfig> traefik = input.own().traefik().map(TraefikPollResult::config);
         return steps.of(
                 RequestedNames.class,
-                List.of(files, traefik, choices, claims, owners, labelled, passed.names(), gone),
+                List.of(configured, traefik, choices, claims, owners, labelled, passthrough.names(), gone),
                 () -> RequestedNames.of(Stream.concat(
-                        RequestedNames.written(files.registry()),
+                        RequestedNames.written(configured.registry()),
                         new GoneNameRetention(gone, claims)
-                                .among(new ContainerRequestedHosts(choices, owners, labelled, passed.names())
+                                .among(new ContainerRequestedHosts(choices, owners, labelled, passthrough.names())
                                         .all(claims, traefik)))));
     }
 
     /** Returns why names that this node's labels and files ask for have no working router in its Traefik. */
     List<SiteRequestPathFault> labelFaults(HopChoices choices) {
-        Optional<TraefikConfig> traefik = facts.own().traefik().map(TraefikPollResult::config);
-        TraefikEntryPointNames visitors =
+        Optional<TraefikConfig> traefik = input.own().traefik().map(TraefikPollResult::config);
+        TraefikEntryPointNames clients =
                 choices.own().map(NodeRoutes::entryPoints).orElse(TraefikEntryPointNames.UNKNOWN);
         List<Container> running =
-                facts.own().docker().map(LocalPublishedServices::running).orElse(List.of());
+                input.own().docker().map(LocalPublishedServices::running).orElse(List.of());
         List<UserDynamicFile> provided =
-                facts.own().traefik().map(TraefikPollResult::files).orElse(List.of());
+                input.own().traefik().map(TraefikPollResult::files).orElse(List.of());
         Function<String, List<String>> labelled = prefix -> running.stream()
                 .filter(container -> container.hasLabelBelow(prefix))
                 .map(Container::place)
                 .toList();
         Supplier<LabelFaults> found = () -> new LabelFaults(traefik.stream()
                 .flatMap(config -> Stream.of(
-                        new DroppedRouters(members.self(), running, config).all(),
-                        new RouterErrorRemedies(members.self(), config, visitors, labelled).all(),
-                        new UnloadedTraefikFileDetector(members.self(), provided, config).all()))
+                        new DroppedRouters(nodes.self(), running, config).all(),
+                        new RouterErrorRemedies(nodes.self(), config, clients, labelled).all(),
+                        new UnloadedTraefikFileDetector(nodes.self(), provided, config).all()))
                 .flatMap(List::stream)
                 .toList());
-        return steps.of(LabelFaults.class, List.of(members, traefik, visitors, running, provided), found)
+        return steps.of(LabelFaults.class, List.of(nodes, traefik, clients, running, provided), found)
                 .all();
     }
 
     PlannedProxyFiles ownFiles(
-            HopChoices choices,
-            NodeMoves moves,
-            AcmeChallengeRelayStatus challenges,
-            PassthroughRouting passed) {
-        if (facts.recovering()) {
+            HopChoices choices, NodeMoves moves, AcmeChallengeRelayStatus challenges, PassthroughRouting passthrough) {
+        if (input.recovering()) {
             return PlannedProxyFiles.NONE;
         }
-        String authorities = facts.own().authorities();
-        OptionalInt relayPort = facts.own().relayPort();
+        String authorities = input.own().authorities();
+        OptionalInt relayPort = input.own().relayPort();
         boolean holding =
-                facts.drains().holds().stream().anyMatch(hold -> !hold.held().isEmpty());
+                input.drains().holds().stream().anyMatch(hold -> !hold.held().isEmpty());
         return steps.of(
                 PlannedProxyFiles.class,
-                List.of(files, choices, moves.hops(), challenges, relayPort, passed, authorities, holding),
-                () -> new ProxyFilePlanner(files.settings())
+                List.of(configured, choices, moves.hops(), challenges, relayPort, passthrough, authorities, holding),
+                () -> new ProxyFilePlanner(configured.settings())
                         .hop(choices.with(moves.hops()), holding)
                         .challenges(challenges, relayPort)
-                        .passed(passed)
-                        .with(NodeCaCertificates.wantedCopy(files.settings(), moves.hops(), authorities)));
+                        .passed(passthrough)
+                        .with(NodeCaCertificates.wantedCopy(configured.settings(), moves.hops(), authorities)));
     }
 
     boolean awaitsNodes(NodeMoves moves) {
-        return steps.of(Awaited.class, List.of(files, moves, facts.peers().offers()), () -> {
+        return steps.of(Awaited.class, List.of(configured, moves, input.peers().offers()), () -> {
                     Set<NodeName> answered = new HashSet<>(moves.offers().keySet());
-                    answered.addAll(facts.peers().offers().keySet());
+                    answered.addAll(input.peers().offers().keySet());
                     Set<String> names =
-                            PeerTraefikUrlValidator.names(files.settings(), files.registry(), moves.offers());
-                    return new Awaited(!answered.containsAll(members.peers())
+                            PeerTraefikUrlValidator.names(configured.settings(), configured.registry(), moves.offers());
+                    return new Awaited(!answered.containsAll(nodes.peers())
                             || !moves.hops().resolved().keySet().containsAll(names));
                 })
                 .any();

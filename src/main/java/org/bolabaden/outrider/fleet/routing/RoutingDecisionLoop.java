@@ -20,14 +20,14 @@ import org.bolabaden.outrider.config.registry.routes.HopSecret;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.fleet.discovery.ConfigWithDiscoveredServices;
 import org.bolabaden.outrider.fleet.discovery.RoutesReportedHealthyToPeers;
-import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeLivenessProbeTarget;
 import org.bolabaden.outrider.fleet.discovery.hops.PeerConnectivityMonitor;
 import org.bolabaden.outrider.fleet.discovery.hops.PeerContact;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
 import org.bolabaden.outrider.fleet.docker.Container;
-import org.bolabaden.outrider.fleet.holders.TurnEligibility;
 import org.bolabaden.outrider.fleet.holders.StoredHolders;
+import org.bolabaden.outrider.fleet.holders.TurnEligibility;
 import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
 import org.bolabaden.outrider.fleet.routing.reports.PendingLongPolls;
 import org.bolabaden.outrider.fleet.routing.saved.RoutingStateStore;
@@ -46,14 +46,15 @@ import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
 import org.bolabaden.outrider.support.observe.TimerCoalescer;
 
 /**
- * Keeps the running configuration. Its one thread collects the {@link FleetRoutingInput}, has {@link FleetRoutingCalculator} decide, and hands the
- * decision on. Other stages read it through the {@link CurrentRoutingQueries}. Without {@code discovery:} in watcher.yaml, the running
- * configuration is that of the files, and this stage starts no thread.
+ * Keeps the running configuration. Its one thread collects the {@link FleetRoutingInput}, has
+ * {@link FleetRoutingCalculator} decide, and hands the decision on. Other stages read it through the
+ * {@link CurrentRoutingQueries}. Without {@code discovery:} in watcher.yaml, the running configuration is that of the
+ * files, and this stage starts no thread.
  */
 public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
 
     private static final Duration PACE = Duration.ofSeconds(1);
-    private static final Duration LONGEST_TURN = Duration.ofSeconds(60);
+    private static final Duration MAX_TURN = Duration.ofSeconds(60);
 
     private final Inputs inputs;
     private final Followers followers;
@@ -83,7 +84,7 @@ public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
      * @param routers takes Outrider's own router to Traefik's API
      * @param snapshots takes each reading of Traefik before this stage does
      * @param engine checks the nodes' edges; it is not called before the stage has started
-     * @param visitors the event loop that answers public requests
+     * @param clients the event loop that answers public requests
      */
     public record Inputs(
             Supplier<Configuration> files,
@@ -96,7 +97,7 @@ public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
             TraefikPoller.Planning snapshots,
             Supplier<ProbeEngine> engine,
             Path stateDirectory,
-            Vertx visitors) {}
+            Vertx clients) {}
 
     /**
      * Who is told of a decision, on the stage's thread. None is called before the stage has started.
@@ -116,7 +117,7 @@ public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
         this.clock = clock;
         this.worker = new PeriodicWorker(
                 "discovery",
-                LONGEST_TURN,
+                MAX_TURN,
                 PACE,
                 Duration.ZERO,
                 this::turn,
@@ -125,17 +126,17 @@ public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
         this.sources = new FleetRoutingInputSources(
                 inputs, disk.last(), this::routing, worker::wake, this::announce, events, clock);
         this.view = new CurrentRoutingQueries(this::routing, sources);
-        PreviousRoutingState memory = PreviousRoutingState.of(
+        PreviousRoutingState previous = PreviousRoutingState.of(
                 disk.last(),
                 inputs.files().get(),
                 sources.rendered.mark().orElseGet(HopSecret::random),
                 clock.instant());
-        RoutingDecision first = FleetRoutingCalculator.decide(sources.facts(memory, Map.of()), memory);
+        RoutingDecision first = FleetRoutingCalculator.decide(sources.input(previous, Map.of()), previous);
         first.discovered().stream()
-                .flatMap(now -> now.events(Optional.empty(), memory))
+                .flatMap(now -> now.events(Optional.empty(), previous))
                 .forEach(events::emit);
-        this.routing =
-                new ObservableValue<>(first, (_, next) -> next.memory().results.hadNews());
+        this.routing = new ObservableValue<>(
+                first, (_, next) -> next.previous().results.hadNews());
         this.handedOn = first;
     }
 
@@ -174,7 +175,7 @@ public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
         handedOn = now;
         // Saving comes last, so that a slow disk does not delay new routes.
         save();
-        if (sources.areAtRest() && !now.memory().holders.ledger().waits()) {
+        if (sources.areAtRest() && !now.previous().holders.stored().waits()) {
             worker.mayRest();
         }
         return TimerCoalescer.pause(PACE);
@@ -185,22 +186,23 @@ public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
             // A process that is ended during a recovery leaves no half state, so the next one recovers again.
             routing.get()
                     .discovered()
-                    .filter(now -> !now.facts().recovering())
+                    .filter(now -> !now.input().recovering())
                     .map(DiscoveryRoutingResult::saved)
                     .ifPresent(disk::save);
         }
     }
 
     /**
-     * Ends the outage of a host or service whose container or node is gone, for the whole fleet. Blocks until that is saved.
+     * Ends the outage of a host or service whose container or node is gone, for the whole fleet. Blocks until that is
+     * saved.
      *
      * @return false if nothing of that name is gone
      */
     public boolean forget(String name) {
         boolean gone;
         synchronized (deciding) {
-            gone = routing.get().memory().canForget(name);
-            decide(routing.get().memory().forgetting(name, clock.instant()));
+            gone = routing.get().previous().canForget(name);
+            decide(routing.get().previous().forgetting(name, clock.instant()));
         }
         save();
         worker.wake();
@@ -209,37 +211,39 @@ public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
 
     private RoutingDecision decide() {
         synchronized (deciding) {
-            return decide(routing.get().memory());
+            return decide(routing.get().previous());
         }
     }
 
-    private RoutingDecision decide(PreviousRoutingState memory) {
+    private RoutingDecision decide(PreviousRoutingState previous) {
         synchronized (deciding) {
             RoutingDecision before = routing.get();
-            Map<TurnEligibility.Of, TurnEligibility> checked =
-                    inputs.checked().apply(before);
-            RoutingDecision next = FleetRoutingCalculator.decide(sources.facts(memory, checked), memory);
+            Map<TurnEligibility.Of, TurnEligibility> checked = inputs.checked().apply(before);
+            RoutingDecision next = FleetRoutingCalculator.decide(sources.input(previous, checked), previous);
             next.discovered().stream()
                     .flatMap(DiscoveryRoutingResult::goneEvents)
                     .forEach(events::emit);
             if (next.discovered().map(sources::prepare).orElse(false)) {
-                next = FleetRoutingCalculator.decide(sources.facts(next.memory(), checked), next.memory());
+                next = FleetRoutingCalculator.decide(sources.input(next.previous(), checked), next.previous());
                 next.discovered().stream()
                         .flatMap(DiscoveryRoutingResult::goneEvents)
                         .forEach(events::emit);
             }
             publish(next);
             next.discovered().stream()
-                    .flatMap(now -> now.events(before.discovered(), before.memory()))
+                    .flatMap(now -> now.events(before.discovered(), before.previous()))
                     .forEach(events::emit);
             return next;
         }
     }
 
-    /** A node that has given its turn away must still know that after a crash, so the holders are saved before any peer hears of them. */
+    /**
+     * A node that has given its turn away must still know that after a crash, so the holders are saved before any peer
+     * hears of them.
+     */
     private void publish(RoutingDecision next) {
-        StoredHolders holders = next.memory().holders.ledger();
-        if (holders.equals(routing.get().memory().holders.ledger())) {
+        StoredHolders holders = next.previous().holders.stored();
+        if (holders.equals(routing.get().previous().holders.stored())) {
             routing.set(next);
             return;
         }
@@ -249,11 +253,12 @@ public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
         }
     }
 
-    private void testLinks(ConfigWithDiscoveredServices state) {
+    private void testLinks(ConfigWithDiscoveredServices discovered) {
         sources.links.follow(
-                state.choices(),
+                discovered.choices(),
                 inputs.contact().get(),
-                NodeLivenessProbeTarget.ofPeers(state.files(), state.choices().offers()));
+                NodeLivenessProbeTarget.ofPeers(
+                        discovered.configured(), discovered.choices().offers()));
     }
 
     private void handOn(RoutingDecision before, RoutingDecision now) {

@@ -29,22 +29,21 @@ public final class RoutingFromSavedState {
             return registry;
         }
         Instant now = Instant.now();
-        Configuration files = new Configuration(settings, registry, now);
+        Configuration configured = new Configuration(settings, registry, now);
         // The sidecar reports an unreadable file. A command goes on without that file's services.
         SavedRouting saved = new RoutingStateStore(settings.stateDir(), event -> {}).last();
-        FleetRoutingInput facts = new FleetRoutingInput(
-                files,
+        FleetRoutingInput input = new FleetRoutingInput(
+                configured,
                 FleetRoutingInput.OwnNode.unread(new NodeCaCertificates().text(settings)),
                 LatestPeerReports.NONE,
                 new FleetRoutingInput.LinkFacts(
                         HopProbeSnapshotFile.in(settings.stateDir()).read(),
-                        saved.links(files),
+                        saved.links(configured),
                         saved.owners().dead()),
                 PassthroughObservedState.NONE,
                 Drains.NONE,
                 now);
-        return FleetRoutingCalculator.decide(
-                        facts, PreviousRoutingState.of(saved, files, HopSecret.random(), now))
+        return FleetRoutingCalculator.decide(input, PreviousRoutingState.of(saved, configured, HopSecret.random(), now))
                 .running()
                 .registry();
     }

@@ -44,8 +44,8 @@ final class RoutingStepCache {
     }
 
     /**
-     * Returns the last result of a step if it had these inputs, and else computes it. A new result that equals the last one is
-     * dropped for it, so that the following steps recognise their inputs by identity.
+     * Returns the last result of a step if it had these inputs, and else computes it. A new result that equals the last
+     * one is dropped for it, so that the following steps recognise their inputs by identity.
      *
      * @param step the type of the result, which no other step has
      */

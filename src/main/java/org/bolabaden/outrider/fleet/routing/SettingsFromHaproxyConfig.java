@@ -12,8 +12,8 @@ import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.support.files.FileContent;
 
 /**
- * The values that a node without state reads back from the file that it has rendered for HAProxy. The two proxies never load their files
- * at the same moment, so with a new key HAProxy would refuse Traefik's requests in between.
+ * The values that a node without state reads back from the file that it has rendered for HAProxy. The two proxies never
+ * load their files at the same moment, so with a new key HAProxy would refuse Traefik's requests in between.
  */
 final class SettingsFromHaproxyConfig {
     private static final Pattern KEY = Pattern.compile("var\\(txn\\.to\\),field\\(1,/\\) -m str ([0-9a-f]{32}) ");

@@ -14,16 +14,17 @@ import org.bolabaden.outrider.fleet.traefik.OutriderOwnedRouterFile;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**
- * The first seconds of a node that has lost its state directory while its proxies go on serving. Their files have routes, hops and leases
- * that this process does not know yet. So it changes no file and offers its peers nothing until it has learnt them again. Thread-safe.
+ * The first seconds of a node that has lost its state directory while its proxies go on serving. Their files have
+ * routes, hops and leases that this process does not know yet. So it changes no file and offers its peers nothing until
+ * it has learnt them again. Thread-safe.
  */
 final class StateDirectoryLossRecovery {
     // A recovery takes some seconds, and half a minute on an overloaded machine. A hop that fails its test, or a dead
     // Traefik, ends it by
     // this limit.
-    private static final Duration LONGEST = Duration.ofSeconds(60);
+    private static final Duration MAX = Duration.ofSeconds(60);
 
-    private final Deadline end = Deadline.after(LONGEST);
+    private final Deadline deadline = Deadline.after(MAX);
     private volatile boolean underWay;
 
     /** Begins a recovery if nothing was saved, and Traefik's directory shows that this node has had peers. */
@@ -39,12 +40,14 @@ final class StateDirectoryLossRecovery {
     }
 
     /**
-     * Ends the recovery if the decision knows all that the files depend on, or the time is up. Returns true if this call has ended it.
+     * Ends the recovery if the decision knows all that the files depend on, or the time is up. Returns true if this
+     * call has ended it.
      *
-     * @param down the peers that are not waited for, since several requests in a row have failed. One late answer must not cost their routes
+     * @param down the peers that are not waited for, since several requests in a row have failed. One late response
+     *     must not cost their routes
      */
     boolean endsWith(DiscoveryRoutingResult decided, Supplier<Set<NodeName>> down) {
-        boolean ends = underWay && (end.hasPassed() || isComplete(decided, down.get()));
+        boolean ends = underWay && (deadline.hasPassed() || isComplete(decided, down.get()));
         if (ends) {
             underWay = false;
         }
@@ -52,21 +55,21 @@ final class StateDirectoryLossRecovery {
     }
 
     private static boolean isComplete(DiscoveryRoutingResult decided, Set<NodeName> down) {
-        FleetRoutingInput facts = decided.facts();
-        LatestPeerReports peers = facts.peers();
+        FleetRoutingInput input = decided.input();
+        LatestPeerReports peers = input.peers();
         boolean heard = peers.removed()
-                || ConfiguredNodes.of(facts.files()).peers().stream()
+                || ConfiguredNodes.of(input.configured()).peers().stream()
                         .allMatch(peer -> peers.offers().containsKey(peer) || down.contains(peer));
         return heard
-                && !lacksContainers(facts)
+                && !lacksContainers(input)
                 && decided.state().choices().areTested()
-                && decided.passed().isTested();
+                && decided.passthrough().isTested();
     }
 
     /** Returns true if Docker is to be read, and has not answered this process. */
-    static boolean lacksContainers(FleetRoutingInput facts) {
-        return facts.own().docker().isEmpty()
-                && facts.files()
+    static boolean lacksContainers(FleetRoutingInput input) {
+        return input.own().docker().isEmpty()
+                && input.configured()
                         .settings()
                         .discovery()
                         .flatMap(DiscoverySettings::docker)

@@ -21,7 +21,10 @@ import org.bolabaden.outrider.plan.MaintenanceWindowLookup;
 public final class TurnEligibilityEvaluator {
     private TurnEligibilityEvaluator() {}
 
-    /** Returns the state of each copy of that decision which has been checked. One that is held for flapping answers, and so is up. */
+    /**
+     * Returns the state of each copy of that decision which has been checked. One that is held for flapping answers,
+     * and so is up.
+     */
     public static Map<TurnEligibility.Of, TurnEligibility> of(
             RoutingDecision decided,
             Function<BackendId, Optional<BackendVerdict>> verdicts,
@@ -30,7 +33,7 @@ public final class TurnEligibilityEvaluator {
         Registry registry = decided.running().registry();
         Map<TurnEligibility.Of, TurnEligibility> states = new HashMap<>();
         registry.services().values().stream()
-                .filter(service -> service.copies().standsIn())
+                .filter(service -> service.copyPolicy().standsIn())
                 .forEach(service -> {
                     for (Backend backend : service.backends()) {
                         boolean drained = drains.covering(service, backend).isPresent()

@@ -10,19 +10,23 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.HopRouterSettings;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouting;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughName;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouting;
 import org.bolabaden.outrider.fleet.holders.HolderOutcome;
 import org.bolabaden.outrider.fleet.ownership.ClaimedPlace;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
 
-/** Tells of the {@code one-at-a-time} names with several copies whose connections this node cannot end when the turn passes. Pure. */
-record UnclosedFailoverConnectionWarnings(Configuration running, PassthroughRouting passed, HolderOutcome holdings) {
+/**
+ * Tells of the {@code one-at-a-time} names with several copies whose connections this node cannot end when the turn
+ * passes. Pure.
+ */
+record UnclosedFailoverConnectionWarnings(
+        Configuration running, PassthroughRouting passthrough, HolderOutcome holders) {
     Stream<Cause> causes(Instant now) {
-        return holdings.byPlace().entrySet().stream()
-                .filter(held -> held.getValue().copies().standsIn()
+        return holders.byPlace().entrySet().stream()
+                .filter(held -> held.getValue().copyPolicy().standsIn()
                         && held.getValue().order().size() > 1)
                 .map(Map.Entry::getKey)
                 .sorted()
@@ -35,14 +39,14 @@ record UnclosedFailoverConnectionWarnings(Configuration running, PassthroughRout
     private Optional<String> why(ClaimedPlace place) {
         return switch (place.kind()) {
             case PORT -> Optional.empty();
-            case PASSED -> PassthroughName.of(place).flatMap(passed::whyLasting);
+            case PASSED -> PassthroughName.of(place).flatMap(passthrough::whyLasting);
             case SITE -> Optional.of("with outrider.http, the proxy connects straight to the copy's port");
             case ROUTE ->
                 running.registry().services().values().stream()
-                        .filter(service -> service.copies().standsIn()
+                        .filter(service -> service.copyPolicy().standsIn()
                                 && ClaimedPlace.of(service).equals(place))
                         .filter(service -> !service.route().orElseThrow().variants().stream()
-                                .allMatch(variant -> canEnd(service, variant)))
+                                .allMatch(router -> canEnd(service, router)))
                         .findFirst()
                         .map(_ -> "Outrider can close them only if HAProxy forwards them with the"
                                 + " PROXY protocol, which needs the template builtin:haproxy-tcp and"
@@ -51,13 +55,13 @@ record UnclosedFailoverConnectionWarnings(Configuration running, PassthroughRout
         };
     }
 
-    private boolean canEnd(Service service, HopRouterSettings variant) {
+    private boolean canEnd(Service service, HopRouterSettings router) {
         return running.settings().haproxy().socket().isPresent()
-                && variant.hopKind() != HopRouterSettings.HopKind.HEADERS
+                && router.hopKind() != HopRouterSettings.HopKind.HEADERS
                 && running.registry()
-                        .forwarding()
+                        .hopConfig()
                         .listener()
-                        .filter(listener -> !service.hasLocal() || listener.leadsBack(variant))
+                        .filter(listener -> !service.hasLocal() || listener.leadsBack(router))
                         .isPresent();
     }
 

@@ -1,9 +1,10 @@
 /**
- * Decides who serves each name. In come the user's files, this node's Traefik and Docker, the peers' reports, the results
- * of link tests and the drains, as one {@link org.bolabaden.outrider.fleet.routing.FleetRoutingInput}. Out goes one immutable
- * {@link org.bolabaden.outrider.fleet.routing.RoutingDecision} for the plan. {@link org.bolabaden.outrider.fleet.routing.FleetRoutingCalculator}
- * is pure, and {@link org.bolabaden.outrider.fleet.routing.RoutingDecisionLoop} has the thread and the state files. Nothing here writes
- * into a proxy's directory.
+ * Decides who serves each name. In come the user's files, this node's Traefik and Docker, the peers' reports, the
+ * results of link tests and the drains, as one {@link org.bolabaden.outrider.fleet.routing.FleetRoutingInput}. Out goes
+ * one immutable {@link org.bolabaden.outrider.fleet.routing.RoutingDecision} for the plan.
+ * {@link org.bolabaden.outrider.fleet.routing.FleetRoutingCalculator} is pure, and
+ * {@link org.bolabaden.outrider.fleet.routing.RoutingDecisionLoop} has the thread and the state files. Nothing here
+ * writes into a proxy's directory.
  */
 @NullMarked
 package org.bolabaden.outrider.fleet.routing;

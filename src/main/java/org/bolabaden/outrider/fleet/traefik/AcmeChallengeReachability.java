@@ -19,15 +19,17 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 /**
  * Finds out how an HTTP-01 challenge gets through this node's Traefik to Outrider. Pure.
  *
- * <p>Traefik's own resolver has the highest priority of all, and the redirection of an entry point the next by default. Both lie above
- * what a router in a file may have. So the authority is redirected to HTTPS, where an address list, a login, TLS options or a TCP router
- * may stop it. In that case a TCP router, which comes before every HTTP router, hands the connections of the HTTP entry point to Outrider
- * during the order. That entry point serves nothing but its redirection, which Outrider then sends itself.
+ * <p>Traefik's own resolver has the highest priority of all, and the redirection of an entry point the next by default.
+ * Both lie above what a router in a file may have. So the CA is redirected to HTTPS, where an address list, a login,
+ * TLS options or a TCP router may stop it. In that case a TCP router, which comes before every HTTP router, hands the
+ * connections of the HTTP entry point to Outrider during the order. That entry point serves nothing but its
+ * redirection, which Outrider then sends itself.
  *
- * <p>Traefik also puts the middlewares of an entry point in front of every HTTP router there. Its own resolver gets past them by
- * TLS-ALPN-01, which Outrider cannot answer: Traefik ignores such a certificate in a file, refuses {@code ALPN(`acme-tls/1`)} in a rule, and
- * prefers a host's HTTPS router to every TCP router. So the same TCP router goes round such a {@link Barrier}. It exists only while the
- * authority validates, because the entry point's visitors have to wait meanwhile.
+ * <p>Traefik also puts the middlewares of an entry point in front of every HTTP router there. Its own resolver gets
+ * past them by TLS-ALPN-01, which Outrider cannot answer: Traefik ignores such a certificate in a file, refuses
+ * {@code ALPN(`acme-tls/1`)} in a rule, and prefers a host's HTTPS router to every TCP router. So the same TCP router
+ * goes round such a {@link Barrier}. It exists only while the CA validates, because the entry point's clients have to
+ * wait meanwhile.
  *
  * @param running Traefik's configuration without Outrider's routers, as far as its API has shown it
  * @param passesNames whether Outrider has TCP routers that pass names through to other nodes
@@ -49,16 +51,16 @@ public record AcmeChallengeReachability(NodeSettings.Traefik traefik, TraefikCon
      */
     public record Redirect(String scheme, String port, boolean permanent) {}
 
-    /** Whether the middlewares of the HTTP entry point stop the authority. */
+    /** Whether the middlewares of the HTTP entry point stop the CA. */
     public enum Barrier {
         NONE,
-        /** A plugin, a login server, a redirection or a changed path may stop it, or let it pass. */
+        /** A plugin, an auth server, a redirection or a changed path may stop it, or let it pass. */
         POSSIBLE,
         /** A password or an address list stops it. */
         CERTAIN
     }
 
-    /** Returns the name of the entry point for HTTPS visitors. */
+    /** Returns the name of the entry point for HTTPS clients. */
     String secure() {
         return traefik.httpsEntryPoint()
                 .or(() -> EntryPointsForTlsRouters.forHttps(running))
@@ -67,7 +69,7 @@ public record AcmeChallengeReachability(NodeSettings.Traefik traefik, TraefikCon
 
     private Optional<EntryPoint> plain() {
         return traefik.httpEntryPoint()
-                .or(() -> EntryPoint.forVisitors(HTTP, "web", running.entryPoints()))
+                .or(() -> EntryPoint.forClients(HTTP, "web", running.entryPoints()))
                 .map(running.entryPoints()::get);
     }
 
@@ -119,7 +121,9 @@ public record AcmeChallengeReachability(NodeSettings.Traefik traefik, TraefikCon
                 settings.at("permanent").exists()));
     }
 
-    /** Returns the entry point whose connections Outrider has to take, because no HTTP router would get the challenge. */
+    /**
+     * Returns the entry point whose connections Outrider has to take, because no HTTP router would get the challenge.
+     */
     Optional<String> takenEntryPoint() {
         return redirectOfAll().filter(redirect -> !isFollowed(redirect)).isPresent()
                 ? freeEntryPoint()
@@ -135,7 +139,9 @@ public record AcmeChallengeReachability(NodeSettings.Traefik traefik, TraefikCon
                                 .allMatch(router -> router.tlsOptions().isPresent()));
     }
 
-    /** Returns the barrier that Outrider can go round by taking the connections of an entry point which serves visitors. */
+    /**
+     * Returns the barrier that Outrider can go round by taking the connections of an entry point which serves clients.
+     */
     public Barrier barrier() {
         return redirectOfAll().isEmpty() && freeEntryPoint().isPresent() ? ofMiddlewares() : Barrier.NONE;
     }
@@ -153,7 +159,7 @@ public record AcmeChallengeReachability(NodeSettings.Traefik traefik, TraefikCon
                 : Barrier.NONE;
     }
 
-    /** Returns true if nothing is known that could stop the authority after the redirection. */
+    /** Returns true if nothing is known that could stop the CA after the redirection. */
     private boolean isFollowed(Redirect redirect) {
         Optional<EntryPoint> secure = Optional.ofNullable(running.entryPoints().get(secure()));
         return redirect.port().isEmpty()

@@ -8,13 +8,15 @@ import org.bolabaden.outrider.fleet.traefik.model.ConfigElementKind;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
- * The routers that lead an authority's HTTP-01 challenges to Outrider. They exist only while a node of the fleet orders, and only for the
- * names that it orders, so that a container or a resolver that gets certificates of its own is left alone.
- * One router is for HTTP, and one for HTTPS in case HTTP is redirected. {@link AcmeChallengeReachability} says when a TCP router is needed too.
+ * The routers that lead a CA's HTTP-01 challenges to Outrider. They exist only while a node of the fleet orders, and
+ * only for the names that it orders, so that a container or a resolver that gets certificates of its own is left alone.
+ * One router is for HTTP, and one for HTTPS in case HTTP is redirected. {@link AcmeChallengeReachability} says when a
+ * TCP router is needed too.
  *
  * @param names valid host names
  * @param listener where Outrider answers challenges
- * @param validating whether the authority is about to validate an order that has to go round a {@link AcmeChallengeReachability.Barrier}
+ * @param validating whether the CA is about to validate an order that has to go round a
+ *     {@link AcmeChallengeReachability.Barrier}
  * @param nodes the IP addresses of the nodes, whose checks must go on reaching Traefik meanwhile
  */
 public record AcmeHttp01ChallengeRouters(

@@ -4,22 +4,25 @@ import java.time.Duration;
 import java.util.Optional;
 import org.bolabaden.outrider.support.time.Deadline;
 
-/** Remembers whether Traefik uses TLS-ALPN-01. Asking needs a support dump, and the answer changes only with a restart of Traefik. */
+/**
+ * Remembers whether Traefik uses TLS-ALPN-01. Asking needs a support dump, and the response changes only with a restart
+ * of Traefik.
+ */
 final class AcmeTlsChallengeEnabledCache {
     private static final Duration KEPT = Duration.ofMinutes(10);
 
-    private Optional<Boolean> answer = Optional.empty();
+    private Optional<Boolean> response = Optional.empty();
     private Deadline stale = Deadline.now();
 
     boolean ask(TraefikApi api) {
-        if (answer.isEmpty() || stale.hasPassed()) {
+        if (response.isEmpty() || stale.hasPassed()) {
             stale = Deadline.after(KEPT);
-            answer = Optional.of(api.usesTlsChallenge());
+            response = Optional.of(api.usesTlsChallenge());
         }
-        return answer.orElse(false);
+        return response.orElse(false);
     }
 
     void forget() {
-        answer = Optional.empty();
+        response = Optional.empty();
     }
 }

@@ -16,7 +16,7 @@ import org.bolabaden.outrider.support.names.HostName;
  * to another machine.
  *
  * @param addresses this machine's, without link-local ones, which come and go with each container
- * @param direct one address for each entry point; the first leads to the one for visitors
+ * @param direct one address for each entry point; the first leads to the one for clients
  */
 record ApiAddresses(List<InetAddress> addresses, List<Address> direct) {
     private static final int HTTPS = 443;
@@ -28,7 +28,7 @@ record ApiAddresses(List<InetAddress> addresses, List<Address> direct) {
      * Lists the local addresses at which to try Traefik's entry points: the port of {@code edge}, and also port 80 if
      * that is 443.
      *
-     * @param edge where visitors reach Traefik
+     * @param edge where clients reach Traefik
      */
     static ApiAddresses of(URI edge, LocalInterfaceAddresses machine) {
         String host = String.valueOf(edge.getHost()).replaceAll("[\\[\\]]", "");

@@ -20,12 +20,14 @@ import org.bolabaden.outrider.support.http.BlockingConnection;
 import org.bolabaden.outrider.support.http.HttpExchange;
 import org.jspecify.annotations.Nullable;
 
-/** A kept connection to Outrider's own router in the Traefik on this machine. It is opened when needed. Not thread-safe. */
+/**
+ * A kept connection to Outrider's own router in the Traefik on this machine. It is opened when needed. Not thread-safe.
+ */
 final class ApiConnection implements AutoCloseable {
     private static final int TIMEOUT_MILLIS = 2_000;
 
     private final Address address;
-    private final ApiRouterCredentials key;
+    private final ApiRouterCredentials credentials;
     private final SSLSocketFactory tls;
     private @Nullable HttpExchange exchange;
 
@@ -68,9 +70,9 @@ final class ApiConnection implements AutoCloseable {
         }
     }
 
-    ApiConnection(Address address, ApiRouterCredentials key, SSLSocketFactory tls) {
+    ApiConnection(Address address, ApiRouterCredentials credentials, SSLSocketFactory tls) {
         this.address = address;
-        this.key = key;
+        this.credentials = credentials;
         this.tls = tls;
     }
 
@@ -98,9 +100,9 @@ final class ApiConnection implements AutoCloseable {
             // Asks for gzip, since decrypting a long uncompressed list is the largest cost of a poll.
             Map<String, String> headers = Map.of(
                     "Host",
-                    key.host(),
+                    credentials.host(),
                     "Authorization",
-                    key.authorization(),
+                    credentials.authorization(),
                     "Accept",
                     "application/json",
                     "Accept-Encoding",
@@ -135,9 +137,9 @@ final class ApiConnection implements AutoCloseable {
      */
     private Socket handshake(Socket plain) throws IOException {
         SSLSocket secure = (SSLSocket)
-                tls.createSocket(plain, key.host(), address.entryPoint().getPort(), true);
+                tls.createSocket(plain, credentials.host(), address.entryPoint().getPort(), true);
         SSLParameters parameters = secure.getSSLParameters();
-        parameters.setServerNames(List.of(new SNIHostName(key.host())));
+        parameters.setServerNames(List.of(new SNIHostName(credentials.host())));
         parameters.setApplicationProtocols(new String[] {ApiRouterFile.ALPN, "http/1.1"});
         secure.setSSLParameters(parameters);
         try {

@@ -13,10 +13,11 @@ import org.bolabaden.outrider.support.time.Deadline;
 /**
  * Chooses the entry points of Outrider's own router to Traefik's API. Not thread-safe.
  *
- * <p>That router has TLS, so it must stay off the ports of mail servers and databases ({@link EntryPointsForTlsRouters}). But only
- * the API tells which entry points there are. So the router first names those that worked last time, or that
- * watcher.yaml names, or {@code websecure}. While Traefik does not load it, the other usual names follow. Traefik's
- * default entry points are the last resort, and the router leaves them as soon as the API has answered or refused.
+ * <p>That router has TLS, so it must stay off the ports of mail servers and databases
+ * ({@link EntryPointsForTlsRouters}). But only the API tells which entry points there are. So the router first names
+ * those that worked last time, or that watcher.yaml names, or {@code websecure}. While Traefik does not load it, the
+ * other usual names follow. Traefik's default entry points are the last resort, and the router leaves them as soon as
+ * the API has answered or refused.
  */
 final class ApiEntryPointSelector {
     private static final List<String> USUAL_SECURE = List.of("websecure", "https");
@@ -34,27 +35,27 @@ final class ApiEntryPointSelector {
         GIVEN_UP
     }
 
-    private final Duration patience;
+    private final Duration timeout;
     private Step step = Step.FIRST_NAMES;
     private List<String> worked = List.of();
     private boolean plainToo;
     private Optional<Deadline> ignoredSince = Optional.empty();
 
-    /** @param patience the time that Traefik gets to load the router at some entry points */
-    ApiEntryPointSelector(Duration patience) {
-        this.patience = patience;
+    /** @param timeout the time that Traefik gets to load the router at some entry points */
+    ApiEntryPointSelector(Duration timeout) {
+        this.timeout = timeout;
     }
 
     /** The entry points that the router names now. Traefik logs an error for each one that it lacks. */
-    List<String> names(NodeSettings.Traefik settings) {
+    List<String> names(NodeSettings.Traefik traefik) {
         boolean first = step == Step.FIRST_NAMES;
         if (first && !plainToo && !worked.isEmpty()) {
             return worked;
         }
-        boolean unnamed = settings.httpsEntryPoint().isEmpty();
+        boolean unnamed = traefik.httpsEntryPoint().isEmpty();
         List<String> secure =
-                settings.httpsEntryPoint().map(List::of).orElse(first ? USUAL_SECURE.subList(0, 1) : USUAL_SECURE);
-        List<String> plain = settings.httpEntryPoint()
+                traefik.httpsEntryPoint().map(List::of).orElse(first ? USUAL_SECURE.subList(0, 1) : USUAL_SECURE);
+        List<String> plain = traefik.httpEntryPoint()
                 .map(List::of)
                 .orElse(plainToo || (!first && unnamed) ? USUAL_PLAIN : List.of());
         return Stream.of(worked, secure, plain).flatMap(List::stream).distinct().toList();
@@ -92,7 +93,8 @@ final class ApiEntryPointSelector {
     /**
      * Notes that the router is loaded, and that a middleware refuses Outrider or the API is off.
      *
-     * @param missingAtPlainPort true if the port of plain HTTP answers without the router, and so may still lead to the API
+     * @param missingAtPlainPort true if the port of plain HTTP answers without the router, and so may still lead to the
+     *     API
      */
     void refused(boolean missingAtPlainPort) {
         if (needsDefaults()) {
@@ -117,18 +119,18 @@ final class ApiEntryPointSelector {
     }
 
     /** Keeps only entry points that this configuration has, and at which a TLS router does no harm. */
-    void confine(NodeSettings.Traefik settings, TraefikConfig running) {
+    void confine(NodeSettings.Traefik traefik, TraefikConfig running) {
         Predicate<String> harmless = name ->
                 running.entryPoints().containsKey(name) && !EntryPointsForTlsRouters.passesAtOnce(running, name);
-        List<String> tried = needsDefaults() ? List.of() : names(settings);
-        List<String> forVisitors = EntryPointsForTlsRouters.forHttps(running).isPresent()
-                ? EntryPointsForTlsRouters.forVisitors(running)
+        List<String> tried = needsDefaults() ? List.of() : names(traefik);
+        List<String> forClients = EntryPointsForTlsRouters.forHttps(running).isPresent()
+                ? EntryPointsForTlsRouters.forClients(running)
                 : List.of();
         List<String> all = running.entryPoints().values().stream()
                 .filter(entryPoint -> !entryPoint.udp())
                 .map(entryPoint -> entryPoint.name())
                 .toList();
-        worked = Stream.of(tried, forVisitors, all)
+        worked = Stream.of(tried, forClients, all)
                 .map(names -> names.stream().filter(harmless).toList())
                 .filter(names -> !names.isEmpty())
                 .findFirst()
@@ -138,9 +140,9 @@ final class ApiEntryPointSelector {
         answered();
     }
 
-    private boolean isIgnoredFor(int patiences) {
+    private boolean isIgnoredFor(int timeouts) {
         return ignoredSince
-                .filter(since -> since.plus(patience.multipliedBy(patiences)).hasPassed())
+                .filter(since -> since.plus(timeout.multipliedBy(timeouts)).hasPassed())
                 .isPresent();
     }
 }

@@ -7,7 +7,10 @@ import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.TrackedFault;
 
-/** Counts the polls of Traefik's API that failed, and reports when it fails and recovers. One thread reports; any thread may ask. */
+/**
+ * Counts the polls of Traefik's API that failed, and reports when it fails and recovers. One thread reports; any thread
+ * may ask.
+ */
 public final class ApiHealth {
     /** The words that a fault message contains if Traefik has no API. */
     public static final String API_OFF = "Traefik's API is switched off";
@@ -18,13 +21,15 @@ public final class ApiHealth {
      */
     public static final String ROUTER_NOT_WRITTEN = ApiRouterFile.NAME + " cannot be written";
 
-    /** How long the API's first answer may take, since Traefik needs some seconds to load Outrider's own router to it. */
-    public static final Duration FIRST_ANSWER = TraefikApiRouterInstaller.PATIENCE.multipliedBy(4);
+    /**
+     * How long the API's first response may take, since Traefik needs some seconds to load Outrider's own router to it.
+     */
+    public static final Duration FIRST_RESPONSE = TraefikApiRouterInstaller.TIMEOUT.multipliedBy(4);
 
     private static final int REPORTED_AT = 3;
 
     private final EventSink events;
-    private final BooleanSupplier answersLate;
+    private final BooleanSupplier responsesLate;
     private final TrackedFault downReport;
     private volatile Optional<String> lastFault = Optional.empty();
     private volatile Optional<String> silence = Optional.empty();
@@ -37,8 +42,8 @@ public final class ApiHealth {
         this(events, () -> false);
     }
 
-    ApiHealth(EventSink events, BooleanSupplier answersLate) {
-        this.answersLate = answersLate;
+    ApiHealth(EventSink events, BooleanSupplier responsesLate) {
+        this.responsesLate = responsesLate;
         this.events = events;
         this.downReport = new TrackedFault(events);
     }
@@ -58,12 +63,15 @@ public final class ApiHealth {
         return silence;
     }
 
-    /** Returns true if Traefik answers other connections late, so that a timeout shows neither its death nor a wrong setting. */
+    /**
+     * Returns true if Traefik answers other connections late, so that a timeout shows neither its death nor a wrong
+     * setting.
+     */
     boolean isSlow() {
-        return answersLate.getAsBoolean();
+        return responsesLate.getAsBoolean();
     }
 
-    /** Returns true if the last poll got no answer at all. */
+    /** Returns true if the last poll got no response at all. */
     boolean isUnanswered() {
         return unanswered > 0;
     }
@@ -83,7 +91,7 @@ public final class ApiHealth {
         answered();
     }
 
-    /** Records that a server answers at the address of Traefik's API, even if the answer is of no use. */
+    /** Records that a server answers at the address of Traefik's API, even if the response is of no use. */
     void answered() {
         unanswered = 0;
         silence = Optional.empty();

@@ -7,7 +7,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** One list of Traefik's API that is read again and again. An entry whose text is unchanged keeps its object. Not thread-safe. */
+/**
+ * One list of Traefik's API that is read again and again. An entry whose text is unchanged keeps its object. Not
+ * thread-safe.
+ */
 final class ApiList {
     private final String path;
     private final String search;
@@ -22,7 +25,7 @@ final class ApiList {
     }
 
     /**
-     * Returns the present entries; the same list while Traefik's answer is the same.
+     * Returns the present entries; the same list while Traefik's response is the same.
      *
      * @throws IOException when a page cannot be read; the message says why
      */
@@ -45,14 +48,16 @@ final class ApiList {
         return entries;
     }
 
-    /** Most entries have the same entry points, TLS settings and status. One copy of each halves the memory of a list. */
+    /**
+     * Most entries have the same entry points, TLS settings and status. One copy of each halves the memory of a list.
+     */
     private static JsonNode withShared(JsonNode entry, Map<JsonNode, JsonNode> values) {
         entry.properties()
                 .forEach(property -> property.setValue(values.computeIfAbsent(property.getValue(), value -> value)));
         return entry;
     }
 
-    /** Asks Traefik, and returns true if its answer differs from that of the last {@link #read}. */
+    /** Asks Traefik, and returns true if its response differs from that of the last {@link #read}. */
     boolean hasChanged(TraefikApi api) throws IOException {
         return !pages.equals(api.pages(path, search, pages));
     }

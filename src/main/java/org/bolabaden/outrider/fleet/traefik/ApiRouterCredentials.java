@@ -36,7 +36,10 @@ record ApiRouterCredentials(String host, String password) {
                 + Base64.getEncoder().encodeToString((USER + ":" + password).getBytes(StandardCharsets.US_ASCII));
     }
 
-    /** The line for {@code basicAuth.users}. A fast hash is enough for 192 random bits, and Traefik computes it for every request. */
+    /**
+     * The line for {@code basicAuth.users}. A fast hash is enough for 192 random bits, and Traefik computes it for
+     * every request.
+     */
     String htpasswd() {
         try {
             byte[] hash = MessageDigest.getInstance("SHA-1").digest(password.getBytes(StandardCharsets.US_ASCII));

@@ -9,22 +9,26 @@ import org.bolabaden.outrider.fleet.traefik.model.ConfigElementKind;
 import org.bolabaden.outrider.fleet.traefik.model.FileConfigParser;
 
 /**
- * The content of {@code outrider-api.yaml}: a router to Traefik's API for this machine and this process alone. It holds no secret.
+ * The content of {@code outrider-api.yaml}: a router to Traefik's API for this machine and this process alone. It holds
+ * no secret.
  *
  * <ul>
- *   <li>The rule is a {@code Host} alone. That reads the same in both rule syntaxes and causes no warning. No other router can take a
- *       request for that host, so none is reached under these TLS options.
- *   <li>The TLS options are its own, so that the default ones ({@code sniStrict}, client certificates) do not refuse the handshake.
- *   <li>The router has TLS at each of its entry points. A plain entry point then accepts TLS for this host, and its redirect does not apply.
+ *   <li>The rule is a {@code Host} alone. That reads the same in both rule syntaxes and causes no warning. No other
+ *       router can take a request for that host, so none is reached under these TLS options.
+ *   <li>The TLS options are its own, so that the default ones ({@code sniStrict}, client certificates) do not refuse
+ *       the handshake.
+ *   <li>The router has TLS at each of its entry points. A plain entry point then accepts TLS for this host, and its
+ *       redirect does not apply.
  * </ul>
  *
  * @param sources this machine's addresses
  * @param entryPoints the entry points at which the router listens
  * @param atDefaults true if it listens at Traefik's default entry points too
- * @param unlogged true to keep the router out of the access log; Traefik before 3.3 drops all files if it meets that key
+ * @param unlogged true to keep the router out of the access log; Traefik before 3.3 drops all files if it meets that
+ *     key
  */
 record ApiRouterFile(
-        ApiRouterCredentials key,
+        ApiRouterCredentials credentials,
         List<InetAddress> sources,
         List<String> entryPoints,
         boolean atDefaults,
@@ -69,14 +73,14 @@ record ApiRouterFile(
                 .define(
                         ConfigElementKind.HTTP_MIDDLEWARE,
                         ":api:password",
-                        Map.of("basicAuth", Map.of("users", List.of(key.htpasswd()))));
+                        Map.of("basicAuth", Map.of("users", List.of(credentials.htpasswd()))));
         Stream.concat(
                         atDefaults
-                                ? routers(":api", key, OutriderOwnedRouter.Route::atDefaultEntryPoints)
+                                ? routers(":api", credentials, OutriderOwnedRouter.Route::atDefaultEntryPoints)
                                 : Stream.empty(),
                         entryPoints.isEmpty()
                                 ? Stream.empty()
-                                : routers(":api:named", key, route -> route.at(entryPoints)))
+                                : routers(":api:named", credentials, route -> route.at(entryPoints)))
                 .map(router -> unlogged ? router.with("observability", Map.of("accessLogs", false)) : router)
                 .forEach(file::add);
         return file.text();
@@ -91,8 +95,10 @@ record ApiRouterFile(
     }
 
     private static Stream<OutriderOwnedRouter> routers(
-            String name, ApiRouterCredentials key, Function<OutriderOwnedRouter.Route, OutriderOwnedRouter> listening) {
-        String rule = "Host(`" + key.host() + "`)";
+            String name,
+            ApiRouterCredentials credentials,
+            Function<OutriderOwnedRouter.Route, OutriderOwnedRouter> listening) {
+        String rule = "Host(`" + credentials.host() + "`)";
         return Stream.of(
                         listening
                                 .apply(OutriderOwnedRouter.http(name, rule, 1_000_000, "api@internal"))

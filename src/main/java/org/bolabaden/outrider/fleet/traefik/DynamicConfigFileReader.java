@@ -106,7 +106,10 @@ public final class DynamicConfigFileReader {
                 .toList();
     }
 
-    /** Returns the other files that Traefik reads together with that output, except Outrider's small files and its history. */
+    /**
+     * Returns the other files that Traefik reads together with that output, except Outrider's small files and its
+     * history.
+     */
     public static List<Path> beside(Path output, Path stateDir) {
         Path own = output.toAbsolutePath().normalize();
         Path history = Template.historyIn(stateDir).toAbsolutePath().normalize();

@@ -18,14 +18,14 @@ import org.bolabaden.outrider.support.names.Endpoint;
  *
  * <p>They are TCP routers, because a login or an address list at the entry point would answer before any HTTP router.
  *
- * @param entryPoints the entry points for visitors
+ * @param entryPoints the entry points for clients
  * @param nodes the addresses of all nodes
  * @param listener where HAProxy listens for the PROXY hop; empty if it does not
  */
 public record HopProbeRouters(List<String> entryPoints, List<String> nodes, Optional<Endpoint> listener)
         implements OutriderOwnedRouters {
     /**
-     * The TLS server name that tests whether an address is an entry point for visitors. Traefik closes the connection
+     * The TLS server name that tests whether an address is an entry point for clients. Traefik closes the connection
      * only if it is.
      */
     public static final String ENTRY_POINT_TEST = "door.outrider.invalid";

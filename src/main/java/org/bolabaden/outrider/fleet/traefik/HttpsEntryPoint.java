@@ -22,12 +22,12 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 public record HttpsEntryPoint(String entryPoint, List<Router> tcpRouters) {
     private static final int HTTPS = 443;
 
-    public static Optional<HttpsEntryPoint> of(TraefikConfig config, NodeSettings.Traefik settings) {
-        if (!isUnnamed(settings)) {
+    public static Optional<HttpsEntryPoint> of(TraefikConfig config, NodeSettings.Traefik traefik) {
+        if (!isUnnamed(traefik)) {
             return Optional.empty();
         }
         boolean marked = config.entryPoints().values().stream().anyMatch(EntryPoint::asDefault);
-        return EntryPoint.forVisitors(HTTPS, "websecure", config.entryPoints())
+        return EntryPoint.forClients(HTTPS, "websecure", config.entryPoints())
                 .map(config.entryPoints()::get)
                 .filter(one -> (one.asDefault() || !marked) && !one.name().equals("traefik"))
                 .filter(one -> !one.tls() && !one.udp() && one.unknownKeys().isEmpty())
@@ -35,8 +35,8 @@ public record HttpsEntryPoint(String entryPoint, List<Router> tcpRouters) {
     }
 
     /** Returns true if watcher.yaml names neither the HTTP nor the HTTPS entry point. */
-    static boolean isUnnamed(NodeSettings.Traefik settings) {
-        return settings.httpsEntryPoint().isEmpty() && settings.httpEntryPoint().isEmpty();
+    static boolean isUnnamed(NodeSettings.Traefik traefik) {
+        return traefik.httpsEntryPoint().isEmpty() && traefik.httpEntryPoint().isEmpty();
     }
 
     private static List<Router> tcpRouters(TraefikConfig config, String entryPoint) {

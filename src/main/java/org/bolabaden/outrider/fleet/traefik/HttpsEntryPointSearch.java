@@ -15,7 +15,7 @@ import org.bolabaden.outrider.support.files.FileContent;
  *
  * <p>It runs if Traefik has certificates and watcher.yaml names neither an entry point nor the API's address. It
  * searches for the API as discovery does. The user did not ask for that search, so a failure is not reported, and the
- * API's answer is used only if it shows such an entry point.
+ * API's response is used only if it shows such an entry point.
  */
 final class HttpsEntryPointSearch {
     private final ApiHealth health = new ApiHealth(event -> {});

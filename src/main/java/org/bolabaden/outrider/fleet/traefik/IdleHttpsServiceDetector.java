@@ -5,8 +5,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Traefik counts a request with TLS when it begins, and every request when it ends. Equal counts therefore show that an HTTPS service has
- * none running. Unequal ones show nothing, since a response that its client aborts never counts as ended.
+ * Traefik counts a request with TLS when it begins, and every request when it ends. Equal counts therefore show that an
+ * HTTPS service has none running. Unequal ones show nothing, since a response that its client aborts never counts as
+ * ended.
  */
 final class IdleHttpsServiceDetector {
     private static final String BEGUN = "traefik_service_requests_tls_total";

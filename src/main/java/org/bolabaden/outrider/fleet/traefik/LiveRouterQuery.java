@@ -44,11 +44,11 @@ public final class LiveRouterQuery {
     /** Blocks until the poller has read the routers; empty if the API does not answer. */
     public Optional<Reading> read() throws InterruptedException {
         CompletableFuture<Optional<Reading>> own = new CompletableFuture<>();
-        CompletableFuture<Optional<Reading>> answer =
+        CompletableFuture<Optional<Reading>> response =
                 Objects.requireNonNullElse(pendingRequest.compareAndExchange(null, own), own);
         wakePoller.run();
         try {
-            return answer.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+            return response.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException unanswered) {
             return Optional.empty();
         }

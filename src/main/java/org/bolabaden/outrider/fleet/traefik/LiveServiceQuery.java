@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * have Outrider's own services as they were two minutes ago.
  */
 public final class LiveServiceQuery {
-    private static final Duration SHORTEST_PAUSE = Duration.ofSeconds(1);
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(5);
+    private static final Duration MIN_PAUSE = Duration.ofSeconds(1);
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(5);
     // A long list is read more rarely, so that reading takes a twentieth of the time.
     private static final int SHARE = 20;
 
@@ -62,7 +62,7 @@ public final class LiveServiceQuery {
             NestedServiceServerFinder services = new NestedServiceServerFinder(
                     api.map(LiveServiceQuery::list).orElse(Map.of()));
             Duration pause = Duration.ofNanos(
-                    Math.clamp(SHARE * (System.nanoTime() - began), SHORTEST_PAUSE.toNanos(), LONGEST_PAUSE.toNanos()));
+                    Math.clamp(SHARE * (System.nanoTime() - began), MIN_PAUSE.toNanos(), MAX_PAUSE.toNanos()));
             last = new Reading(drains, services, Deadline.after(pause));
         }
     }

@@ -6,7 +6,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Set;
 
-/** Passes on only the lines that begin with one of some names, so that a page of metrics is never held as a whole. Not thread-safe. */
+/**
+ * Passes on only the lines that begin with one of some names, so that a page of metrics is never held as a whole. Not
+ * thread-safe.
+ */
 final class MetricLineFilter extends OutputStream {
     private final byte[][] names;
     private final OutputStream out;

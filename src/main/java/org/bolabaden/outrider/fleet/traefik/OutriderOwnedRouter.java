@@ -9,8 +9,9 @@ import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 
 /**
- * A router in one of Outrider's {@link OutriderOwnedRouterFile}s. It cannot be made with a name that a label could have, or with a pattern that
- * takes more hosts than it spells. It listens at Traefik's default entry points only if its maker says so.
+ * A router in one of Outrider's {@link OutriderOwnedRouterFile}s. It cannot be made with a name that a label could
+ * have, or with a pattern that takes more hosts than it spells. It listens at Traefik's default entry points only if
+ * its maker says so.
  */
 final class OutriderOwnedRouter {
     private final Protocol protocol;
@@ -49,7 +50,10 @@ final class OutriderOwnedRouter {
             return atDefaultEntryPoints().with("entryPoints", List.copyOf(entryPoints));
         }
 
-        /** With TLS, such a router makes Traefik wait for the client's first byte at each of them, which silences a mail server. */
+        /**
+         * With TLS, such a router makes Traefik wait for the client's first byte at each of them, which silences a mail
+         * server.
+         */
         OutriderOwnedRouter atDefaultEntryPoints() {
             return new OutriderOwnedRouter(protocol, name, Map.of())
                     .with("rule", rule)
@@ -67,8 +71,8 @@ final class OutriderOwnedRouter {
     }
 
     /**
-     * Returns a rule for that host alone which does not name it. Unlike {@code Host}, it leaves the host's TLS options and its TCP
-     * routers in force, and makes no resolver order a certificate. It needs {@link #inNewSyntax}.
+     * Returns a rule for that host alone which does not name it. Unlike {@code Host}, it leaves the host's TLS options
+     * and its TCP routers in force, and makes no resolver order a certificate. It needs {@link #inNewSyntax}.
      */
     static String hostByPattern(String host) {
         return HostToRegexpRewriter.pattern(host);
@@ -82,12 +86,17 @@ final class OutriderOwnedRouter {
         return with("tls", Map.of("passthrough", true));
     }
 
-    /** Says that the rule is in the syntax of Traefik 3, if Traefik may read rules otherwise. Newer releases warn of that key. */
+    /**
+     * Says that the rule is in the syntax of Traefik 3, if Traefik may read rules otherwise. Newer releases warn of
+     * that key.
+     */
     OutriderOwnedRouter inNewSyntax(boolean oldRules) {
         return oldRules ? with("ruleSyntax", "v3") : this;
     }
 
-    /** Returns the router with one more key. The value is a text, a number, a truth value, or a list or map of these. */
+    /**
+     * Returns the router with one more key. The value is a text, a number, a truth value, or a list or map of these.
+     */
     OutriderOwnedRouter with(String key, Object value) {
         Map<String, Object> more = new LinkedHashMap<>(keys);
         more.put(key, value);

@@ -46,7 +46,7 @@ public record PassthroughRouters(
     /**
      * A TCP router that passes TLS through.
      *
-     * @param owner the node or relay that gets the connections, with the visitor's address; empty if they are closed
+     * @param owner the node or relay that gets the connections, with the client's address; empty if they are closed
      */
     public record Tcp(String name, String rule, int priority, String entryPoint, Optional<Endpoint> owner) {
         /** Returns this router with another destination. */
@@ -171,8 +171,9 @@ public record PassthroughRouters(
     }
 
     /**
-     * Adds an HTTP router that answers 421 (Misdirected Request) for a passed-through host, by an address list that matches no
-     * visitor. It has a dummy {@code Host}, since a rule without one takes the connections of {@code HostSNI(`*`)}.
+     * Adds an HTTP router that answers 421 (Misdirected Request) for a passed-through host, by an address list that
+     * matches no client. It has a dummy {@code Host}, since a rule without one takes the connections of
+     * {@code HostSNI(`*`)}.
      */
     private void add(Misdirected router, RouterYamlBuilder file) {
         String host = OutriderOwnedRouter.hostByPattern(router.host());
@@ -188,10 +189,6 @@ public record PassthroughRouters(
                         MISDIRECTED,
                         Map.of(
                                 "ipAllowList",
-                                Map.of(
-                                        "sourceRange",
-                                        List.of(HopProbeRouters.MADE_UP),
-                                        "rejectStatusCode",
-                                        421)));
+                                Map.of("sourceRange", List.of(HopProbeRouters.MADE_UP), "rejectStatusCode", 421)));
     }
 }

@@ -21,8 +21,7 @@ public record PlannedProxyFiles(
         Optional<DrainFlag> drain) {
 
     /** Leaves all files as they are. */
-    public static final PlannedProxyFiles NONE =
-            new PlannedProxyFiles(List.of(), Map.of(), Optional.empty());
+    public static final PlannedProxyFiles NONE = new PlannedProxyFiles(List.of(), Map.of(), Optional.empty());
 
     /** HAProxy's copy of the certificates in {@code discovery.ca_file}. */
     public record Authorities(Path file, String pem) {}

@@ -7,7 +7,7 @@ import org.bolabaden.outrider.fleet.traefik.PrometheusTextParser.Sample;
 import org.bolabaden.outrider.support.observe.ResponseCounts;
 
 /**
- * The statuses with which Traefik has answered the requests of each router, a middleware's answers included. Without
+ * The statuses with which Traefik has answered the requests of each router, a middleware's responses included. Without
  * {@code addRoutersLabels} it has those of each service. Pure.
  *
  * @param byStatus the number of requests for each status; no series is marked as failed
@@ -17,7 +17,7 @@ public record RouterHttpStatusCounts(Map<TraefikMetricKey, Map<Integer, Long>> b
     /** The results of a Traefik whose metrics are not read. */
     public static final RouterHttpStatusCounts NONE = new RouterHttpStatusCounts(Map.of());
 
-    /** The status under which Traefik counts a request whose visitor has left. */
+    /** The status under which Traefik counts a request whose client has left. */
     public static final int ABANDONED = 499;
 
     private static final String OF_ROUTERS = "traefik_router_request_duration_seconds_count";

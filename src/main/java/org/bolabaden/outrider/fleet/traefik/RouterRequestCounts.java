@@ -10,7 +10,10 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.observe.MemoizedResult;
 import org.bolabaden.outrider.support.observe.ResponseCounts;
 
-/** Traefik's counters of the user's routers. A router that Traefik has split by entry point counts as one, under its short name. */
+/**
+ * Traefik's counters of the user's routers. A router that Traefik has split by entry point counts as one, under its
+ * short name.
+ */
 public final class RouterRequestCounts implements Supplier<Optional<Map<String, ResponseCounts>>> {
     private final TraefikMetricsExporter metrics;
     private final TraefikPoller poller;

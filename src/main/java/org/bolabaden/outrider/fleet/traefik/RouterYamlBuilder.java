@@ -9,7 +9,10 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.fleet.traefik.model.ConfigElementKind;
 import org.bolabaden.outrider.support.files.ProxyConfigQuoting;
 
-/** Collects what one {@link OutriderOwnedRouterFile} defines, and prints it as YAML. Every text is quoted here, and nowhere else. */
+/**
+ * Collects what one {@link OutriderOwnedRouterFile} defines, and prints it as YAML. Every text is quoted here, and
+ * nowhere else.
+ */
 final class RouterYamlBuilder {
     private final String purpose;
     private final Map<ConfigElementKind, Map<String, Map<String, ?>>> definitions =
@@ -58,7 +61,10 @@ final class RouterYamlBuilder {
         };
     }
 
-    /** Equal values must give equal text, also in another process, or Traefik would load the file anew after each restart. */
+    /**
+     * Equal values must give equal text, also in another process, or Traefik would load the file anew after each
+     * restart.
+     */
     private static Map<String, Object> sorted(Map<?, ?> keys) {
         Map<String, Object> sorted = new TreeMap<>();
         keys.forEach((key, value) -> sorted.put(key.toString(), value));

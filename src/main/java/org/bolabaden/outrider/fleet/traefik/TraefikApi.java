@@ -41,10 +41,10 @@ public final class TraefikApi {
     private volatile @Nullable Overview overview;
 
     /**
-     * The last answer of Traefik's overview API, raw and parsed. It is fetched every second, and parsed only if it has
-     * changed.
+     * The last response of Traefik's overview API, raw and parsed. It is fetched every second, and parsed only if it
+     * has changed.
      */
-    private record Overview(TraefikHttpClient.Answer answer, JsonNode counts) {}
+    private record Overview(TraefikHttpClient.Answer response, JsonNode counts) {}
 
     TraefikApi(URI base, Optional<ApiConnection> own) {
         this(base, own, Map.of());
@@ -85,10 +85,10 @@ public final class TraefikApi {
     }
 
     /** The address in {@code traefik.api}, or else that of the metrics; empty if neither is set. */
-    public static Optional<URI> address(NodeSettings.Traefik settings) {
-        return settings.api()
+    public static Optional<URI> address(NodeSettings.Traefik traefik) {
+        return traefik.api()
                 .map(api -> URI.create(api.toString().replaceFirst("/+(api/*)?$", "")))
-                .or(() -> settings.metrics().map(metrics -> URI.create("http://" + metrics.getRawAuthority())));
+                .or(() -> traefik.metrics().map(metrics -> URI.create("http://" + metrics.getRawAuthority())));
     }
 
     /**
@@ -117,11 +117,11 @@ public final class TraefikApi {
      */
     public JsonNode overview() throws IOException {
         Overview last = overview;
-        TraefikHttpClient.Answer answer =
-                fetch("overview", last == null ? TraefikHttpClient.Answer.NONE : last.answer());
-        Overview now = last != null && last.answer().equals(answer)
+        TraefikHttpClient.Answer response =
+                fetch("overview", last == null ? TraefikHttpClient.Answer.NONE : last.response());
+        Overview now = last != null && last.response().equals(response)
                 ? last
-                : new Overview(answer, json("overview", answer.text()));
+                : new Overview(response, json("overview", response.text()));
         overview = now;
         return now.counts();
     }
@@ -247,7 +247,7 @@ public final class TraefikApi {
         return new IOException(base + "/api/" + path + " does not return JSON, so it is not Traefik's API", cause);
     }
 
-    /** Returns true if no server answered, and false if the answer was of no use. */
+    /** Returns true if no server answered, and false if the response was of no use. */
     public static boolean isSilence(IOException failure) {
         return failure instanceof SocketException
                 || failure instanceof SocketTimeoutException

@@ -90,7 +90,8 @@ public final class TraefikApiListReader {
     private record Whole(URI from, Deadline stale, Lists lists) {}
 
     /**
-     * Returns Traefik's present configuration, without Outrider's own routers. It is the same instance while nothing has changed.
+     * Returns Traefik's present configuration, without Outrider's own routers. It is the same instance while nothing
+     * has changed.
      *
      * @param overview the overview that Traefik has just returned
      * @param templates these say where Traefik's files are

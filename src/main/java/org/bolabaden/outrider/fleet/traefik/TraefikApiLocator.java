@@ -48,7 +48,7 @@ final class TraefikApiLocator {
             this.timedOut = timedOut;
         }
 
-        /** Returns true if one of the places has let its time for an answer pass. */
+        /** Returns true if one of the places has let its time for a response pass. */
         boolean timedOut() {
             return timedOut;
         }
@@ -81,7 +81,7 @@ final class TraefikApiLocator {
     /**
      * Reads from the first place that answers.
      *
-     * @param edge where visitors reach Traefik; empty: only the addresses in the settings are asked
+     * @param edge where clients reach Traefik; empty: only the addresses in the settings are asked
      * @param key the {@link ApiAuthHeaderFinder}, which are sent only to an address of the settings
      * @param refused explains the status with which an entry point's middleware answered
      */

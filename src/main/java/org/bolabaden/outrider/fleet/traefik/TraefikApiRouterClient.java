@@ -25,7 +25,7 @@ final class TraefikApiRouterClient {
     // starting Traefik aborts only a few, but one that passes TLS through to a stopped container aborts them all.
     private static final int STARTING_POLLS = 5;
 
-    private final ApiRouterCredentials key = ApiRouterCredentials.random();
+    private final ApiRouterCredentials credentials = ApiRouterCredentials.random();
     private final ApiEntryPointSelector entryPoints;
     private final TraefikApiRouterInstaller router;
     private final Duration afterRefusal;
@@ -36,12 +36,12 @@ final class TraefikApiRouterClient {
     private record Refusal(Deadline at, ApiAddresses candidates, String why) {}
 
     TraefikApiRouterClient(RouterWriter writer) {
-        this(writer, TraefikApiRouterInstaller.PATIENCE, AFTER_REFUSAL);
+        this(writer, TraefikApiRouterInstaller.TIMEOUT, AFTER_REFUSAL);
     }
 
-    TraefikApiRouterClient(RouterWriter writer, Duration patience, Duration afterRefusal) {
-        this.entryPoints = new ApiEntryPointSelector(patience);
-        this.router = new TraefikApiRouterInstaller(key, entryPoints, writer);
+    TraefikApiRouterClient(RouterWriter writer, Duration timeout, Duration afterRefusal) {
+        this.entryPoints = new ApiEntryPointSelector(timeout);
+        this.router = new TraefikApiRouterInstaller(credentials, entryPoints, writer);
         this.afterRefusal = afterRefusal;
     }
 
@@ -51,24 +51,25 @@ final class TraefikApiRouterClient {
     }
 
     /** Keeps the router to the entry points at which it does no harm in this configuration. */
-    void confine(Path rendered, NodeSettings.Traefik settings, TraefikConfig running) throws IOException {
-        router.confine(rendered, settings, running);
+    void confine(Path rendered, NodeSettings.Traefik traefik, TraefikConfig running) throws IOException {
+        router.confine(rendered, traefik, running);
     }
 
     /**
-     * Tries each entry point, and writes the router if Traefik runs without it. Where a middleware refuses, it tries other source addresses too.
+     * Tries each entry point, and writes the router if Traefik runs without it. Where a middleware refuses, it tries
+     * other source addresses too.
      *
      * @param rendered the file beside which the router is written
      * @param refused explains the status with which an entry point's middleware answered
      * @throws IOException if no address leads to the API; the message says why
      */
-    TraefikApi find(Path rendered, NodeSettings.Traefik settings, ApiAddresses candidates, IntFunction<String> refused)
+    TraefikApi find(Path rendered, NodeSettings.Traefik traefik, ApiAddresses candidates, IntFunction<String> refused)
             throws IOException {
         if (TraefikApiRouterInstaller.exists(rendered)) {
-            router.keep(rendered, settings, candidates.addresses());
+            router.keep(rendered, traefik, candidates.addresses());
         }
         Duration pause =
-                isPending() ? Collections.min(List.of(afterRefusal, TraefikApiRouterInstaller.PATIENCE)) : afterRefusal;
+                isPending() ? Collections.min(List.of(afterRefusal, TraefikApiRouterInstaller.TIMEOUT)) : afterRefusal;
         Optional<Refusal> recent = refusal.filter(last ->
                 last.candidates().equals(candidates) && !last.at().plus(pause).hasPassed());
         if (recent.isPresent()) {
@@ -86,7 +87,7 @@ final class TraefikApiRouterClient {
             if (found.isPresent()) {
                 entryPoints.answered();
                 router.unlogged(found.get().logsInternals());
-                router.keep(rendered, settings, candidates.addresses());
+                router.keep(rendered, traefik, candidates.addresses());
                 return found.get();
             }
         }
@@ -98,7 +99,7 @@ final class TraefikApiRouterClient {
         // Write the router file only once Traefik runs. A Traefik that finds an unreadable file at its start never
         // starts its file provider.
         if (!TraefikApi.isSilence(failure) || unfinishedHandshakes > STARTING_POLLS) {
-            router.keep(rendered, settings, candidates.addresses());
+            router.keep(rendered, traefik, candidates.addresses());
         }
         throw failure;
     }
@@ -115,7 +116,7 @@ final class TraefikApiRouterClient {
         if (tls.isEmpty()) {
             tls = Optional.of(TrustAllManager.sockets());
         }
-        TraefikApi api = new TraefikApi(address.url(), Optional.of(new ApiConnection(address, key, tls.get())));
+        TraefikApi api = new TraefikApi(address.url(), Optional.of(new ApiConnection(address, credentials, tls.get())));
         try {
             var _ = api.version();
             return Optional.of(api);
@@ -166,8 +167,8 @@ final class TraefikApiRouterClient {
     }
 
     private static Optional<Integer> status(IOException failure) {
-        return failure instanceof TraefikHttpClient.StatusException answer
-                ? Optional.of(answer.status())
+        return failure instanceof TraefikHttpClient.StatusException response
+                ? Optional.of(response.status())
                 : Optional.empty();
     }
 }

@@ -14,15 +14,15 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 /**
  * Keeps the {@link ApiRouterFile} beside the rendered file, at the {@link ApiEntryPointSelector}. Not thread-safe.
  *
- * <p>Traefik reads no file of a directory if it may not read one of them, and one that starts then never looks again. So the file is
- * always as readable as the rendered file; it holds no secret.
+ * <p>Traefik reads no file of a directory if it may not read one of them, and one that starts then never looks again.
+ * So the file is always as readable as the rendered file; it holds no secret.
  */
 final class TraefikApiRouterInstaller {
     // The time that Traefik gets to load the router file. It waits for 2 s before it reads a directory that has changed
     // again.
-    static final Duration PATIENCE = Duration.ofSeconds(3);
+    static final Duration TIMEOUT = Duration.ofSeconds(3);
 
-    private final ApiRouterCredentials key;
+    private final ApiRouterCredentials credentials;
     private final ApiEntryPointSelector entryPoints;
     private final RouterWriter writer;
     private Optional<Written> last = Optional.empty();
@@ -31,9 +31,10 @@ final class TraefikApiRouterInstaller {
 
     private record Written(Path file, ApiRouterFile routers) {}
 
-    TraefikApiRouterInstaller(ApiRouterCredentials key, ApiEntryPointSelector entryPoints, RouterWriter writer) {
+    TraefikApiRouterInstaller(
+            ApiRouterCredentials credentials, ApiEntryPointSelector entryPoints, RouterWriter writer) {
         this.writer = writer;
-        this.key = key;
+        this.credentials = credentials;
         this.entryPoints = entryPoints;
     }
 
@@ -42,29 +43,33 @@ final class TraefikApiRouterInstaller {
      *
      * @param addresses this machine's addresses
      */
-    void keep(Path rendered, NodeSettings.Traefik settings, List<InetAddress> addresses) throws IOException {
+    void keep(Path rendered, NodeSettings.Traefik traefik, List<InetAddress> addresses) throws IOException {
         Path file = OutriderOwnedRouterFile.API.beside(rendered);
         if (last.isEmpty() && Files.isReadable(file)) {
             entryPoints.resume(
                     ApiRouterFile.entryPointsIn(new String(Files.readAllBytes(file), StandardCharsets.UTF_8)));
         }
         sources = addresses;
-        writeIfChanged(rendered, settings);
+        writeIfChanged(rendered, traefik);
     }
 
-    /** Takes the router off the entry points that Traefik lacks, or at which it does harm. Writes no file where there is none. */
-    void confine(Path rendered, NodeSettings.Traefik settings, TraefikConfig running) throws IOException {
+    /**
+     * Takes the router off the entry points that Traefik lacks, or at which it does harm. Writes no file where there is
+     * none.
+     */
+    void confine(Path rendered, NodeSettings.Traefik traefik, TraefikConfig running) throws IOException {
         if (exists(rendered)) {
-            entryPoints.confine(settings, running);
-            writeIfChanged(rendered, settings);
+            entryPoints.confine(traefik, running);
+            writeIfChanged(rendered, traefik);
         }
     }
 
-    private void writeIfChanged(Path rendered, NodeSettings.Traefik settings) throws IOException {
+    private void writeIfChanged(Path rendered, NodeSettings.Traefik traefik) throws IOException {
         Path file = OutriderOwnedRouterFile.API.beside(rendered);
         Written next = new Written(
                 file,
-                new ApiRouterFile(key, sources, entryPoints.names(settings), entryPoints.needsDefaults(), unlogged));
+                new ApiRouterFile(
+                        credentials, sources, entryPoints.names(traefik), entryPoints.needsDefaults(), unlogged));
         if (!last.equals(Optional.of(next)) || !Files.exists(file)) {
             try {
                 writer.keep(List.of(rendered), next.routers());
@@ -76,8 +81,8 @@ final class TraefikApiRouterInstaller {
     }
 
     /** Sets whether the file keeps the router out of Traefik's access log, from the next {@link #keep} on. */
-    void unlogged(boolean wanted) {
-        unlogged = wanted;
+    void unlogged(boolean desired) {
+        unlogged = desired;
     }
 
     /** Returns true if this or an earlier process has written the file. */

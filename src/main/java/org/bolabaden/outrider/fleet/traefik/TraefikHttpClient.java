@@ -20,7 +20,7 @@ import org.bolabaden.outrider.support.files.CopyOnChangeOutputStream;
 import org.bolabaden.outrider.support.time.Deadline;
 import org.bolabaden.outrider.support.tls.SystemTrustManager;
 
-/** Fetches Traefik's metrics and the answers of its API, at most 32 MiB at once and within some seconds. */
+/** Fetches Traefik's metrics and the responses of its API, at most 32 MiB at once and within some seconds. */
 final class TraefikHttpClient {
     private static final int TIMEOUT_MILLIS = 2_000;
     private static final Duration WHOLE = Duration.ofSeconds(5);
@@ -36,7 +36,7 @@ final class TraefikHttpClient {
     private TraefikHttpClient() {}
 
     /**
-     * The body of an answer from Traefik.
+     * The body of a response from Traefik.
      *
      * @param packed true if the body is compressed; two bodies are compared without unpacking them
      * @param nextPage the number of the next page, as the API names it; empty if it names none
@@ -44,7 +44,7 @@ final class TraefikHttpClient {
     record Answer(ByteBuffer body, boolean packed, Optional<String> nextPage) {
         static final Answer NONE = new Answer(ByteBuffer.allocate(0), false, Optional.empty());
 
-        /** Returns the collector for the next answer to the same request. Each body wraps a whole array. */
+        /** Returns the collector for the next response to the same request. Each body wraps a whole array. */
         @SuppressWarnings("ByteBufferBackingArray")
         private CopyOnChangeOutputStream next() {
             return new CopyOnChangeOutputStream(body.array());
@@ -86,7 +86,7 @@ final class TraefikHttpClient {
         });
     }
 
-    /** Fetches an answer of the API. If its body is that of the last answer, the two share their bytes. */
+    /** Fetches a response of the API. If its body is that of the last response, the two share their bytes. */
     static Answer json(URI url, Map<String, String> headers, Answer last) throws IOException {
         return exchange(
                 url,
@@ -116,21 +116,21 @@ final class TraefikHttpClient {
         headers.forEach(connection::setRequestProperty);
         connection.setRequestProperty("Accept", accept);
         try {
-            Answer answer = reader.read(connection);
+            Answer response = reader.read(connection);
             connection.getInputStream().close();
-            return answer;
+            return response;
         } catch (IOException | RuntimeException failed) {
             connection.disconnect();
             throw failed;
         }
     }
 
-    /** Opens the body of an answer. */
+    /** Opens the body of a response. */
     interface Body {
         InputStream open() throws IOException;
     }
 
-    /** Thrown for an answer whose status is not 200. */
+    /** Thrown for a response whose status is not 200. */
     static final class StatusException extends IOException {
         private static final long serialVersionUID = 1L;
         private final int status;
@@ -168,7 +168,7 @@ final class TraefikHttpClient {
     }
 
     private static void copy(InputStream in, OutputStream out) throws IOException {
-        Deadline end = Deadline.after(WHOLE);
+        Deadline deadline = Deadline.after(WHOLE);
         byte[] piece = new byte[PIECE];
         int size = 0;
         for (int read = in.read(piece); read >= 0; read = in.read(piece)) {
@@ -176,7 +176,7 @@ final class TraefikHttpClient {
             if (size > MAX) {
                 throw new IOException("the answer is larger than " + MAX + " bytes");
             }
-            if (end.hasPassed()) {
+            if (deadline.hasPassed()) {
                 throw new IOException("the response timed out");
             }
             out.write(piece, 0, read);

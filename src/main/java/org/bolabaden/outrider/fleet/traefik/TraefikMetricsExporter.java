@@ -33,15 +33,15 @@ import org.jspecify.annotations.Nullable;
  * {@code outrider_traefik_requests_total{service,code}} and the summary {@code outrider_traefik_response_seconds}.
  * Nothing is exported while no URL is set.
  *
- * <p>A thread of its own reads them every two to ten seconds, and when it is asked to {@link #refresh}. The counters are
- * Traefik's own and begin at 0 when Traefik starts.
+ * <p>A thread of its own reads them every two to ten seconds, and when it is asked to {@link #refresh}. The counters
+ * are Traefik's own and begin at 0 when Traefik starts.
  */
 public final class TraefikMetricsExporter implements MetricsWriter.Source, Stage {
     private static final Duration INTERVAL = Duration.ofSeconds(10);
     // Outlier detection needs Traefik's counters this often. A large page is read more rarely, so that reading takes a
     // hundredth of the time.
-    private static final Duration SHORTEST_PAUSE = Duration.ofSeconds(2);
-    private static final Duration WITHOUT_VISITORS = Duration.ofSeconds(4);
+    private static final Duration MIN_PAUSE = Duration.ofSeconds(2);
+    private static final Duration WITHOUT_CLIENTS = Duration.ofSeconds(4);
     private static final int SHARE = 100;
     private static final Duration OLDEST = INTERVAL.multipliedBy(3);
     // Only this many failures in a row are reported, which take 20 s or more, because Traefik may start after Outrider.
@@ -52,7 +52,7 @@ public final class TraefikMetricsExporter implements MetricsWriter.Source, Stage
     private static final Duration REFRESH_TIMEOUT = Duration.ofMillis(500);
 
     private static final Duration STOP_TIMEOUT = Duration.ofMillis(500);
-    private static final Duration LONGEST_TURN = Duration.ofMinutes(2);
+    private static final Duration MAX_TURN = Duration.ofMinutes(2);
 
     private final Supplier<Optional<URI>> url;
     private final Supplier<Set<ServiceName>> services;
@@ -73,7 +73,7 @@ public final class TraefikMetricsExporter implements MetricsWriter.Source, Stage
     private volatile long changedAt = System.nanoTime();
     private volatile Deadline refreshFrom = Deadline.now();
     // The duration of the quickest recent reading, which leaves out the moments in which the machine was busy.
-    private long quickest = SHORTEST_PAUSE.toNanos() / SHARE;
+    private long quickest = MIN_PAUSE.toNanos() / SHARE;
     private volatile @Nullable Reading last;
     private final ObservableValue<Optional<Map<String, ResponseCounts>>> responses =
             new ObservableValue<>(Optional.empty());
@@ -98,7 +98,7 @@ public final class TraefikMetricsExporter implements MetricsWriter.Source, Stage
         this.events = events;
         this.worker = new PeriodicWorker(
                 "traefik-metrics",
-                LONGEST_TURN,
+                MAX_TURN,
                 INTERVAL,
                 STOP_TIMEOUT,
                 this::turn,
@@ -127,11 +127,11 @@ public final class TraefikMetricsExporter implements MetricsWriter.Source, Stage
         nextReading = new CountDownLatch(1);
         waiting.countDown();
         if (last == null) {
-            // Retry soon at first, since visitors' failed requests are noticed only once the metrics have been read.
-            return failures < REPORTED_AT ? SHORTEST_PAUSE : WITHOUT_VISITORS;
+            // Retry soon at first, since clients' failed requests are noticed only once the metrics have been read.
+            return failures < REPORTED_AT ? MIN_PAUSE : WITHOUT_CLIENTS;
         }
-        Duration shortest = responses().equals(before) ? WITHOUT_VISITORS : SHORTEST_PAUSE;
-        return Duration.ofNanos(Math.clamp(quickest * SHARE, shortest.toNanos(), INTERVAL.toNanos()));
+        Duration min = responses().equals(before) ? WITHOUT_CLIENTS : MIN_PAUSE;
+        return Duration.ofNanos(Math.clamp(quickest * SHARE, min.toNanos(), INTERVAL.toNanos()));
     }
 
     /** Asks the worker to read the metrics now, unless the last reading failed. Never blocks. */

@@ -27,13 +27,14 @@ import org.bolabaden.outrider.support.time.Deadline;
 /**
  * Follows the Traefik on this node on a thread of its own, and hands what it reads to the planner and to discovery.
  *
- * <p>Without discovery it reads every five seconds, and every second while Traefik is silent. With discovery it asks for the counts and
- * for the routers in turn, each once a second. It reads everything when one of these has changed, again two seconds later, and every
- * ten seconds. For a second after an event of Docker's it asks for the counts twenty times a second. While Traefik keeps
- * connections waiting, the polls take their turns in its {@link TraefikProbeRateLimiter}.
+ * <p>Without discovery it reads every five seconds, and every second while Traefik is silent. With discovery it asks
+ * for the counts and for the routers in turn, each once a second. It reads everything when one of these has changed,
+ * again two seconds later, and every ten seconds. For a second after an event of Docker's it asks for the counts twenty
+ * times a second. While Traefik keeps connections waiting, the polls take their turns in its
+ * {@link TraefikProbeRateLimiter}.
  *
- * <p>If only Docker can change the routers, and its events have told of nothing for a while, the routers are left out. The counts are
- * still asked for every second, which finds a dead Traefik.
+ * <p>If only Docker can change the routers, and its events have told of nothing for a while, the routers are left out.
+ * The counts are still asked for every second, which finds a dead Traefik.
  */
 public final class TraefikPoller implements Stage {
     private static final Duration SLOW = Duration.ofSeconds(5);
@@ -50,14 +51,14 @@ public final class TraefikPoller implements Stage {
     private static final Duration AFTER_A_CHANGE = Duration.ofSeconds(2);
     // After this long, one poll counts as stuck. A poll reads several lists of several pages, and each page has its own
     // deadline.
-    private static final Duration LONGEST_TURN = Duration.ofMinutes(2);
+    private static final Duration MAX_TURN = Duration.ofMinutes(2);
     // While a poll takes longer than this, what was read earlier is no evidence.
     private static final Duration OVERDUE = Duration.ofSeconds(6);
 
     private final Supplier<Configuration> files;
     private final Planning planner;
     private final Discovering discovery;
-    private final TraefikProbeRateLimiter budget;
+    private final TraefikProbeRateLimiter rateLimiter;
     private final ApiHealth health;
     private final TraefikSnapshotReader reader;
     private final AcmeTlsChallengeEnabledCache tlsChallenge = new AcmeTlsChallengeEnabledCache();
@@ -66,7 +67,7 @@ public final class TraefikPoller implements Stage {
     private final LiveRouterQuery allRouters = new LiveRouterQuery(this::wakeUp);
     private final LiveServiceQuery loadedServices = new LiveServiceQuery(this::wakeUp);
     private volatile Deadline changeExpected = Deadline.now();
-    private volatile Optional<Deadline> answerDue = Optional.empty();
+    private volatile Optional<Deadline> responseDue = Optional.empty();
     private Optional<Configuration> readBy = Optional.empty();
     private Deadline nextRead = Deadline.after(BETWEEN_READS.minus(PACE));
     private Deadline settled = Deadline.after(FOLLOWS_AT_LAST);
@@ -112,25 +113,25 @@ public final class TraefikPoller implements Stage {
      *
      * @param files supplies Outrider's present configuration
      * @param writer takes Outrider's own router to the API
-     * @param budget the budget of this node's Traefik
+     * @param rateLimiter the budget of this node's Traefik
      */
     public TraefikPoller(
             Supplier<Configuration> files,
             RouterWriter writer,
             Planning planner,
             Discovering discovery,
-            TraefikProbeRateLimiter budget,
+            TraefikProbeRateLimiter rateLimiter,
             EventSink events) {
-        this.budget = budget;
+        this.rateLimiter = rateLimiter;
         this.files = files;
-        this.health = new ApiHealth(events, budget::answersLate);
+        this.health = new ApiHealth(events, rateLimiter::answersLate);
         this.reader = new TraefikSnapshotReader(health, writer);
         this.httpsSearch = new HttpsEntryPointSearch(writer);
         this.planner = planner;
         this.discovery = discovery;
         this.worker = new PeriodicWorker(
                 "traefik-poller",
-                LONGEST_TURN,
+                MAX_TURN,
                 PACE,
                 Duration.ZERO,
                 this::turnAndAnswer,
@@ -141,8 +142,8 @@ public final class TraefikPoller implements Stage {
     }
 
     /** Returns the budget to which all requests to this node's Traefik are charged. */
-    public TraefikProbeRateLimiter budget() {
-        return budget;
+    public TraefikProbeRateLimiter rateLimiter() {
+        return rateLimiter;
     }
 
     public ApiHealth health() {
@@ -170,8 +171,8 @@ public final class TraefikPoller implements Stage {
     /** Returns false from the first poll that fails or hangs, long before Traefik counts as down. */
     public boolean answersNow() {
         return health.lastFault().isEmpty()
-                && budget.speed() != TraefikResponsiveness.STALLED
-                && answerDue.filter(Deadline::hasPassed).isEmpty();
+                && rateLimiter.speed() != TraefikResponsiveness.STALLED
+                && responseDue.filter(Deadline::hasPassed).isEmpty();
     }
 
     @Override
@@ -205,12 +206,12 @@ public final class TraefikPoller implements Stage {
     private Duration turnAndAnswer() {
         // Other threads wake this one for their readings, which brings no poll before its turn.
         boolean polls = nextTurn.hasPassed();
-        answerDue = Optional.of(Deadline.after(OVERDUE));
+        responseDue = Optional.of(Deadline.after(OVERDUE));
         Duration pause = polls ? turn() : Duration.ZERO;
         allRouters.answer(reader.api());
         loadedServices.answer(reader.api());
-        answerDue = Optional.empty();
-        Duration turn = budget.spend(TraefikProbeRateLimiter.Cost.LIGHT);
+        responseDue = Optional.empty();
+        Duration turn = rateLimiter.spend(TraefikProbeRateLimiter.Cost.LIGHT);
         // A Traefik that has stopped answering is polled without a pause, so that it is soon found dead.
         if (polls && !health.isUnanswered()) {
             nextTurn = Deadline.after(turn);
@@ -275,17 +276,20 @@ public final class TraefikPoller implements Stage {
                 && reader.dependsOnDockerAlone(now.settings());
     }
 
-    /** Asks for the counts. They cost Traefik nothing, so the time until their answer shows how busy it is. */
+    /** Asks for the counts. They cost Traefik nothing, so the time until their response shows how busy it is. */
     private boolean hasOtherCounts() {
         long began = System.nanoTime();
         boolean other = reader.hasOtherCounts();
         if (!other && reader.api().isPresent()) {
-            budget.answered(System.nanoTime() - began);
+            rateLimiter.answered(System.nanoTime() - began);
         }
         return other;
     }
 
-    /** A replica, or a container's new address, changes neither the counts nor the routers. So Docker's events count too. */
+    /**
+     * A replica, or a container's new address, changes neither the counts nor the routers. So Docker's events count
+     * too.
+     */
     private boolean isOutdated(Configuration now) {
         return nextRead.hasPassed() || !changeExpected.hasPassed() || !readBy.equals(Optional.of(now));
     }
@@ -316,14 +320,14 @@ public final class TraefikPoller implements Stage {
     /** Returns true if discovery reads Traefik. A node that reads Docker may have discovery without a Traefik. */
     private static boolean discovers(NodeSettings settings) {
         return settings.discovery()
-                .filter(wanted -> wanted.docker().isEmpty()
+                .filter(desired -> desired.docker().isEmpty()
                         || TraefikApiLocator.configured(settings).isPresent()
                         || !DynamicConfigFileReader.rendered(settings.templates())
                                 .isEmpty())
                 .isPresent();
     }
 
-    /** Where visitors and the other nodes reach this node's Traefik. */
+    /** Where clients and the other nodes reach this node's Traefik. */
     public static URI edge(Configuration now) {
         return now.settings().discovery().flatMap(DiscoverySettings::edge).orElseGet(() -> {
             NodeName self = now.registry().nameOf(now.settings().node());

@@ -25,7 +25,7 @@ record TraefikServiceCounters(Map<String, OfService> services, Map<String, Respo
     private static final String RESPONSES = "traefik_service_request_duration_seconds_count";
     private static final Set<String> WANTED = Set.of(REQUESTS, SECONDS, RESPONSES);
 
-    /** The metrics that this class and {@link TraefikRequestCounts} use. They stay the same while no visitor comes. */
+    /** The metrics that this class and {@link TraefikRequestCounts} use. They stay the same while no client comes. */
     static final Set<String> RELEVANT = Stream.concat(WANTED.stream(), TraefikRequestCounts.METRICS.stream())
             .collect(Collectors.toUnmodifiableSet());
 
@@ -82,7 +82,10 @@ record TraefikServiceCounters(Map<String, OfService> services, Map<String, Respo
         return new TraefikServiceCounters(counted, responses);
     }
 
-    /** Traefik gives WebSockets, streams of events and gRPC other protocols than {@code http}, so their lengths are not among these. */
+    /**
+     * Traefik gives WebSockets, streams of events and gRPC other protocols than {@code http}, so their lengths are not
+     * among these.
+     */
     private static ResponseTimes times(Sample durations) {
         long count = (long) durations.value();
         return durations.name().equals(SECONDS)
@@ -94,7 +97,7 @@ record TraefikServiceCounters(Map<String, OfService> services, Map<String, Respo
         return code.startsWith("4") && !code.equals(CLIENT_LEFT);
     }
 
-    /** Traefik counts a request when it ends, with the code 499 if the visitor has left, and with 0 after an upgrade. */
+    /** Traefik counts a request when it ends, with the code 499 if the client has left, and with 0 after an upgrade. */
     private static ResponseCounts responses(Sample requests) {
         String code = requests.label("code");
         long count = (long) requests.value();

@@ -10,7 +10,10 @@ import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.observe.ObservableValue;
 
-/** Reads the user's files and Traefik's API into snapshots. While the API fails, its last answer counts. Not thread-safe. */
+/**
+ * Reads the user's files and Traefik's API into snapshots. While the API fails, its last response counts. Not
+ * thread-safe.
+ */
 final class TraefikSnapshotReader {
     private final TraefikApiLocator search;
     private final DynamicConfigFileReader files = new DynamicConfigFileReader();
@@ -45,7 +48,7 @@ final class TraefikSnapshotReader {
     /**
      * Updates the snapshot of Traefik from the user's files, and from its API if there is an address to try.
      *
-     * @param edge where visitors reach Traefik; present if the API may be searched for
+     * @param edge where clients reach Traefik; present if the API may be searched for
      * @param required false if the API's address is only guessed from that of the metrics, so that a missing API is no
      *     fault
      */
@@ -67,8 +70,8 @@ final class TraefikSnapshotReader {
                     edge,
                     ApiAuthHeaderFinder.of(provided),
                     api -> read(api, settings, provided),
-                    status -> ApiRouterRemedies.explain(
-                            status, before.running().orElse(TraefikConfig.EMPTY), provided)));
+                    status ->
+                            ApiRouterRemedies.explain(status, before.running().orElse(TraefikConfig.EMPTY), provided)));
             api().ifPresent(health::succeeded);
             if (edge.isPresent()) {
                 confineOwnRouter(settings);
@@ -120,7 +123,10 @@ final class TraefikSnapshotReader {
         }
     }
 
-    /** Returns true if Traefik's counts of routers, services and middlewares have changed, or it stopped answering. Cheap. */
+    /**
+     * Returns true if Traefik's counts of routers, services and middlewares have changed, or it stopped answering.
+     * Cheap.
+     */
     boolean hasOtherCounts() {
         Optional<TraefikApi> api = api();
         try {
@@ -130,13 +136,19 @@ final class TraefikSnapshotReader {
         }
     }
 
-    /** Returns true if only Docker can have changed the routers: Traefik has no other provider, and its files are as they were. */
+    /**
+     * Returns true if only Docker can have changed the routers: Traefik has no other provider, and its files are as
+     * they were.
+     */
     boolean dependsOnDockerAlone(NodeSettings settings) {
         return counts.filter(overview -> lists.dependOnDockerAlone(overview, settings.templates()))
                 .isPresent();
     }
 
-    /** Returns false if the routers and the user's files are certainly as they were. Costs one request for each provider. */
+    /**
+     * Returns false if the routers and the user's files are certainly as they were. Costs one request for each
+     * provider.
+     */
     boolean mayHaveChanged(NodeSettings settings) {
         return api().map(api -> lists.mayHaveChanged(api, settings.templates())).orElse(true);
     }

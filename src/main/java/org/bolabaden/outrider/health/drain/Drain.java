@@ -16,7 +16,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
  * @param until when it ends by itself; empty if it does not
  * @param forced whether it holds even if no other backend can serve; otherwise its backends serve while no other is up
  * @param by the node on which it was made
- * @param closure what visitors get instead, if it closes a site
+ * @param closure what clients get instead, if it closes a site
  */
 public record Drain(
         DrainTarget target,

@@ -170,7 +170,9 @@ public final class DrainManager implements FailedWriteRetrier {
         }
     }
 
-    /** Starts or changes the drain of a service whose visitors get the maintenance page, and saves it before returning. */
+    /**
+     * Starts or changes the drain of a service whose clients get the maintenance page, and saves it before returning.
+     */
     public Drain closeSite(ServiceName service, DrainRequest request, MaintenancePageSettings closure) {
         synchronized (changing) {
             return start(

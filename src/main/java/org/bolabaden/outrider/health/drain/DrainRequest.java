@@ -23,9 +23,9 @@ public record DrainRequest(
         boolean forced,
         boolean movesPrimaries,
         Optional<String> message) {
-    public static final int LONGEST_TEXT = 200;
-    private static final Duration SHORTEST = Duration.ofSeconds(1);
-    private static final Duration LONGEST = Duration.ofDays(365);
+    public static final int MAX_TEXT = 200;
+    private static final Duration MIN = Duration.ofSeconds(1);
+    private static final Duration MAX = Duration.ofDays(365);
 
     /**
      * Validates the request.
@@ -37,11 +37,10 @@ public record DrainRequest(
         reason.ifPresent(text -> requireLine("the reason", text));
         message = message.map(String::strip).filter(text -> !text.isEmpty());
         message.ifPresent(text -> requireLine("the message", text));
-        time.filter(span -> span.compareTo(SHORTEST) < 0 || span.compareTo(LONGEST) > 0)
-                .ifPresent(span -> {
-                    throw new IllegalArgumentException(
-                            "the drain duration is " + DurationText.of(span) + ", expected 1s to 365d");
-                });
+        time.filter(span -> span.compareTo(MIN) < 0 || span.compareTo(MAX) > 0).ifPresent(span -> {
+            throw new IllegalArgumentException(
+                    "the drain duration is " + DurationText.of(span) + ", expected 1s to 365d");
+        });
     }
 
     /** Creates a request without a message. */
@@ -50,9 +49,9 @@ public record DrainRequest(
     }
 
     private static void requireLine(String what, String text) {
-        if (text.length() > LONGEST_TEXT) {
+        if (text.length() > MAX_TEXT) {
             throw new IllegalArgumentException(
-                    what + " has " + text.length() + " characters, expected at most " + LONGEST_TEXT);
+                    what + " has " + text.length() + " characters, expected at most " + MAX_TEXT);
         }
         if (text.codePoints().anyMatch(PrintableText::isHidden)) {
             throw new IllegalArgumentException(what + " has a line break or another invisible character in it");

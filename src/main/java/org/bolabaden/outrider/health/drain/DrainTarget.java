@@ -18,7 +18,7 @@ import org.bolabaden.outrider.support.observe.PrintableText;
  */
 public sealed interface DrainTarget {
     /** The most characters of a wrong name that an error message repeats. */
-    int LONGEST_SHOWN = 100;
+    int MAX_SHOWN = 100;
 
     enum Kind implements LowerCaseEnum {
         NODE,
@@ -34,11 +34,14 @@ public sealed interface DrainTarget {
         };
     }
 
-    /** Returns true if this target includes the given backend of the service. A node's drain leaves out what is {@code single}. */
+    /**
+     * Returns true if this target includes the given backend of the service. A node's drain leaves out what is
+     * {@code single}.
+     */
     default boolean covers(Service service, Backend backend) {
         return switch (this) {
             case OfNode of ->
-                backend.node().equals(of.node) && !service.copies().isSingle();
+                backend.node().equals(of.node) && !service.copyPolicy().isSingle();
             case OfService of -> isOf(of.service, service);
             case OfBackend of ->
                 backend.id().endpoint().equals(of.backend.endpoint()) && isOf(of.backend.service(), service);
@@ -100,7 +103,7 @@ public sealed interface DrainTarget {
             case "backend" -> new OfBackend(backend(name));
             default ->
                 throw new IllegalArgumentException(
-                        "no kind of target: '" + PrintableText.escaped(kind, LONGEST_SHOWN) + "'");
+                        "no kind of target: '" + PrintableText.escaped(kind, MAX_SHOWN) + "'");
         };
     }
 
@@ -109,7 +112,7 @@ public sealed interface DrainTarget {
         int colon = name.lastIndexOf(':');
         if (slash < 0 || colon < slash || !name.substring(colon + 1).matches("[0-9]{1,5}")) {
             throw new IllegalArgumentException(
-                    "not a backend: '" + PrintableText.escaped(name, LONGEST_SHOWN) + "', expected SERVICE/HOST:PORT");
+                    "not a backend: '" + PrintableText.escaped(name, MAX_SHOWN) + "', expected SERVICE/HOST:PORT");
         }
         String host = name.substring(slash + 1, colon);
         boolean bracketed = host.startsWith("[") && host.endsWith("]");

@@ -92,11 +92,11 @@ public record DrainTargetParser(Registry registry, Optional<DrainTarget.Kind> ki
     }
 
     private static String shown(String text) {
-        return PrintableText.escaped(text, DrainTarget.LONGEST_SHOWN);
+        return PrintableText.escaped(text, DrainTarget.MAX_SHOWN);
     }
 
     private boolean isWanted(DrainTarget target) {
-        return kind.map(wanted -> wanted == target.kind()).orElse(true);
+        return kind.map(desired -> desired == target.kind()).orElse(true);
     }
 
     private List<DrainTarget> backends(String text) {

@@ -145,7 +145,10 @@ public record Drains(List<Drain> all, List<SiteHold> holds) {
                 .takeWhile(drain -> drain.target().equals(target));
     }
 
-    /** Returns the services whose visitors get the maintenance page. Of two nodes' pages for one service, the later one counts. */
+    /**
+     * Returns the services whose clients get the maintenance page. Of two nodes' pages for one service, the later one
+     * counts.
+     */
     public Map<ServiceName, MaintenancePageSettings> closures() {
         Map<ServiceName, MaintenancePageSettings> closures = new TreeMap<>();
         all.stream()

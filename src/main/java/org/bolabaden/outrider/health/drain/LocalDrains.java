@@ -14,7 +14,8 @@ import java.util.stream.Collectors;
  * @param drains the drains that were made there
  * @param revoked the other nodes' drains that were ended there
  * @param clock the clock that the drains' ends refer to
- * @param heardHolds in a report, the ids of the other nodes' holds that are known there; empty for a release without holds
+ * @param heardHolds in a report, the ids of the other nodes' holds that are known there; empty for a release without
+ *     holds
  */
 public record LocalDrains(
         Drains drains, Set<DrainId> revoked, DrainExpiryClock clock, Optional<Set<String>> heardHolds) {

@@ -8,8 +8,8 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
- * The part of a drain that gives a site's visitors the maintenance page. The drain of a node or a backend has none, and neither has one
- * that an earlier release made.
+ * The part of a drain that gives a site's clients the maintenance page. The drain of a node or a backend has none, and
+ * neither has one that an earlier release made.
  *
  * @param site the service that the operator named; all drains with this site end together
  * @param message the page's text; empty for the usual one
@@ -31,7 +31,10 @@ public record MaintenancePageSettings(String site, Optional<String> message, Str
                 service.route().map(DiscoveredRoute::rule).orElse(""));
     }
 
-    /** Returns true if two hosts of one container close together. Other hosts may be other sites, as those of a shared blog are. */
+    /**
+     * Returns true if two hosts of one container close together. Other hosts may be other sites, as those of a shared
+     * blog are.
+     */
     public static boolean isOneSite(String host, String other) {
         return host.equals(other) || host.equals("www." + other) || other.equals("www." + host);
     }

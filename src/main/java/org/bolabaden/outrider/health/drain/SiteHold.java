@@ -11,15 +11,17 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.yaml.DurationText;
 
 /**
- * What one {@code outrider redeploy} claims while it runs: a lock on its services, and the form of maintenance mode in which
- * requests wait. It travels with the drains, but is never saved, so it ends with the Outrider that has it.
+ * What one {@code outrider redeploy} claims while it runs: a lock on its services, and the form of maintenance mode in
+ * which requests wait. It travels with the drains, but is never saved, so it ends with the Outrider that has it.
  *
- * <p>Only the container's node holds requests. The other nodes go on sending theirs there, so they need neither HAProxy nor this release.
+ * <p>Only the container's node holds requests. The other nodes go on sending theirs there, so they need neither HAProxy
+ * nor this release.
  *
  * @param locked the services that no other redeploy may take meanwhile
  * @param held the services whose requests wait at the node {@code by}
  * @param until when it ends unless it is renewed; empty for another node's, which lasts while that node reports it
- * @param wayBack HAProxy's listener, and this node's entry points to which it returns the requests; empty for another node's
+ * @param wayBack HAProxy's listener, and this node's entry points to which it returns the requests; empty for another
+ *     node's
  * @param limit present while this node's Traefik hands the requests to HAProxy
  */
 public record SiteHold(
@@ -36,8 +38,8 @@ public record SiteHold(
     /** How often a waiting request asks whether it may go on. Each time takes a line in HAProxy's file. */
     public static final int PAUSES = 50;
 
-    private static final Duration SHORTEST = Duration.ofSeconds(1);
-    private static final Duration LONGEST = Duration.ofMinutes(5);
+    private static final Duration MIN = Duration.ofSeconds(1);
+    private static final Duration MAX = Duration.ofMinutes(5);
 
     public SiteHold {
         locked = List.copyOf(locked);
@@ -52,7 +54,7 @@ public record SiteHold(
 
         /** Throws an {@link IllegalArgumentException} with a message for the operator if no hold may be that long. */
         public static Duration require(Duration length) {
-            if (length.compareTo(SHORTEST) < 0 || length.compareTo(LONGEST) > 0) {
+            if (length.compareTo(MIN) < 0 || length.compareTo(MAX) > 0) {
                 throw new IllegalArgumentException(
                         "the hold's limit is " + DurationText.of(length) + ", expected 1s to 5m");
             }

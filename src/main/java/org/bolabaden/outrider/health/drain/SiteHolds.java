@@ -8,7 +8,10 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Keeps this node's holds in memory, beside those of the other nodes. Safe for use by several threads, and never blocks. */
+/**
+ * Keeps this node's holds in memory, beside those of the other nodes. Safe for use by several threads, and never
+ * blocks.
+ */
 public final class SiteHolds {
     private final Supplier<List<SiteHold>> elsewhere;
     private final InstantSource clock;
@@ -56,7 +59,10 @@ public final class SiteHolds {
         own = own().stream().filter(hold -> !hold.id().equals(id)).toList();
     }
 
-    /** Adds the holds to a report. One that confirms a peer's hold has every rival of this node too, since both take the same lock. */
+    /**
+     * Adds the holds to a report. One that confirms a peer's hold has every rival of this node too, since both take the
+     * same lock.
+     */
     synchronized LocalDrains addedTo(LocalDrains drains) {
         return drains.holding(own(), elsewhere.get().stream().map(SiteHold::id).collect(Collectors.toSet()));
     }

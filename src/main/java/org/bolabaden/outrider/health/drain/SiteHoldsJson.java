@@ -9,7 +9,8 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.support.json.JsonRecord;
 
 /**
- * The holds in a node's report to its peers. They stand apart from the drains, for which an earlier release would close the site.
+ * The holds in a node's report to its peers. They stand apart from the drains, for which an earlier release would close
+ * the site.
  *
  * @param heard the ids of the other nodes' holds that this node knows
  */

@@ -11,8 +11,8 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.FollowedServer;
-import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.RegistrySection;
+import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
@@ -21,20 +21,22 @@ import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.support.observe.ResponseCounts;
 
 /**
- * Sits before the verdicts, and keeps an {@link EarlyMarkDownPolicy} for each server that a hand-written HAProxy checks itself. Thread-safe.
+ * Sits before the verdicts, and keeps an {@link EarlyMarkDownPolicy} for each server that a hand-written HAProxy checks
+ * itself. Thread-safe.
  *
- * <p>A check from services.yaml is the user's word too, so it waits only for a {@linkplain HaproxyCheckTiming#deliberate deliberate} fall, and
- * no longer than that takes. A server that has lost its role never waits: its clients' writes fail, and no counter shows that.
+ * <p>A check from services.yaml is the user's word too, so it waits only for a
+ * {@linkplain HaproxyCheckTiming#deliberate deliberate} fall, and no longer than that takes. A server that has lost its
+ * role never waits: its clients' writes fail, and no counter shows that.
  */
 public final class EarlyMarkDownPolicies implements ProbeListener, Stage {
-    private final ProbeListener judge;
+    private final ProbeListener listener;
     private final Map<BackendId, EarlyMarkDownPolicy> guards = new HashMap<>();
     private volatile Map<BackendId, HaproxyServerReport> reports = Map.of();
     private Map<ServiceName, Service> services = Map.of();
     private int fall = 1;
 
-    public EarlyMarkDownPolicies(ProbeListener judge) {
-        this.judge = judge;
+    public EarlyMarkDownPolicies(ProbeListener listener) {
+        this.listener = listener;
     }
 
     @Override
@@ -75,7 +77,7 @@ public final class EarlyMarkDownPolicies implements ProbeListener, Stage {
         HaproxyServerReport report = reports.get(backend.id());
         return report != null && waits(backend, result, report)
                 ? backend.check().schedule().interval()
-                : judge.onResult(backend, result);
+                : listener.onResult(backend, result);
     }
 
     private synchronized boolean waits(Backend backend, ProbeResult result, HaproxyServerReport report) {
@@ -92,13 +94,13 @@ public final class EarlyMarkDownPolicies implements ProbeListener, Stage {
                 && report.check()
                         .filter(check -> copied
                                 || (check.deliberate()
-                                        && (report.answer().fails()
+                                        && (report.response().fails()
                                                 || !guard.hasFailedFor(check.longestFall(), result.at()))))
                         .isPresent();
     }
 
     @Override
     public Optional<Duration> oneMore(Backend backend, ProbeResult failed) {
-        return judge.oneMore(backend, failed);
+        return listener.oneMore(backend, failed);
     }
 }

@@ -8,9 +8,9 @@ import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.support.observe.ResponseCounts;
 
 /**
- * Lets one server's failed health checks overrule the {@code fall} of haproxy.cfg only if clients get the failure too. Any other failure
- * is counted up to the last step before the server would go out. That step waits until HAProxy has taken the server out, or clients
- * fail. It has no effects, and is not thread-safe.
+ * Lets one server's failed health checks overrule the {@code fall} of haproxy.cfg only if clients get the failure too.
+ * Any other failure is counted up to the last step before the server would go out. That step waits until HAProxy has
+ * taken the server out, or clients fail. It has no effects, and is not thread-safe.
  */
 final class EarlyMarkDownPolicy {
     private static final int FAILED_REQUESTS = 3;
@@ -24,7 +24,9 @@ final class EarlyMarkDownPolicy {
     private ResponseCounts atLastSuccess = ResponseCounts.NONE;
     private ResponseCounts latest = ResponseCounts.NONE;
 
-    /** Takes the counts of the server's HTTP requests, and returns true if they have just confirmed its failed checks. */
+    /**
+     * Takes the counts of the server's HTTP requests, and returns true if they have just confirmed its failed checks.
+     */
     boolean count(ResponseCounts now) {
         if (now.answered() < latest.answered() || now.failed() < latest.failed()) {
             // A new worker counts from 0.

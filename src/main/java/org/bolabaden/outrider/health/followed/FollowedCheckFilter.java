@@ -22,13 +22,13 @@ import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostName;
 
 /**
- * Sits between the probe engine and the verdicts, and keeps the {@link FollowedServerChecks} of each followed server. The results of all
- * other backends pass straight through. Thread-safe.
+ * Sits between the probe engine and the verdicts, and keeps the {@link FollowedServerChecks} of each followed server.
+ * The results of all other backends pass straight through. Thread-safe.
  */
 public final class FollowedCheckFilter implements ProbeListener, Stage {
     private static final ProbeResult.Timings NO_TIME = new ProbeResult.Timings(0, 0, 0, 0, 0);
 
-    private final ProbeListener judge;
+    private final ProbeListener listener;
     private final InstantSource clock;
     private Map<BackendId, Member> members = Map.of();
     private Map<BackendId, HaproxyServerReport> reports = Map.of();
@@ -37,12 +37,12 @@ public final class FollowedCheckFilter implements ProbeListener, Stage {
         boolean isAskedLike(Backend other) {
             return backend.address().equals(other.address())
                     && backend.check().equals(other.check())
-                    && backend.wire().equals(other.wire());
+                    && backend.protocol().equals(other.protocol());
         }
     }
 
-    public FollowedCheckFilter(ProbeListener judge, InstantSource clock) {
-        this.judge = judge;
+    public FollowedCheckFilter(ProbeListener listener, InstantSource clock) {
+        this.listener = listener;
         this.clock = clock;
     }
 
@@ -68,9 +68,7 @@ public final class FollowedCheckFilter implements ProbeListener, Stage {
     }
 
     private static FollowedServer.Checking checking(Backend backend) {
-        return backend.followed()
-                .map(FollowedServer::checking)
-                .orElse(FollowedServer.Checking.AS_WRITTEN);
+        return backend.followed().map(FollowedServer::checking).orElse(FollowedServer.Checking.AS_WRITTEN);
     }
 
     /** Takes what HAProxy says of its servers now, and returns those whose news is worth a check. */
@@ -90,7 +88,7 @@ public final class FollowedCheckFilter implements ProbeListener, Stage {
                 changed.add(id);
             }
             if (news
-                    && now.answer() == HaproxyServerReport.Answer.NO_CONNECTION
+                    && now.response() == HaproxyServerReport.Answer.NO_CONNECTION
                     && now.state() == HaproxyServerReport.State.UP) {
                 connectionFailed(id);
             }
@@ -102,7 +100,7 @@ public final class FollowedCheckFilter implements ProbeListener, Stage {
         return Optional.ofNullable(reports.get(id));
     }
 
-    /** Notes that HAProxy could not connect to the server, for a visitor or for its own check. */
+    /** Notes that HAProxy could not connect to the server, for a client or for its own check. */
     public synchronized void connectionFailed(BackendId id) {
         Member member = members.get(id);
         if (member != null) {
@@ -114,7 +112,7 @@ public final class FollowedCheckFilter implements ProbeListener, Stage {
     /** Only Outrider can take such a server out, even if it was dead from the start. */
     private boolean isUncheckedAmongReached(Member member) {
         return report(member.backend().id())
-                        .filter(report -> report.answer() == HaproxyServerReport.Answer.UNCHECKED)
+                        .filter(report -> report.response() == HaproxyServerReport.Answer.UNCHECKED)
                         .isPresent()
                 && member.service().backends().stream()
                         .flatMap(other -> Stream.ofNullable(members.get(other.id())))
@@ -123,7 +121,7 @@ public final class FollowedCheckFilter implements ProbeListener, Stage {
 
     @Override
     public Optional<Duration> skip(Backend backend, boolean doubted) {
-        return withoutAsking(backend).map(result -> judge.onResult(backend, result));
+        return withoutAsking(backend).map(result -> listener.onResult(backend, result));
     }
 
     private synchronized Optional<ProbeResult> withoutAsking(Backend backend) {
@@ -152,7 +150,7 @@ public final class FollowedCheckFilter implements ProbeListener, Stage {
 
     @Override
     public Duration onResult(Backend backend, ProbeResult result) {
-        return judge.onResult(backend, backend.followed().isEmpty() ? result : weighed(backend.id(), result));
+        return listener.onResult(backend, backend.followed().isEmpty() ? result : weighed(backend.id(), result));
     }
 
     private synchronized ProbeResult weighed(BackendId id, ProbeResult own) {
@@ -164,6 +162,6 @@ public final class FollowedCheckFilter implements ProbeListener, Stage {
 
     @Override
     public Optional<Duration> oneMore(Backend backend, ProbeResult failed) {
-        return judge.oneMore(backend, failed);
+        return listener.oneMore(backend, failed);
     }
 }

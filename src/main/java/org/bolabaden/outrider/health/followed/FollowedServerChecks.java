@@ -10,11 +10,13 @@ import org.bolabaden.outrider.health.probe.ProbeResultDetails;
 /**
  * Weighs Outrider's checks of one followed server against HAProxy's report. It has no effects, and is not thread-safe.
  *
- * <p>Outrider may sit in another network than HAProxy, and may ask a little differently. So a failed connection counts only if one has
- * succeeded before, and a wrong answer only if a right one has come before. Until then HAProxy's report stands in.
+ * <p>Outrider may sit in another network than HAProxy, and may ask a little differently. So a failed connection counts
+ * only if one has succeeded before, and a wrong response only if a right one has come before. Until then HAProxy's
+ * report stands in.
  *
- * <p>MySQL and sshd block a host that keeps connecting without a login, but a connection that fails counts against no host. So a server
- * that is checked {@linkplain FollowedServer.Checking#IN_DOUBT in doubt} takes one connection at the start, and one after each outage.
+ * <p>MySQL and sshd block a host that keeps connecting without a login, but a connection that fails counts against no
+ * host. So a server that is checked {@linkplain FollowedServer.Checking#IN_DOUBT in doubt} takes one connection at the
+ * start, and one after each outage.
  */
 final class FollowedServerChecks {
     // After a needless connection, HAProxy's failures cause no other for this long.
@@ -63,7 +65,7 @@ final class FollowedServerChecks {
         boolean brief = Duration.between(failingSince, own.at()).abs().compareTo(SHORT_OUTAGE) < 0;
         if (!brief
                 && own.failure().filter(FailureReason::isWrongAnswer).isPresent()
-                && report.answer() == HaproxyServerReport.Answer.PASSED) {
+                && report.response() == HaproxyServerReport.Answer.PASSED) {
             // The server tells the two checks apart, as a rate limit does.
             understood = false;
         }
@@ -74,7 +76,7 @@ final class FollowedServerChecks {
 
     /** Returns HAProxy's report as a result, with the time and the timings of the given one. */
     ProbeResult reported(ProbeResult own, HaproxyServerReport report) {
-        ahead &= report.answer().fails() || report.state() != HaproxyServerReport.State.UP;
+        ahead &= report.response().fails() || report.state() != HaproxyServerReport.State.UP;
         Optional<FailureReason> failure = failure(own, report);
         if (failure.isEmpty() && own.passed()) {
             return own;
@@ -86,12 +88,12 @@ final class FollowedServerChecks {
                 failure,
                 own.address(),
                 own.status(),
-                new ProbeResultDetails(own.observed().certificateExpiry(), said, true));
+                new ProbeResultDetails(own.details().certificateExpiry(), said, true));
     }
 
     private Optional<FailureReason> failure(ProbeResult own, HaproxyServerReport report) {
-        boolean outdated = ahead && report.answer() == HaproxyServerReport.Answer.NO_CONNECTION;
-        boolean markedDown = report.answer() == HaproxyServerReport.Answer.UNCHECKED && !own.passed();
+        boolean outdated = ahead && report.response() == HaproxyServerReport.Answer.NO_CONNECTION;
+        boolean markedDown = report.response() == HaproxyServerReport.Answer.UNCHECKED && !own.passed();
         return switch (report.state()) {
             case UP -> Optional.empty();
             case MAINTENANCE -> Optional.of(FailureReason.MAINTENANCE_IN_HAPROXY);

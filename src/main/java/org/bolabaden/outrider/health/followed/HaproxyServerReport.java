@@ -9,9 +9,9 @@ import java.util.Optional;
  * @param check the pace of that check; empty unless it runs, and the user has written it
  */
 public record HaproxyServerReport(
-        State state, Answer answer, Question question, String said, Optional<HaproxyCheckTiming> check) {
-    public HaproxyServerReport(State state, Answer answer, Question question, String said) {
-        this(state, answer, question, said, Optional.empty());
+        State state, Answer response, Question request, String said, Optional<HaproxyCheckTiming> check) {
+    public HaproxyServerReport(State state, Answer response, Question request, String said) {
+        this(state, response, request, said, Optional.empty());
     }
 
     /** Whether HAProxy uses the server. */
@@ -48,12 +48,15 @@ public record HaproxyServerReport(
         PATRONI
     }
 
-    /** Returns true if HAProxy's own check keeps the server out. A server that only Outrider holds down passes that check. */
+    /**
+     * Returns true if HAProxy's own check keeps the server out. A server that only Outrider holds down passes that
+     * check.
+     */
     public boolean isCheckedDown() {
-        return state == State.DOWN && answer.fails();
+        return state == State.DOWN && response.fails();
     }
 
     public boolean declines() {
-        return state == State.DOWN && answer == Answer.DECLINED;
+        return state == State.DOWN && response == Answer.DECLINED;
     }
 }

@@ -10,8 +10,8 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.support.observe.ResponseTimes;
 
 /**
- * The mean time of each backend's latest responses, as a proxy has measured them. It is only shown. Time is an argument. One thread counts,
- * and any may read.
+ * The mean time of each backend's latest responses, as a proxy has measured them. It is only shown. Time is an
+ * argument. One thread counts, and any may read.
  */
 final class BackendLatencies {
     // A response counts a third as much after this time, so that the mean follows a change within a minute or two.

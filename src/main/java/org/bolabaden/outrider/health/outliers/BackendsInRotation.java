@@ -14,7 +14,7 @@ public interface BackendsInRotation {
 
     Map<ServiceName, ? extends Members> services();
 
-    /** Returns true if this node's container with Traefik's labels can share the visitors of that service. */
+    /** Returns true if this node's container with Traefik's labels can share the clients of that service. */
     boolean canShare(ServiceName service);
 
     /** The backends of one service that are in rotation. */

@@ -14,21 +14,23 @@ import org.bolabaden.outrider.config.registry.routes.HopHeaders;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 
 /**
- * How long this node's copy and the quickest other copy took for the front page, when both were asked at once. All times are seconds.
+ * How long this node's copy and the quickest other copy took for the front page, when both were asked at once. All
+ * times are seconds.
  *
- * @param own infinite if the copy refused the request as an overloaded server does, and only a lower bound if it had lost by then
- * @param twin infinite if no other copy served the page
+ * @param own infinite if the copy refused the request as an overloaded server does, and only a lower bound if it had
+ *     lost by then
+ * @param copy infinite if no other copy served the page
  */
-record ComparedLatency(double own, double twin) {
+record ComparedLatency(double own, double copy) {
     private static final Duration TIMEOUT = Duration.ofSeconds(8);
     private static final double NEVER = Double.POSITIVE_INFINITY;
     private static final Set<Integer> OVERLOADED = Set.of(429, 502, 503, 504);
     // A request that has lost may run on while the next race begins, so the names of the requests take turns.
     private static final int NAMES = 16;
 
-    /** Returns true if this node's copy was so much slower that a visitor would have been better off at the other. */
+    /** Returns true if this node's copy was so much slower that a client would have been better off at the other. */
     boolean isLost() {
-        return twin < NEVER && own >= limit(twin);
+        return copy < NEVER && own >= limit(copy);
     }
 
     boolean isRefused() {
@@ -36,35 +38,34 @@ record ComparedLatency(double own, double twin) {
     }
 
     /** Returns the time after which this node's copy has lost. */
-    static double limit(double twin) {
-        return 2 * twin + 0.3;
+    static double limit(double copy) {
+        return 2 * copy + 0.3;
     }
 
     /** Returns false if no request may be sent, or a login would answer it. */
-    static boolean canTell(HealthyUndrainedBackends twins) {
-        return FrontPageProbeResults.canCompare(twins)
-                && twins.service().route().stream().allMatch(route -> route.guard() == AuthMiddlewarePresence.NONE);
+    static boolean canTell(HealthyUndrainedBackends healthy) {
+        return FrontPageProbeResults.canCompare(healthy)
+                && healthy.service().route().stream().allMatch(route -> route.guard() == AuthMiddlewarePresence.NONE);
     }
 
     /** Asks each copy once. The result does not wait for a copy that has lost, since its queue may be long. */
     static CompletableFuture<ComparedLatency> run(
-            HealthyUndrainedBackends twins, OutlierDetectionStage.Prober prober, int number) {
+            HealthyUndrainedBackends healthy, OutlierDetectionStage.Prober prober, int number) {
         long began = System.nanoTime();
-        Map<Boolean, List<CompletableFuture<ProbeResult>>> asked = twins.up().stream()
+        Map<Boolean, List<CompletableFuture<ProbeResult>>> asked = healthy.up().stream()
                 .collect(Collectors.partitioningBy(
                         Backend::local,
                         Collectors.mapping(
                                 backend -> FrontPageProbeResults.askOnce(
-                                        twins.service(), backend, "race-" + number % NAMES, TIMEOUT, prober),
+                                        healthy.service(), backend, "race-" + number % NAMES, TIMEOUT, prober),
                                 Collectors.toList())));
-        CompletableFuture<Double> own =
-                quickest(asked.getOrDefault(true, List.of()), ComparedLatency::ownTime);
-        return quickest(asked.getOrDefault(false, List.of()), ComparedLatency::twinTime)
-                .thenCompose(twin -> {
-                    double limit = Math.min(limit(twin), (double) TIMEOUT.toSeconds());
+        CompletableFuture<Double> own = quickest(asked.getOrDefault(true, List.of()), ComparedLatency::ownTime);
+        return quickest(asked.getOrDefault(false, List.of()), ComparedLatency::copyTime)
+                .thenCompose(copy -> {
+                    double limit = Math.min(limit(copy), (double) TIMEOUT.toSeconds());
                     long left = began + (long) (1e9 * limit) - System.nanoTime();
                     return own.completeOnTimeout(limit, Math.max(0, left), TimeUnit.NANOSECONDS)
-                            .thenApply(time -> new ComparedLatency(time, twin));
+                            .thenApply(time -> new ComparedLatency(time, copy));
                 });
     }
 
@@ -86,7 +87,7 @@ record ComparedLatency(double own, double twin) {
         return OVERLOADED.contains(result.status()) ? NEVER : result.timings().total() / 1e9;
     }
 
-    private static double twinTime(ProbeResult result) {
+    private static double copyTime(ProbeResult result) {
         return result.passed() && result.status() < 500 && result.status() != HopHeaders.ABSENT
                 ? ownTime(result)
                 : NEVER;

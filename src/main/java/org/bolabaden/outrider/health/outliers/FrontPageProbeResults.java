@@ -25,7 +25,7 @@ import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 
 /**
- * How the backends of one service answered Outrider's own requests for the front page. No visitor has a say in these
+ * How the backends of one service answered Outrider's own requests for the front page. No client has a say in these
  * requests.
  *
  * @param asked when the requests were sent
@@ -37,48 +37,48 @@ record FrontPageProbeResults(Instant asked, Map<BackendId, String> failing, Set<
 
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
     private static final String LATE = " gets no complete response in " + TIMEOUT.toSeconds() + " s";
-    // A twin counts as better only if it answers this fast, so that a page that is slow everywhere ejects no backend.
+    // A copy counts as better only if it answers this fast, so that a page that is slow everywhere ejects no backend.
     private static final long PROMPT_NANOS = TIMEOUT.dividedBy(2).toNanos();
-    // How often Outrider requests the front page from each twin to compare them. A page that fails at random everywhere
-    // seldom fails three times at one twin and never at another.
+    // How often Outrider requests the front page from each copy to compare them. A page that fails at random everywhere
+    // seldom fails three times at one copy and never at another.
     static final int REQUESTS_EACH = 3;
 
     /**
      * Returns how Outrider's requests for the front page failed at this backend. It is empty unless all of them failed
-     * while one of the twins served that page promptly.
+     * while one of the copies served that page promptly.
      */
-    Optional<String> against(BackendId backend, Set<BackendId> twins) {
-        return Collections.disjoint(prompt, twins) ? Optional.empty() : Optional.ofNullable(failing.get(backend));
+    Optional<String> against(BackendId backend, Set<BackendId> copies) {
+        return Collections.disjoint(prompt, copies) ? Optional.empty() : Optional.ofNullable(failing.get(backend));
     }
 
-    /** Returns true if the backend gave no whole answer, rather than an error. */
+    /** Returns true if the backend gave no whole response, rather than an error. */
     boolean isLate(BackendId backend) {
         return failing.getOrDefault(backend, "").endsWith(LATE);
     }
 
     /** Returns false for a single backend, and for a route that must get no request. */
-    static boolean canCompare(HealthyUndrainedBackends twins) {
-        return twins.up().size() > 1
-                && (twins.service().route().isEmpty()
-                        || twins.up().stream()
+    static boolean canCompare(HealthyUndrainedBackends healthy) {
+        return healthy.up().size() > 1
+                && (healthy.service().route().isEmpty()
+                        || healthy.up().stream()
                                 .noneMatch(backend -> backend.check() instanceof HealthCheckDefinition.Tls
                                         || backend.check() instanceof HealthCheckDefinition.Tcp));
     }
 
-    /** Requests the front page from all twins at once. */
+    /** Requests the front page from all copies at once. */
     static CompletableFuture<FrontPageProbeResults> ask(
-            HealthyUndrainedBackends twins, OutlierDetectionStage.Prober prober, Instant now) {
+            HealthyUndrainedBackends healthy, OutlierDetectionStage.Prober prober, Instant now) {
         Map<BackendId, List<CompletableFuture<ProbeResult>>> asked = new HashMap<>();
-        for (Backend backend : twins.up()) {
+        for (Backend backend : healthy.up()) {
             asked.put(
                     backend.id(),
                     IntStream.range(0, REQUESTS_EACH)
-                            .mapToObj(number -> askOnce(twins.service(), backend, "page-" + number, TIMEOUT, prober))
+                            .mapToObj(number -> askOnce(healthy.service(), backend, "page-" + number, TIMEOUT, prober))
                             .toList());
         }
         return CompletableFuture.allOf(
                         asked.values().stream().flatMap(List::stream).toArray(CompletableFuture<?>[]::new))
-                .thenApply(_ -> judged(asked, path(twins.service()), now))
+                .thenApply(_ -> judged(asked, path(healthy.service()), now))
                 .exceptionally(_ -> new FrontPageProbeResults(now, Map.of(), Set.of()));
     }
 
@@ -116,7 +116,8 @@ record FrontPageProbeResults(Instant asked, Map<BackendId, String> failing, Set<
     /**
      * Requests the front page from one backend.
      *
-     * @param name unique among the backend's running requests, since the probe engine runs only one check for each backend id
+     * @param name unique among the backend's running requests, since the probe engine runs only one check for each
+     *     backend id
      */
     static CompletableFuture<ProbeResult> askOnce(
             Service service, Backend backend, String name, Duration timeout, OutlierDetectionStage.Prober prober) {
@@ -132,7 +133,7 @@ record FrontPageProbeResults(Instant asked, Map<BackendId, String> failing, Set<
                 .map(DiscoveredRoute::askedName)
                 .or(() -> backend.followed().isPresent()
                         ? checkedHost(backend)
-                        : backend.wire().host())
+                        : backend.protocol().host())
                 .or(() -> hosts.stream()
                         .map(pattern -> HostPattern.sample(pattern.text()))
                         .findFirst());
@@ -145,15 +146,18 @@ record FrontPageProbeResults(Instant asked, Map<BackendId, String> failing, Set<
                         service.route()
                                 .map(route -> HopHeaders.ofLastHop(
                                         route.askedName(),
-                                        route.variants().getFirst().terms(),
+                                        route.variants().getFirst().requirements(),
                                         route.mark()))
                                 .orElse(Map.of())),
-                HealthCheckDefinition.Http.Expectation.of(HttpStatusRanges.ANY_ANSWER, Optional.empty()),
+                HealthCheckDefinition.Http.Expectation.of(HttpStatusRanges.ANY_RESPONSE, Optional.empty()),
                 Optional.empty(),
                 HttpVersion.HTTP_1_1);
     }
 
-    /** A followed backend has no site's name, unless its health check sends one. Without it, the request names the server's address. */
+    /**
+     * A followed backend has no site's name, unless its health check sends one. Without it, the request names the
+     * server's address.
+     */
     private static Optional<String> checkedHost(Backend backend) {
         return backend.check() instanceof HealthCheckDefinition.Http http
                 ? http.request().host()

@@ -21,7 +21,7 @@ import org.bolabaden.outrider.health.verdicts.BackendHealth;
 record HealthyUndrainedBackends(Service service, List<Backend> up, Set<BackendId> doubted) {
     /**
      * Finds the service's backends that pass their checks and may serve. That includes backends taken out for failing
-     * visitors' requests, which the plan shows as held.
+     * clients' requests, which the plan shows as held.
      */
     static HealthyUndrainedBackends of(
             BackendsInRotation.Members members, Function<BackendId, Optional<BackendHealth>> health) {
@@ -55,15 +55,15 @@ record HealthyUndrainedBackends(Service service, List<Backend> up, Set<BackendId
     }
 
     /**
-     * Returns true if requests are split by weight between this backend and those twins, so that a lower weight moves
+     * Returns true if requests are split by weight between this backend and those copies, so that a lower weight moves
      * requests to them. That is not so between a local backend and its standbys on other nodes, nor for a container
      * that has its own router in this node's Traefik.
      */
-    boolean sharesRequests(Backend backend, Set<BackendId> twins) {
+    boolean sharesRequests(Backend backend, Set<BackendId> copies) {
         List<Backend> others =
-                up.stream().filter(twin -> twins.contains(twin.id())).toList();
-        boolean localTwin = others.stream().anyMatch(Backend::local);
+                up.stream().filter(copy -> copies.contains(copy.id())).toList();
+        boolean localCopy = others.stream().anyMatch(Backend::local);
         return goByWeight()
-                && (backend.local() ? localTwin && service.route().isEmpty() : !localTwin && !others.isEmpty());
+                && (backend.local() ? localCopy && service.route().isEmpty() : !localCopy && !others.isEmpty());
     }
 }

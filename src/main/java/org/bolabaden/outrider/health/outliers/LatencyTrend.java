@@ -14,8 +14,8 @@ import java.util.Optional;
  * pages make it jump once, and long polls make it jump up and down.
  */
 final class LatencyTrend {
-    private static final double SHORTEST_READING = 1.5;
-    private static final int FEWEST_RESPONSES = 4;
+    private static final double MIN_READING = 1.5;
+    private static final int MIN_RESPONSES = 4;
     private static final Duration REMEMBERED = Duration.ofSeconds(20);
     private static final double FALL_MEMORY = 300;
     private static final double LOW_MEMORY = 600;
@@ -59,8 +59,8 @@ final class LatencyTrend {
             // Traefik's counters are read at least this often.
             openSince = Collections.max(List.of(openSince, now.minusSeconds(3)));
         } else if (outcomes.times().responses() > 0
-                && open.times().responses() >= FEWEST_RESPONSES
-                && seconds >= SHORTEST_READING) {
+                && open.times().responses() >= MIN_RESPONSES
+                && seconds >= MIN_READING) {
             close(new Reading(now, seconds, open));
         }
     }
@@ -74,7 +74,7 @@ final class LatencyTrend {
         openSince = reading.at();
     }
 
-    /** Forgets the readings, which say nothing of a time in which the copy gets other visitors. */
+    /** Forgets the readings, which say nothing of a time in which the copy gets other clients. */
     void interrupt(Instant now) {
         readings.clear();
         open = RequestOutcomes.NONE;
@@ -100,7 +100,10 @@ final class LatencyTrend {
         return readings.size() < 3 || readings.getLast().time() >= Math.max(1.5 * low, low + 0.3);
     }
 
-    /** Returns true if the times have lately fallen by much from one reading to the next, as those of very unequal requests do. */
+    /**
+     * Returns true if the times have lately fallen by much from one reading to the next, as those of very unequal
+     * requests do.
+     */
     boolean jumps() {
         return latest().filter(reading -> deepestFall > 0.4 * reading.time()).isPresent();
     }
@@ -120,11 +123,11 @@ final class LatencyTrend {
         if (since.size() >= 4 && isRise(since)) {
             return Optional.of(since.getFirst().time());
         }
-        return outgrowsPatience() ? Optional.of(low) : Optional.empty();
+        return outgrowsTimeout() ? Optional.of(low) : Optional.empty();
     }
 
-    /** The line bends where visitors give up. Late answers before that tell a queue from a frozen copy. */
-    private boolean outgrowsPatience() {
+    /** The line bends where clients give up. Late answers before that tell a queue from a frozen copy. */
+    private boolean outgrowsTimeout() {
         Reading last = readings.getLast();
         return 4 * last.outcomes().unanswered() >= last.outcomes().requests()
                 && last.time() >= low + Math.max(MIN_RISE, 4 * deepestFall)

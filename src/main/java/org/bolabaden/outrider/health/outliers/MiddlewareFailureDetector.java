@@ -10,8 +10,8 @@ import java.util.function.Supplier;
 import org.bolabaden.outrider.support.observe.ResponseCounts;
 
 /**
- * Finds the routers whose visitors fail before they reach the container, as behind a dead login server. Traefik counts such a request at
- * its router, and at no service. Time is an argument.
+ * Finds the routers whose clients fail before they reach the container, as behind a dead auth server. Traefik counts
+ * such a request at its router, and at no service. Time is an argument.
  */
 final class MiddlewareFailureDetector {
     private final ProxyRequestCounterDeltas<String> ofRouters = new ProxyRequestCounterDeltas<>();

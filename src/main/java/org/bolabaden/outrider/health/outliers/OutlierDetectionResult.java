@@ -10,13 +10,15 @@ import org.bolabaden.outrider.health.weights.PoolWeightAdjustments;
 import org.bolabaden.outrider.support.observe.Event;
 
 /**
- * What outlier detection has found in visitors' results, and asks of the next plan.
+ * What outlier detection has found in clients' results, and asks of the next plan.
  *
  * @param ejected why each backend is out
  * @param shares what the controller of weights asks of each pool in which something is wrong
  * @param countedApart services whose servers each get a service of their own in Traefik, which counts by service alone
- * @param byLoad services whose local backend shares its visitors, and whose requests Traefik shall give to the least busy server
- * @param sharedLately services whose container with Traefik's labels on this node shares its visitors, or did so in the last hours
+ * @param byLoad services whose local backend shares its clients, and whose requests Traefik shall give to the least
+ *     busy server
+ * @param sharedLately services whose container with Traefik's labels on this node shares its clients, or did so in the
+ *     last hours
  */
 public record OutlierDetectionResult(
         Map<BackendId, String> ejected,

@@ -19,8 +19,8 @@ import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.FollowedServer;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.RegistrySection;
+import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
@@ -41,8 +41,8 @@ import org.bolabaden.outrider.support.observe.TimerCoalescer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks at the proxies' counters once a second on a thread of its own, and keeps an {@link OutlierDetector} for each site
- * that has visitors. The weights of a pool with many visitors follow each reading of HAProxy.
+ * Looks at the proxies' counters once a second on a thread of its own, and keeps an {@link OutlierDetector} for each
+ * site that has clients. The weights of a pool with many clients follow each reading of HAProxy.
  */
 public final class OutlierDetectionStage implements Stage, DiagnosticsProvider {
     private static final Duration PACE = Duration.ofSeconds(1);
@@ -80,7 +80,7 @@ public final class OutlierDetectionStage implements Stage, DiagnosticsProvider {
      * @param traefik the latest counters of Traefik's services, by their full names
      * @param routers the services under which Traefik counts the requests of each router of another provider
      * @param routerCounts the latest counters of those routers, by their short names
-     * @param unlikeGuards the services whose copies may let in different visitors
+     * @param unlikeGuards the services whose copies may let in different clients
      */
     public record Inputs(
             Supplier<BackendsInRotation> rotation,
@@ -241,14 +241,14 @@ public final class OutlierDetectionStage implements Stage, DiagnosticsProvider {
             count(counted.backends(), counted.outcomes(), now);
             pools.countInTraefik(counted, now);
             if (counted.backends().size() == 1 && counted.outcomes().answered() > 0) {
-                inputs.health().answeredVisitor(counted.backends().iterator().next(), traefikMovedAt);
+                inputs.health().answeredClient(counted.backends().iterator().next(), traefikMovedAt);
             }
         }
         // The reading may have waited for this turn.
         traefikMovedAt = grown.isEmpty() ? traefikMovedAt : Instant.now().minus(PACE);
     }
 
-    /** A guard that fails keeps its visitors out, so they move only to copies whose guards have the same names. */
+    /** A guard that fails keeps its clients out, so they move only to copies whose guards have the same names. */
     private void suspectMiddlewares(Set<String> routers, BackendsInRotation rotation, Instant now) {
         if (routers.isEmpty()) {
             return;
@@ -271,17 +271,17 @@ public final class OutlierDetectionStage implements Stage, DiagnosticsProvider {
                 .count(now, backends, outcomes);
     }
 
-    private void judge(OutlierDetector watch, HealthyUndrainedBackends twins, Instant now) {
-        ServiceName service = twins.service().name();
+    private void judge(OutlierDetector watch, HealthyUndrainedBackends healthy, Instant now) {
+        ServiceName service = healthy.service().name();
         CompletableFuture<FrontPageProbeResults> asked = asking.get(service);
         if (asked != null && asked.isDone()) {
             watch.take(asked.join());
             asking.keySet().remove(service);
         }
-        watch.allow(inputs.balancing().apply(twins.service()).ejections());
-        watch.judge(twins, outliers.kept(service), now);
+        watch.allow(inputs.balancing().apply(healthy.service()).ejections());
+        watch.judge(healthy, outliers.kept(service), now);
         if (watch.wantsFrontPages() && !asking.containsKey(service)) {
-            asking.put(service, FrontPageProbeResults.ask(twins, inputs.prober(), now));
+            asking.put(service, FrontPageProbeResults.ask(healthy, inputs.prober(), now));
         }
     }
 
@@ -298,7 +298,7 @@ public final class OutlierDetectionStage implements Stage, DiagnosticsProvider {
     }
 
     /**
-     * Returns which backends the next plan must take out, or give less weight, because of what visitors get there.
+     * Returns which backends the next plan must take out, or give less weight, because of what clients get there.
      */
     public OutlierDetectionResult outliers() {
         return outliers;

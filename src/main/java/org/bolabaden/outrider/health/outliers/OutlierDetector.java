@@ -16,16 +16,16 @@ import org.bolabaden.outrider.health.weights.PoolBalancingConfig.Ejections;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the backends of one service that fail visitors while a twin does not. Time is an argument, and nothing here
+ * Finds the backends of one service that fail clients while a copy does not. Time is an argument, and nothing here
  * does I/O.
  *
- * <p>Counters alone prove nothing: one visitor can ask for a page that fails everywhere, and round robin, a cookie or a
- * local backend can bring all these requests to one twin. So failures only raise a suspicion, and one of two
+ * <p>Counters alone prove nothing: one client can ask for a page that fails everywhere, and round robin, a cookie or a
+ * local backend can bring all these requests to one copy. So failures only raise a suspicion, and one of two
  * comparisons has to confirm it:
  *
  * <ol>
- *   <li>Outrider asks every twin for the {@linkplain FrontPageProbeResults front page}, and only the suspect fails.
- *   <li>In a {@link Trial} the twins get nearly all requests. Errors that lie in the requests follow them, and the
+ *   <li>Outrider asks every copy for the {@linkplain FrontPageProbeResults front page}, and only the suspect fails.
+ *   <li>In a {@link Trial} the copies get nearly all requests. Errors that lie in the requests follow them, and the
  *       suspect is cleared. Errors that lie in the suspect stay there.
  * </ol>
  *
@@ -50,9 +50,9 @@ final class OutlierDetector {
     private static final Duration BETWEEN_VAIN_TRIALS = Duration.ofMinutes(1);
     // One failure in a middleware keeps up the suspicion for this long, which is enough for one comparison.
     private static final Duration AFTER_MIDDLEWARE_FAILURE = Duration.ofSeconds(6);
-    // A login server that all twins share fails for many sites at once, and comparing them helps none.
+    // An auth server that all copies share fails for many sites at once, and comparing them helps none.
     private static final Duration BETWEEN_VAIN_COMPARISONS = Duration.ofSeconds(30);
-    // Errors are handed on only after this time, so that the comparison of twins can blame one backend first.
+    // Errors are handed on only after this time, so that the comparison of copies can blame one backend first.
     private static final Duration LASTING = Duration.ofSeconds(3);
     private static final Duration ERRORS_REMEMBERED = Duration.ofSeconds(30);
     private static final Duration HURRY = Duration.ofSeconds(20);
@@ -77,7 +77,7 @@ final class OutlierDetector {
         recent.add(now, backends, outcomes);
     }
 
-    /** Records that a visitor of this node's copy has failed before reaching it. */
+    /** Records that a client of this node's copy has failed before reaching it. */
     void failedInMiddleware(Instant now) {
         if (!pages.prompt().isEmpty() || now.isAfter(pages.asked().plus(BETWEEN_VAIN_COMPARISONS))) {
             middlewareSuspectUntil = now.plus(AFTER_MIDDLEWARE_FAILURE);
@@ -89,22 +89,22 @@ final class OutlierDetector {
         allowed = ejections;
     }
 
-    void take(FrontPageProbeResults answers) {
-        pages = answers;
+    void take(FrontPageProbeResults responses) {
+        pages = responses;
     }
 
     /**
      * Decides which backends are suspected or ejected. The evidence is the outcomes
-     * of visitors' requests, and of Outrider's own requests for the front page.
+     * of clients' requests, and of Outrider's own requests for the front page.
      *
-     * @param needed the backends whose load their twins have refused; none of them is suspected
+     * @param needed the backends whose load their copies have refused; none of them is suspected
      */
-    void judge(HealthyUndrainedBackends twins, Set<BackendId> needed, Instant now) {
+    void judge(HealthyUndrainedBackends healthy, Set<BackendId> needed, Instant now) {
         judged = true;
         suspicions.keySet().removeAll(needed);
-        forgetWhatChecksExplain(twins, now);
+        forgetWhatChecksExplain(healthy, now);
         if (recent.hasFailures() || !suspicions.isEmpty() || now.isBefore(middlewareSuspectUntil)) {
-            weighFailures(twins, needed, now);
+            weighFailures(healthy, needed, now);
         } else {
             suspiciousSince = Optional.empty();
             wantsFrontPages = false;
@@ -112,43 +112,47 @@ final class OutlierDetector {
         }
     }
 
-    private void weighFailures(HealthyUndrainedBackends twins, Set<BackendId> needed, Instant now) {
-        Set<BackendId> serving = serving(twins);
+    private void weighFailures(HealthyUndrainedBackends healthy, Set<BackendId> needed, Instant now) {
+        Set<BackendId> serving = serving(healthy);
         boolean blocked = now.isBefore(middlewareSuspectUntil)
                 && serving.size() > 1
-                && twins.up().stream().anyMatch(backend -> backend.local() && serving.contains(backend.id()));
+                && healthy.up().stream().anyMatch(backend -> backend.local() && serving.contains(backend.id()));
         boolean suspicious = blocked
                 || isSuspicious(recent.latest(2 * LATEST, serving))
                 || serving.stream().anyMatch(backend -> isSuspicious(recent.latest(LATEST, Set.of(backend))));
         suspiciousSince = suspicious ? suspiciousSince.or(() -> Optional.of(now)) : Optional.empty();
-        if (twins.goByWeight() && needsCountsApart(suspicious && twins.doubted().isEmpty(), now)) {
+        if (healthy.goByWeight()
+                && needsCountsApart(suspicious && healthy.doubted().isEmpty(), now)) {
             apartUntil = now.plus(COUNTED_APART);
         }
         wantsFrontPages = suspicious
                 && allowed != Ejections.NONE
-                && FrontPageProbeResults.canCompare(twins)
-                && (blocked || hasNewFailures(twins))
+                && FrontPageProbeResults.canCompare(healthy)
+                && (blocked || hasNewFailures(healthy))
                 && now.isAfter(pages.asked().plus(BETWEEN_FRONT_PAGES));
-        twins.up().stream()
-                .filter(backend -> !twins.doubted().contains(backend.id()) && !needed.contains(backend.id()))
+        healthy.up().stream()
+                .filter(backend -> !healthy.doubted().contains(backend.id()) && !needed.contains(backend.id()))
                 .forEach(backend -> suspicions.compute(
                         backend.id(),
-                        (_, before) -> next(backend, before, twins, now).orElse(null)));
+                        (_, before) -> next(backend, before, healthy, now).orElse(null)));
         recent.forget(now, having(Ejection.class));
-        boolean undecided = !having(Trial.class).isEmpty() || !twins.doubted().isEmpty();
+        boolean undecided = !having(Trial.class).isEmpty() || !healthy.doubted().isEmpty();
         failing = suspiciousSince
                 .filter(since -> !now.isBefore(since.plus(LASTING)) && (failing.isPresent() || !undecided))
-                .filter(_ -> recent.since(now.minus(ERRORS_REMEMBERED), serving(twins))
+                .filter(_ -> recent.since(now.minus(ERRORS_REMEMBERED), serving(healthy))
                                 .bad()
                         > 0)
-                .flatMap(_ -> SiteWideErrorRate.of(recent.latest(2 * LATEST, serving(twins))));
+                .flatMap(_ -> SiteWideErrorRate.of(recent.latest(2 * LATEST, serving(healthy))));
     }
 
-    /** The proxies count the comparisons of all nodes too. Where no twin serves its front page, one must not bring on the next. */
-    private boolean hasNewFailures(HealthyUndrainedBackends twins) {
-        int copies = twins.up().size();
-        return !pages.failing().keySet().containsAll(twins.ids())
-                || recent.since(pages.asked(), twins.ids()).bad()
+    /**
+     * The proxies count the comparisons of all nodes too. Where no copy serves its front page, one must not bring on
+     * the next.
+     */
+    private boolean hasNewFailures(HealthyUndrainedBackends healthy) {
+        int copies = healthy.up().size();
+        return !pages.failing().keySet().containsAll(healthy.ids())
+                || recent.since(pages.asked(), healthy.ids()).bad()
                         > (long) FrontPageProbeResults.REQUESTS_EACH * copies * (copies + 1);
     }
 
@@ -156,9 +160,9 @@ final class OutlierDetector {
         return (suspicious && recent.hasPooledFailures()) || (isCountedApart(now) && !suspicions.isEmpty());
     }
 
-    private void forgetWhatChecksExplain(HealthyUndrainedBackends twins, Instant now) {
-        Set<BackendId> up = twins.ids();
-        twins.service().backends().stream()
+    private void forgetWhatChecksExplain(HealthyUndrainedBackends healthy, Instant now) {
+        Set<BackendId> up = healthy.ids();
+        healthy.service().backends().stream()
                 .map(Backend::id)
                 .filter(backend -> !up.contains(backend))
                 .forEach(backend -> lastDown.put(backend, now));
@@ -177,11 +181,11 @@ final class OutlierDetector {
     }
 
     private Optional<OutlierState> next(
-            Backend backend, @Nullable OutlierState before, HealthyUndrainedBackends twins, Instant now) {
-        Set<BackendId> trusted = new HashSet<>(twins.ids());
+            Backend backend, @Nullable OutlierState before, HealthyUndrainedBackends healthy, Instant now) {
+        Set<BackendId> trusted = new HashSet<>(healthy.ids());
         trusted.removeAll(suspicions.keySet());
         trusted.remove(backend.id());
-        boolean shares = allowed == Ejections.ALL && twins.sharesRequests(backend, trusted);
+        boolean shares = allowed == Ejections.ALL && healthy.sharesRequests(backend, trusted);
         return switch (before) {
             case null ->
                 byFrontPage(backend.id(), 0, trusted, now)
@@ -207,7 +211,7 @@ final class OutlierDetector {
                 .map(how -> new Ejection(now, ejections + 1, true, how + ", while another copy serves that page"));
     }
 
-    /** Returns true if the backend's front page came too late, while it answered most of its visitors. */
+    /** Returns true if the backend's front page came too late, while it answered most of its clients. */
     private boolean isOnlyBusy(BackendId backend) {
         RequestOutcomes meanwhile = recent.since(pages.asked(), Set.of(backend));
         return pages.isLate(backend) && meanwhile.answered() >= SUSPICIOUS_FAILURES && meanwhile.badShare() < 0.5;
@@ -247,7 +251,9 @@ final class OutlierDetector {
                 : Optional.of(trial);
     }
 
-    /** With few clients, a small share would take minutes to bring enough requests. The next failure begins a new trial. */
+    /**
+     * With few clients, a small share would take minutes to bring enough requests. The next failure begins a new trial.
+     */
     private boolean hasRecovered(BackendId backend, Instant now) {
         RequestOutcomes lately = recent.since(now.minus(WITHOUT_FAILURE), Set.of(backend));
         return (lately.answered() > 0 && lately.bad() == 0)
@@ -269,8 +275,8 @@ final class OutlierDetector {
             wantsFrontPages = true;
             return Optional.of(ejection);
         }
-        boolean noBetterTwin = pages.failing().keySet().containsAll(trusted);
-        return pages.failing().containsKey(backend) && !noBetterTwin
+        boolean noBetterCopy = pages.failing().keySet().containsAll(trusted);
+        return pages.failing().containsKey(backend) && !noBetterCopy
                 ? Optional.of(new Ejection(now, ejection.ejections(), true, ejection.evidence()))
                 : Optional.empty();
     }
@@ -279,8 +285,8 @@ final class OutlierDetector {
         return outcomes.bad() >= SUSPICIOUS_FAILURES && outcomes.badShare() >= SUSPICIOUS_SHARE;
     }
 
-    private Set<BackendId> serving(HealthyUndrainedBackends twins) {
-        Set<BackendId> serving = new HashSet<>(twins.ids());
+    private Set<BackendId> serving(HealthyUndrainedBackends healthy) {
+        Set<BackendId> serving = new HashSet<>(healthy.ids());
         serving.removeAll(having(Ejection.class));
         return serving;
     }
@@ -305,7 +311,7 @@ final class OutlierDetector {
 
     /**
      * Returns true if the service's requests have only just begun to fail. The proxies' counters are then read more
-     * often, since every second of delay costs visitors' requests.
+     * often, since every second of delay costs clients' requests.
      */
     boolean isInAHurry(Instant now) {
         return suspiciousSince.filter(since -> now.isBefore(since.plus(HURRY))).isPresent();

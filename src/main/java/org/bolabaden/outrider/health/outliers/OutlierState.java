@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import org.bolabaden.outrider.support.time.Backoff;
 
-/** The state of a backend that is distrusted because visitors' requests failed there. */
+/** The state of a backend that is distrusted because clients' requests failed there. */
 sealed interface OutlierState {
     /** Returns the reason for the suspicion, for operators. */
     String evidence();
@@ -13,7 +13,7 @@ sealed interface OutlierState {
     int ejections();
 
     /**
-     * The backend gets a small share of the requests, so that its results can be compared with its twins'.
+     * The backend gets a small share of the requests, so that its results can be compared with its copies'.
      *
      * @param suspected when the service's results became suspicious
      */
@@ -22,28 +22,28 @@ sealed interface OutlierState {
         private static final int REQUESTS_NEEDED = 10;
         // A backend that serves most of its requests only loses weight, which the pool can take back when it needs it.
         private static final double EJECTED_SHARE = 0.5;
-        // To be ejected, a suspected backend must fail at this many times its twins' rate. While they are compared it
-        // gets a twelfth of the requests. So if a quarter of all requests would fail anywhere, the twins fail at more
+        // To be ejected, a suspected backend must fail at this many times its copies' rate. While they are compared it
+        // gets a twelfth of the requests. So if a quarter of all requests would fail anywhere, the copies fail at more
         // than an eighth of its rate, and it is not blamed.
         private static final int TIMES_WORSE = 8;
 
         /**
-         * Returns true if the suspect fails far more often than its twins. The twins must have had most of the
-         * requests; otherwise the weights are not in force, or visitors choose their backend.
+         * Returns true if the suspect fails far more often than its copies. The copies must have had most of the
+         * requests; otherwise the weights are not in force, or clients choose their backend.
          */
-        static boolean convicts(RequestOutcomes suspect, RequestOutcomes twins) {
+        static boolean convicts(RequestOutcomes suspect, RequestOutcomes copies) {
             return suspect.bad() >= FAILURES_NEEDED
                     && suspect.badShare() >= EJECTED_SHARE
-                    && twins.requests() >= Math.max(REQUESTS_NEEDED, 2 * suspect.requests())
-                    && suspect.badShare() >= TIMES_WORSE * twins.badShare();
+                    && copies.requests() >= Math.max(REQUESTS_NEEDED, 2 * suspect.requests())
+                    && suspect.badShare() >= TIMES_WORSE * copies.badShare();
         }
 
         /**
-         * Returns true if the twins fail too, now that they get the suspected backend's requests. The fault then lies
+         * Returns true if the copies fail too, now that they get the suspected backend's requests. The fault then lies
          * in the requests, and not in that backend.
          */
-        static boolean blamesTheRequests(RequestOutcomes twins) {
-            return twins.bad() >= FAILURES_NEEDED && TIMES_WORSE * twins.badShare() > 1;
+        static boolean blamesTheRequests(RequestOutcomes copies) {
+            return copies.bad() >= FAILURES_NEEDED && TIMES_WORSE * copies.badShare() > 1;
         }
 
         boolean acquits(RequestOutcomes suspect, Instant now) {
@@ -53,20 +53,20 @@ sealed interface OutlierState {
     }
 
     /**
-     * The backend gets no requests while a twin is up.
+     * The backend gets no requests while a copy is up.
      *
      * @param byFrontPage true if the backend also fails Outrider's request for its front page. That request can then
-     *     show its recovery; otherwise only visitors' requests can
+     *     show its recovery; otherwise only clients' requests can
      */
     record Ejection(Instant since, int ejections, boolean byFrontPage, String evidence) implements OutlierState {
         private static final Backoff TERMS = new Backoff(Duration.ofSeconds(10), Duration.ofSeconds(320));
 
         /**
-         * Returns when the ejected backend is tried again. Trying it with visitors' requests makes some of them fail,
-         * so the wait doubles with each such ejection, up to a limit, unless its twins fail too.
+         * Returns when the ejected backend is tried again. Trying it with clients' requests makes some of them fail,
+         * so the wait doubles with each such ejection, up to a limit, unless its copies fail too.
          */
-        Instant end(boolean twinsFailToo) {
-            return since.plus(byFrontPage || twinsFailToo ? TERMS.first() : TERMS.after(ejections));
+        Instant end(boolean copiesFailToo) {
+            return since.plus(byFrontPage || copiesFailToo ? TERMS.first() : TERMS.after(ejections));
         }
     }
 }

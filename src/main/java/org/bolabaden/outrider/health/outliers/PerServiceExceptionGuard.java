@@ -9,7 +9,10 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 
-/** Keeps an internal error in the work for one service from stopping the others. Confined to the thread of the {@link OutlierDetectionStage}. */
+/**
+ * Keeps an internal error in the work for one service from stopping the others. Confined to the thread of the
+ * {@link OutlierDetectionStage}.
+ */
 final class PerServiceExceptionGuard {
     private static final Duration BETWEEN_REPORTS = Duration.ofMinutes(1);
 
@@ -20,7 +23,10 @@ final class PerServiceExceptionGuard {
         this.events = events;
     }
 
-    /** Takes a step for each service. A service whose step throws loses its state, and with that its ejections and lowered weights. */
+    /**
+     * Takes a step for each service. A service whose step throws loses its state, and with that its ejections and
+     * lowered weights.
+     */
     <T> void forEach(Map<ServiceName, T> states, Instant now, BiConsumer<ServiceName, T> step) {
         reportedAt.values().removeIf(at -> now.isAfter(at.plus(BETWEEN_REPORTS)));
         for (var all = states.entrySet().iterator(); all.hasNext(); ) {

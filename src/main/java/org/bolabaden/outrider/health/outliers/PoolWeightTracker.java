@@ -30,7 +30,7 @@ final class PoolWeightTracker {
     // With fewer requests a second, a step each second is enough.
     private static final double LIVELY = 5;
     private static final Duration FORGOTTEN = Duration.ofMinutes(1);
-    private static final Duration LONGEST_WAIT = Duration.ofSeconds(20);
+    private static final Duration MAX_WAIT = Duration.ofSeconds(20);
     // Traefik's counters are read, and its file is written, no more often than this.
     private static final Duration TRAEFIKS_DELAY = Duration.ofSeconds(2);
     // Traefik times a pool as a whole. Its servers are counted apart once this many requests have been slow enough to
@@ -66,21 +66,21 @@ final class PoolWeightTracker {
      * What is known of a pool beside its outcomes.
      *
      * @param haproxy HAProxy's latest counters
-     * @param canShare true if the pool's container with Traefik's labels on this node can share its visitors
-     * @param twinsFillUp true if the nodes of all other copies report that theirs fills up
+     * @param canShare true if the pool's container with Traefik's labels on this node can share its clients
+     * @param copiesFillUp true if the nodes of all other copies report that theirs fills up
      */
     record Facts(
-            HealthyUndrainedBackends twins,
+            HealthyUndrainedBackends healthy,
             Map<BackendId, OutlierState> suspicions,
             Set<BackendId> busy,
             Map<BackendId, ResponseCounts> haproxy,
             WeightController.Rules rules,
             boolean localFirst,
             boolean canShare,
-            boolean twinsFillUp,
+            boolean copiesFillUp,
             PoolBalancingConfig balancing) {
         boolean hasLabels() {
-            return twins.service().route().isPresent();
+            return healthy.service().route().isPresent();
         }
 
         boolean isEjected(BackendId backend) {
@@ -118,7 +118,7 @@ final class PoolWeightTracker {
                 weighed.stream().map(backend -> member(backend, facts)).toList();
         shares = controller.step(
                 members,
-                facts.twins().ids().stream().filter(facts::isEjected).collect(Collectors.toSet()),
+                facts.healthy().ids().stream().filter(facts::isEjected).collect(Collectors.toSet()),
                 facts.rules(),
                 found,
                 Duration.between(steppedAt, now),
@@ -130,7 +130,7 @@ final class PoolWeightTracker {
         if (facts.hasLabels() && isShared()) {
             sharedLatelyUntil = now.plus(READY_TO_SHARE);
         } else if (facts.hasLabels() && weighed.stream().anyMatch(Backend::local)) {
-            // The label's router has all visitors again, whatever the weights are.
+            // The label's router has all clients again, whatever the weights are.
             shares = new PoolWeightAdjustments(Map.of(), Optional.empty(), shares.overloaded(), shares.kept());
         }
         several = members.size() > 1;
@@ -144,11 +144,11 @@ final class PoolWeightTracker {
     }
 
     /**
-     * Adds Traefik's counts to the pending ones, and returns those of the local backends. A visitor who comes back to this node's
-     * container by a hop is counted twice, and only the hop's count is taken.
+     * Adds Traefik's counts to the pending ones, and returns those of the local backends. A client who comes back to
+     * this node's container by a hop is counted twice, and only the hop's count is taken.
      */
     private RequestOutcomes takeFromTraefik(Facts facts, Instant now) {
-        Set<BackendId> locals = facts.twins().service().backends().stream()
+        Set<BackendId> locals = facts.healthy().service().backends().stream()
                 .filter(Backend::local)
                 .map(Backend::id)
                 .collect(Collectors.toSet());
@@ -178,19 +178,18 @@ final class PoolWeightTracker {
         return own;
     }
 
-    /** Returns how the proxies are to spread the visitors of a local backend that shares them. */
+    /** Returns how the proxies are to spread the clients of a local backend that shares them. */
     private Spread spread(Facts facts, Instant now) {
-        Service service = facts.twins().service();
+        Service service = facts.healthy().service();
         if (facts.hasLabels()) {
-            return service.route().orElseThrow().variants().getFirst().hopKind()
-                            == HopRouterSettings.HopKind.HEADERS
+            return service.route().orElseThrow().variants().getFirst().hopKind() == HopRouterSettings.HopKind.HEADERS
                     ? Spread.BY_LOAD_TOGETHER
                     : Spread.BY_LOAD;
         }
         boolean alike = service.backends().stream()
                 .allMatch(backend -> backend.url().isEmpty()
                         && backend.weight().equals(service.backends().getFirst().weight()));
-        boolean apart = isCountedApart(now) || facts.twins().ids().stream().anyMatch(facts.suspicions()::containsKey);
+        boolean apart = isCountedApart(now) || facts.healthy().ids().stream().anyMatch(facts.suspicions()::containsKey);
         return behindTraefik
                         && facts.rules().slowFloor().isPresent()
                         && alike
@@ -214,10 +213,10 @@ final class PoolWeightTracker {
             queue.count(own, now);
         }
         fillsUp = queue.fillsUp(now);
-        if (facts.twinsFillUp()) {
+        if (facts.copiesFillUp()) {
             return new LocalQueueingEvidence(LocalQueueingEvidence.Finding.NO_ROOM, "", spread(facts, now));
         }
-        wantsRace = queue.wantsRace(now) && ComparedLatency.canTell(facts.twins());
+        wantsRace = queue.wantsRace(now) && ComparedLatency.canTell(facts.healthy());
         return queue.finding(now).with(spread(facts, now));
     }
 
@@ -226,7 +225,7 @@ final class PoolWeightTracker {
         return wantsRace && !isShared();
     }
 
-    /** Returns true if this node's copy has no room for another node's visitors. */
+    /** Returns true if this node's copy has no room for another node's clients. */
     boolean fillsUp() {
         return fillsUp || isShared();
     }
@@ -239,13 +238,16 @@ final class PoolWeightTracker {
         return shares.localShares().isPresent();
     }
 
-    /** Weights have no say among copies that take turns, nor beside a container with Traefik's labels that cannot share its visitors. */
+    /**
+     * Weights have no say among copies that take turns, nor beside a container with Traefik's labels that cannot share
+     * its clients.
+     */
     private static Stream<Backend> weighable(Facts facts) {
-        Service service = facts.twins().service();
-        List<Backend> up = facts.twins().up().stream()
+        Service service = facts.healthy().service();
+        List<Backend> up = facts.healthy().up().stream()
                 .filter(backend -> !facts.isEjected(backend.id()))
                 .toList();
-        boolean fixed = service.copies().takesTurns()
+        boolean fixed = service.copyPolicy().takesTurns()
                 || (facts.hasLabels() && !facts.canShare() && up.stream().anyMatch(Backend::local));
         return fixed && up.size() > 1 ? Stream.empty() : up.stream();
     }
@@ -254,7 +256,7 @@ final class PoolWeightTracker {
         BackendId id = backend.id();
         RequestOutcomes outcomes = pending.getOrDefault(id, RequestOutcomes.NONE);
         boolean busy = facts.busy().contains(id);
-        boolean leftToChecks = !busy && facts.twins().doubted().contains(id);
+        boolean leftToChecks = !busy && facts.healthy().doubted().contains(id);
         return new ServerTrafficSample(
                 id,
                 facts.balancing().weights().getOrDefault(id, backend.weight().value()),
@@ -280,7 +282,7 @@ final class PoolWeightTracker {
         boolean byLoad = now.isBefore(byLoadUntil);
         if (matters
                 && !byLoad
-                && facts.twins().goByWeight()
+                && facts.healthy().goByWeight()
                 && facts.rules().slowFloor().isPresent()) {
             apartUntil = now.plus(COUNTED_APART);
         }
@@ -294,19 +296,25 @@ final class PoolWeightTracker {
         return shares;
     }
 
-    /** Returns the evidence of an overload in which all checks have timed out too. Slow responses alone may be those of heavier pages. */
+    /**
+     * Returns the evidence of an overload in which all checks have timed out too. Slow responses alone may be those of
+     * heavier pages.
+     */
     Optional<String> provenOverload() {
         return shares.overloaded().filter(_ -> allBusy);
     }
 
-    /** Returns true if a step would change nothing: the pool has one backend, which has had no request since the last step. */
+    /**
+     * Returns true if a step would change nothing: the pool has one backend, which has had no request since the last
+     * step.
+     */
     boolean mayWait(Instant now) {
         return !several
                 && pending.isEmpty()
                 && pendingInTraefik.isEmpty()
                 && isCalm()
                 && !fillsUp
-                && now.isBefore(steppedAt.plus(LONGEST_WAIT));
+                && now.isBefore(steppedAt.plus(MAX_WAIT));
     }
 
     /** Returns true if each reading of HAProxy deserves a step. */

@@ -25,7 +25,10 @@ import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.observe.ResponseCounts;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps a {@link PoolWeightTracker} for each service that has visitors or a busy backend. Confined to the thread of the {@link OutlierDetectionStage}. */
+/**
+ * Keeps a {@link PoolWeightTracker} for each service that has clients or a busy backend. Confined to the thread of the
+ * {@link OutlierDetectionStage}.
+ */
 public final class PoolWeightTrackers {
 
     private static final WeightController.Rules FIXED = new WeightController.Rules(Optional.empty(), false);
@@ -53,7 +56,7 @@ public final class PoolWeightTrackers {
     /**
      * Takes HAProxy's latest counters, and has the controllers make a step.
      *
-     * @param all false to leave out the pools with few visitors
+     * @param all false to leave out the pools with few clients
      */
     void step(
             BackendsInRotation rotation,
@@ -73,41 +76,40 @@ public final class PoolWeightTrackers {
         boolean untroubled = busy.isEmpty() && suspicions.isEmpty();
         faults.forEach(pools, now, (service, pool) -> {
             if ((all && !(untroubled && pool.mayWait(now))) || pool.isLively(now)) {
-                HealthyUndrainedBackends twins = HealthyUndrainedBackends.of(
+                HealthyUndrainedBackends healthy = HealthyUndrainedBackends.of(
                         Objects.requireNonNull(rotation.services().get(service)), inputs.health()::of);
                 endRace(service, pool, now);
-                PoolBalancingConfig balancing = inputs.balancing().apply(twins.service());
+                PoolBalancingConfig balancing = inputs.balancing().apply(healthy.service());
                 pool.step(
                         new PoolWeightTracker.Facts(
-                                twins,
+                                healthy,
                                 suspicions,
                                 busy,
                                 counts.orElse(Map.of()),
                                 balancing.fixed() ? FIXED : rules,
                                 settings.pool().localFirst(),
                                 rotation.canShare(service),
-                                twinsFillUp(twins),
+                                copiesFillUp(healthy),
                                 balancing),
                         now);
                 if (pool.wantsRace()) {
-                    races.computeIfAbsent(
-                            service, _ -> ComparedLatency.run(twins, inputs.prober(), raceNumber++));
+                    races.computeIfAbsent(service, _ -> ComparedLatency.run(healthy, inputs.prober(), raceNumber++));
                 }
             }
         });
         pools.values().removeIf(pool -> all && pool.isIdle(now));
     }
 
-    private boolean twinsFillUp(HealthyUndrainedBackends twins) {
+    private boolean copiesFillUp(HealthyUndrainedBackends healthy) {
         List<Backend> others =
-                twins.up().stream().filter(backend -> !backend.local()).toList();
+                healthy.up().stream().filter(backend -> !backend.local()).toList();
         return !others.isEmpty()
                 && others.stream()
                         .allMatch(backend -> inputs.fullCopies()
-                                .isFull(backend.node(), twins.service().name()));
+                                .isFull(backend.node(), healthy.service().name()));
     }
 
-    /** Returns the services whose copy on this node has no room for another node's visitors. */
+    /** Returns the services whose copy on this node has no room for another node's clients. */
     Set<ServiceName> fillingUp() {
         return pools.entrySet().stream()
                 .filter(pool -> pool.getValue().fillsUp())

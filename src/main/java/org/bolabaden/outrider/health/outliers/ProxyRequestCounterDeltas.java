@@ -13,13 +13,13 @@ import org.bolabaden.outrider.support.observe.ResponseCounts;
  * Turns the readings of one proxy's counters into what has happened since the reading before. Time is an argument.
  *
  * <p>HAProxy does not count a hanging request before its own timeout, a minute later. So the requests that have waited
- * through all readings of the last two seconds count as unanswered, until their answers come. A queue that moves is no such
- * wait, so the responses of those seconds are taken off.
+ * through all readings of the last two seconds count as unanswered, until their responses come. A queue that moves is
+ * no such wait, so the responses of those seconds are taken off.
  *
  * @param <K> what the proxy counts by
  */
 final class ProxyRequestCounterDeltas<K> {
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     private Map<K, Counter> counters = Map.of();
     private Optional<Map<K, ResponseCounts>> lastReading = Optional.empty();
@@ -75,13 +75,13 @@ final class ProxyRequestCounterDeltas<K> {
                 return RequestOutcomes.NONE;
             }
             waiting.add(new Waiting(now, counts.waiting(), counts.answered()));
-            while (waiting.size() > 1 && !waiting.get(1).at().plus(PATIENCE).isAfter(now)) {
+            while (waiting.size() > 1 && !waiting.get(1).at().plus(TIMEOUT).isAfter(now)) {
                 waiting.removeFirst();
             }
-            long least = waiting.stream().mapToLong(Waiting::requests).min().orElseThrow();
+            long min = waiting.stream().mapToLong(Waiting::requests).min().orElseThrow();
             long overdueNow = Math.max(
-                    Math.min(overdue, least),
-                    least - (counts.answered() - waiting.getFirst().answered()));
+                    Math.min(overdue, min),
+                    min - (counts.answered() - waiting.getFirst().answered()));
             RequestOutcomes growth = new RequestOutcomes(
                     counts.answered() - last.answered(),
                     counts.failed() - last.failed(),

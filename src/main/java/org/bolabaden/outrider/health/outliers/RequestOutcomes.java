@@ -5,12 +5,12 @@ import java.util.stream.IntStream;
 import org.bolabaden.outrider.support.observe.ResponseTimes;
 
 /**
- * What became of some visitors' requests.
+ * What became of some clients' requests.
  *
  * @param failed requests that ended with an error
  * @param excused further errors, which are held against no server
- * @param unanswered requests that visitors gave up or still wait for; a late answer takes one back, so a short span can
- *     have fewer than 0
+ * @param unanswered requests that clients gave up or still wait for; a late response takes one back, so a short span
+ *     can have fewer than 0
  */
 record RequestOutcomes(long answered, long failed, long excused, long unanswered, ResponseTimes times) {
     static final RequestOutcomes NONE = new RequestOutcomes(0, 0, 0);
@@ -59,7 +59,7 @@ record RequestOutcomes(long answered, long failed, long excused, long unanswered
         return answered + bad();
     }
 
-    /** The share of the requests that failed or got no answer; 0 without requests. */
+    /** The share of the requests that failed or got no response; 0 without requests. */
     double badShare() {
         return bad() == 0 ? 0 : (double) bad() / requests();
     }

@@ -9,9 +9,10 @@ import org.bolabaden.outrider.health.weights.LocalQueueingEvidence.Finding;
 /**
  * Tells whether requests queue at this node's copy behind Traefik. Time is an argument, and nothing here does I/O.
  *
- * <p>Traefik counts a request only when it has ended, and cannot tell a wait from a heavy page or a long poll. So long times only raise a
- * suspicion. A {@link ComparedLatency} decides: a queue also holds up Outrider's request, and the same request shows whether another copy has
- * room. Where the front page is not in the queue, or a login answers first, {@link LatencyTrend} finds the queue some seconds later.
+ * <p>Traefik counts a request only when it has ended, and cannot tell a wait from a heavy page or a long poll. So long
+ * times only raise a suspicion. A {@link ComparedLatency} decides: a queue also holds up Outrider's request, and the
+ * same request shows whether another copy has room. Where the front page is not in the queue, or a login answers first,
+ * {@link LatencyTrend} finds the queue some seconds later.
  */
 final class RequestQueueDetector {
     private static final double SUSPICIOUS_SECONDS = 0.25;
@@ -20,21 +21,21 @@ final class RequestQueueDetector {
     private static final double SUSPICIOUS_OPEN = 1.5;
     private static final Duration FRESH = Duration.ofSeconds(8);
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(2);
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(32);
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(32);
     // A time that is this many times as long as at the last race ends the pause.
     private static final double WORSE = 1.4;
     // Some front pages take their time by chance. Each series of lost races that breaks off makes the next one longer.
-    private static final int FEWEST_LOSSES = 2;
+    private static final int MIN_LOSSES = 2;
     private static final int MAX_LOSSES = 6;
     private static final Duration BROKEN_SERIES_MEMORY = Duration.ofMinutes(30);
     // Each race lengthens the queues of copies that are all busy.
     private static final Duration AMONG_BUSY_COPIES = Duration.ofSeconds(12);
     // A front page that takes longer than these seconds may have met a queue.
-    private static final double TWINS_WAIT = 0.75;
+    private static final double COPIES_WAIT = 0.75;
 
     // A node whose copy fills up at the same time has said so by then. A longer queue than those seconds cannot wait
     // for that.
-    private static final Duration TWINS_WORD = Duration.ofSeconds(3);
+    private static final Duration COPIES_WORD = Duration.ofSeconds(3);
     private static final double URGENT_SECONDS = 1;
 
     private final LatencyTrend times;
@@ -53,7 +54,7 @@ final class RequestQueueDetector {
         times = new LatencyTrend(since);
     }
 
-    /** Takes what the copy has answered since the last call, while it had all visitors of this node. */
+    /** Takes what the copy has answered since the last call, while it had all clients of this node. */
     void count(RequestOutcomes outcomes, Instant now) {
         times.add(outcomes, now);
         if (suspicion(now).isEmpty()) {
@@ -64,12 +65,12 @@ final class RequestQueueDetector {
         }
     }
 
-    /** Returns true if requests may queue at the copy, so that it has no room for another node's visitors. */
+    /** Returns true if requests may queue at the copy, so that it has no room for another node's clients. */
     boolean fillsUp(Instant now) {
         return suspicion(now).isPresent() && times.mayBeRaised();
     }
 
-    /** Forgets the evidence, because the copy shares its visitors now. */
+    /** Forgets the evidence, because the copy shares its clients now. */
     void interrupt(Instant now) {
         times.interrupt(now);
         suspectedSince = Optional.empty();
@@ -98,7 +99,7 @@ final class RequestQueueDetector {
     boolean wantsRace(Instant now) {
         return suspicion(now)
                 .filter(reading -> suspectedSince
-                                .filter(since -> !now.isBefore(since.plus(TWINS_WORD)))
+                                .filter(since -> !now.isBefore(since.plus(COPIES_WORD)))
                                 .isPresent()
                         || reading.time() >= times.low() + URGENT_SECONDS
                         || fails(reading))
@@ -113,8 +114,8 @@ final class RequestQueueDetector {
     }
 
     void take(ComparedLatency race, Instant now) {
-        boolean slow = !race.isRefused() && Math.min(race.own(), race.twin()) > TWINS_WAIT && !times.areSteady();
-        allBusy = slow && race.own() <= 1.3 * race.twin();
+        boolean slow = !race.isRefused() && Math.min(race.own(), race.copy()) > COPIES_WAIT && !times.areSteady();
+        allBusy = slow && race.own() <= 1.3 * race.copy();
         noRoom = allBusy || (slow && !hasRoom(race));
         if (race.isLost() && !noRoom) {
             boolean refuses = race.isRefused()
@@ -138,25 +139,25 @@ final class RequestQueueDetector {
     }
 
     private Duration longerPause() {
-        Duration least = allBusy ? AMONG_BUSY_COPIES : FIRST_PAUSE;
+        Duration min = allBusy ? AMONG_BUSY_COPIES : FIRST_PAUSE;
         Duration doubled = last.isEmpty() ? FIRST_PAUSE : pause.multipliedBy(2);
-        return Duration.ofSeconds(Math.clamp(doubled.toSeconds(), least.toSeconds(), LONGEST_PAUSE.toSeconds()));
+        return Duration.ofSeconds(Math.clamp(doubled.toSeconds(), min.toSeconds(), MAX_PAUSE.toSeconds()));
     }
 
     private int neededLosses() {
-        return Math.min(MAX_LOSSES, FEWEST_LOSSES + brokenSeries + (times.jumps() ? 2 : 0));
+        return Math.min(MAX_LOSSES, MIN_LOSSES + brokenSeries + (times.jumps() ? 2 : 0));
     }
 
     /** A front page may be much heavier than the other pages. Then it takes as long as in the race before. */
     private boolean hasRoom(ComparedLatency race) {
-        return race.twin() <= TWINS_WAIT + 2 * times.low()
-                || last.filter(before -> Math.abs(race.twin() / before.twin() - 1) < 0.1)
+        return race.copy() <= COPIES_WAIT + 2 * times.low()
+                || last.filter(before -> Math.abs(race.copy() / before.copy() - 1) < 0.1)
                         .isPresent();
     }
 
     LocalQueueingEvidence finding(Instant now) {
         Optional<ComparedLatency> race =
-                last.filter(_ -> racedAt.plus(LONGEST_PAUSE).plus(FRESH).isAfter(now));
+                last.filter(_ -> racedAt.plus(MAX_PAUSE).plus(FRESH).isAfter(now));
         if (race.isPresent() && losses >= neededLosses()) {
             return new LocalQueueingEvidence(Finding.PROVEN, words(race.get()));
         }
@@ -173,7 +174,7 @@ final class RequestQueueDetector {
 
     private static String words(ComparedLatency race) {
         return "its front page " + (race.isRefused() ? "was refused" : "took " + millis(race.own()) + " or more")
-                + ", and took " + millis(race.twin()) + " at another copy";
+                + ", and took " + millis(race.copy()) + " at another copy";
     }
 
     private static String millis(double seconds) {

@@ -9,8 +9,9 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 
 /**
- * How the nodes tell each other that a copy fills up. Asking such a copy for a page would only lengthen its queue. The entries stand among
- * the healthy routes of a node's report, which reach the peers at once. They are no route's keys, so earlier releases ignore them.
+ * How the nodes tell each other that a copy fills up. Asking such a copy for a page would only lengthen its queue. The
+ * entries stand among the healthy routes of a node's report, which reach the peers at once. They are no route's keys,
+ * so earlier releases ignore them.
  *
  * @param reports the entries of each peer
  * @param own receives this node's entries; it must not block

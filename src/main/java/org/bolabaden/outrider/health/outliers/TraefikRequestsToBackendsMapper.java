@@ -17,8 +17,9 @@ import org.bolabaden.outrider.support.observe.ResponseCounts;
 /**
  * Tells which backends had the requests that Traefik has counted since its last reading. Time is an argument.
  *
- * <p>Traefik counts by pool, and both its file and its counters lag behind the plan. So a backend that the plan has taken
- * out stays a member of its pool for one more reading. Otherwise its last failures would be blamed on its healthy twin.
+ * <p>Traefik counts by pool, and both its file and its counters lag behind the plan. So a backend that the plan has
+ * taken out stays a member of its pool for one more reading. Otherwise its last failures would be blamed on its healthy
+ * copy.
  */
 final class TraefikRequestsToBackendsMapper {
     // How long Traefik's counters may still include a backend that the plan has taken out: up to 2 s until its file is
@@ -26,7 +27,7 @@ final class TraefikRequestsToBackendsMapper {
     private static final Duration LAG = Duration.ofSeconds(5);
     // While Traefik's counters do not change, a backend that was taken out counts as part of its pool for this long.
     // After that, no late failures of it are expected.
-    private static final Duration LONGEST = Duration.ofSeconds(30);
+    private static final Duration MAX = Duration.ofSeconds(30);
 
     private final ProxyRequestCounterDeltas<String> growth = new ProxyRequestCounterDeltas<>();
     private final Map<Backend, Instant> takenOut = new HashMap<>();
@@ -59,7 +60,7 @@ final class TraefikRequestsToBackendsMapper {
             grown.forEach((name, outcomes) ->
                     services.behind(name).forEach(backends -> counted.add(new Counted(backends, outcomes))));
         }
-        takenOut.values().removeIf(since -> now.isAfter(since.plus(grown.isEmpty() ? LONGEST : LAG)));
+        takenOut.values().removeIf(since -> now.isAfter(since.plus(grown.isEmpty() ? MAX : LAG)));
         return counted;
     }
 

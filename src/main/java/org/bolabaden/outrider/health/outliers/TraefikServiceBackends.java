@@ -77,13 +77,16 @@ final class TraefikServiceBackends {
                 .filter(backends -> !backends.isEmpty());
     }
 
-    /** Returns the copies that share the visitors of this node's busy one; empty on the PROXY hop, where HAProxy counts each. */
+    /**
+     * Returns the copies that share the clients of this node's busy one; empty on the PROXY hop, where HAProxy counts
+     * each.
+     */
     private Optional<Set<BackendId>> sharing(BackendsInRotation.Members service, boolean second) {
         return service.service()
                 .route()
                 .map(route ->
                         second ? route.variants().getLast() : route.variants().getFirst())
-                .filter(variant -> variant.hopKind() == HopRouterSettings.HopKind.HEADERS)
+                .filter(router -> router.hopKind() == HopRouterSettings.HopKind.HEADERS)
                 .map(_ -> members(service).map(Backend::id).collect(Collectors.toSet()))
                 .filter(backends -> !backends.isEmpty());
     }
@@ -108,8 +111,7 @@ final class TraefikServiceBackends {
     private static boolean isCountedByHaproxy(Service service, List<String> parts) {
         return !parts.contains("http")
                 && service.route()
-                        .filter(route ->
-                                route.variants().getFirst().hopKind() == HopRouterSettings.HopKind.PROXY_POOL)
+                        .filter(route -> route.variants().getFirst().hopKind() == HopRouterSettings.HopKind.PROXY_POOL)
                         .isPresent();
     }
 

@@ -50,16 +50,16 @@ public record FailureReason(Kind kind, String detail) {
         /** Connected, but no complete answer within the timeout. */
         public static final Kind RESPONSE_TIMEOUT = new Kind("response_timeout");
 
-        /** An answer with another status than expected; the detail is the status. */
+        /** A response with another status than expected; the detail is the status. */
         public static final Kind STATUS = new Kind("status");
 
         /** A node has no container of the service at present, which is not a fault. */
         public static final Kind ABSENT = new Kind("absent");
 
-        /** An answer whose body lacks what was expected. */
+        /** A response whose body lacks what was expected. */
         public static final Kind BODY_MISMATCH = new Kind("body_mismatch");
 
-        /** An answer with another header than expected; the detail is the header's name. */
+        /** A response with another header than expected; the detail is the header's name. */
         public static final Kind HEADER_MISMATCH = new Kind("header_mismatch");
 
         /** Another program answers on the backend's port; the detail is the header that reveals it. */
@@ -71,10 +71,10 @@ public record FailureReason(Kind kind, String detail) {
         /** Over TCP: the peer said something, but not what was expected. */
         public static final Kind UNEXPECTED = new Kind("unexpected");
 
-        /** The connection was reset or closed before the answer was complete. */
+        /** The connection was reset or closed before the response was complete. */
         public static final Kind RESET = new Kind("reset");
 
-        /** The answer is not in the protocol that was asked for: HTTP/1.1, HTTP/2, gRPC. */
+        /** The response is not in the protocol that was asked for: HTTP/1.1, HTTP/2, gRPC. */
         public static final Kind PROTOCOL = new Kind("protocol");
 
         /** The host is unreachable: there is no route to it, the network is down, or similar. */

@@ -14,7 +14,7 @@ import java.util.Set;
  * @param address the address that was connected to, which is where sessions go too; empty: the name did not resolve, or
  *     the check asks another host than the traffic's
  * @param status the HTTP status that came back; 0: none
- * @param observed what else it saw
+ * @param details what else it saw
  */
 public record ProbeResult(
         Instant at,
@@ -22,7 +22,7 @@ public record ProbeResult(
         Optional<FailureReason> failure,
         Optional<InetSocketAddress> address,
         int status,
-        ProbeResultDetails observed) {
+        ProbeResultDetails details) {
     // With these failures nothing came back, so the host or the network may be dead. DNS failures count too: they say
     // nothing of the host, and may come from this machine's own resolver.
     private static final Set<FailureReason.Kind> SILENT =
@@ -40,13 +40,13 @@ public record ProbeResult(
 
     /** Returns true if anything came from the backend's host, even a refusal. A command's report does not count. */
     public boolean answered() {
-        return !observed.unheard()
+        return !details.unheard()
                 && failure.map(FailureReason::kind).filter(SILENT::contains).isEmpty();
     }
 
     /** Returns this result as a failure for that reason. */
-    public ProbeResult failing(FailureReason why) {
-        return new ProbeResult(at, timings, Optional.of(why), address, status, observed);
+    public ProbeResult failing(FailureReason reason) {
+        return new ProbeResult(at, timings, Optional.of(reason), address, status, details);
     }
 
     public boolean passed() {
@@ -59,7 +59,7 @@ public record ProbeResult(
      * @param dns name resolution
      * @param connect TCP handshake
      * @param tls TLS handshake
-     * @param firstByte from the request sent to the first byte of the answer
+     * @param firstByte from the request sent to the first byte of the response
      * @param total from start to verdict
      */
     public record Timings(long dns, long connect, long tls, long firstByte, long total) {}

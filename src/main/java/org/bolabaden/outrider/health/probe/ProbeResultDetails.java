@@ -9,13 +9,13 @@ import java.util.Optional;
  * @param certificateExpiry until when the peer's certificate is valid; empty without TLS
  * @param said one short printable line: the output of the check's command, or the results of a combined check; else
  *     empty
- * @param unheard true if nothing came from the peer itself, because a command checked it or a datagram got no answer
+ * @param unheard true if nothing came from the peer itself, because a command checked it or a datagram got no response
  */
 public record ProbeResultDetails(Optional<Instant> certificateExpiry, Optional<String> said, boolean unheard) {
     /** The shared value for the many checks that see no details. */
     public static final ProbeResultDetails NOTHING = new ProbeResultDetails(Optional.empty(), Optional.empty(), false);
 
-    /** The details of a check whose datagram got no answer. */
+    /** The details of a check whose datagram got no response. */
     public static final ProbeResultDetails SILENCE = new ProbeResultDetails(Optional.empty(), Optional.empty(), true);
 
     /** Returns the details of a check that saw the peer's certificate. */

@@ -85,7 +85,9 @@ public final class RecentCheckDurations implements Stage {
         return ring == null ? new int[0] : ring.oldestFirst();
     }
 
-    /** Returns the median duration in microseconds of those of the backend's last {@value #LATEST} checks that passed. */
+    /**
+     * Returns the median duration in microseconds of those of the backend's last {@value #LATEST} checks that passed.
+     */
     public Optional<Integer> medianMicros(BackendId backend) {
         int[] all = micros(backend);
         int[] passed = Arrays.stream(all, Math.max(0, all.length - LATEST), all.length)

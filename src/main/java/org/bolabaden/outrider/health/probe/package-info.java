@@ -1,7 +1,7 @@
 /**
  * The second stage: checking backends. In come the registry's backends. Out goes one
- * {@link org.bolabaden.outrider.health.probe.ProbeResult} for each check, to one listener, which answers when the next check
- * is due.
+ * {@link org.bolabaden.outrider.health.probe.ProbeResult} for each check, to one listener, which answers when the next
+ * check is due.
  *
  * <p>Checks of one backend overlap only while a failure is being confirmed. Our own limits never make a check fail, and
  * the loop never blocks. Nothing here judges: the health stage decides what three failures mean.

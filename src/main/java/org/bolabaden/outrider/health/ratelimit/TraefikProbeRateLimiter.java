@@ -11,7 +11,7 @@ import org.bolabaden.outrider.support.observe.ObservableValue;
  * proxy overloaded for ever. Two limits prevent that:
  *
  * <ul>
- *   <li>Only a {@linkplain #window few} handshakes are under way at once, so a visitor never waits behind many.
+ *   <li>Only a {@linkplain #window few} handshakes are under way at once, so a client never waits behind many.
  *   <li>When the edge keeps a connection waiting, all requests take {@linkplain #spend turns}, with a pause of twice
  *       that wait between them. The pause halves every two seconds, and shrinks with each prompt answer. A prompt edge
  *       has no pause.
@@ -23,16 +23,17 @@ import org.bolabaden.outrider.support.observe.ObservableValue;
 public final class TraefikProbeRateLimiter {
     // A Traefik that has used up its CPU quota stands still for less than 100 ms. A longer wait is a queue.
     private static final long QUEUED = Duration.ofMillis(150).toNanos();
-    // Visitors notice such a wait, and it is near the default timeout of a check.
+    // Clients notice such a wait, and it is near the default timeout of a check.
     private static final long LATE = Duration.ofMillis(400).toNanos();
-    private static final long LONGEST_PAUSE = Duration.ofSeconds(2).toNanos();
-    private static final long SHORTEST_PAUSE = Duration.ofMillis(10).toNanos();
-    private static final long LONGEST_WAIT = Duration.ofSeconds(3).toNanos();
+    private static final long MAX_PAUSE = Duration.ofSeconds(2).toNanos();
+    private static final long MIN_PAUSE = Duration.ofMillis(10).toNanos();
+    private static final long MAX_WAIT = Duration.ofSeconds(3).toNanos();
     private static final long HALF_LIFE = Duration.ofSeconds(2).toNanos();
-    private static final double AFTER_PROMPT_ANSWER = 0.8;
-    // A late answer or a timeout counts for this long, which covers the pause between two greetings and a late answer.
+    private static final double AFTER_PROMPT_RESPONSE = 0.8;
+    // A late response or a timeout counts for this long, which covers the pause between two greetings and a late
+    // response.
     private static final long MEMORY = Duration.ofSeconds(8).toNanos();
-    private static final int LATE_ANSWERS_UNTIL_SLOW = 3;
+    private static final int LATE_RESPONSES_UNTIL_SLOW = 3;
     private static final int MIN_WINDOW = 2;
     private static final int WIDEST_WINDOW = 32;
     // A handshake takes two round trips. One more place for each 10 ms of a round trip allows 50 handshakes a second.
@@ -45,9 +46,9 @@ public final class TraefikProbeRateLimiter {
     private long nextTurn;
     private long roundTrip;
     private boolean unreachable;
-    private long lastAnswer;
+    private long lastResponse;
     private long lastTimeout;
-    private int lateAnswers;
+    private int lateResponses;
 
     /** What a request costs the edge. */
     public enum Cost {
@@ -69,7 +70,7 @@ public final class TraefikProbeRateLimiter {
         long longAgo = nanoTime.getAsLong() - MEMORY;
         pauseSince = longAgo;
         nextTurn = longAgo;
-        lastAnswer = longAgo;
+        lastResponse = longAgo;
         lateAt = new ObservableValue<>(longAgo);
         lastTimeout = longAgo;
     }
@@ -81,7 +82,7 @@ public final class TraefikProbeRateLimiter {
     public synchronized Duration spend(Cost cost) {
         long now = nanoTime.getAsLong();
         long share = (long) (pause(now) * cost.turns);
-        long wait = share == 0 ? 0 : Math.min(Math.max(0, nextTurn - now) + share, LONGEST_WAIT);
+        long wait = share == 0 ? 0 : Math.min(Math.max(0, nextTurn - now) + share, MAX_WAIT);
         nextTurn = now + wait;
         return Duration.ofNanos(wait);
     }
@@ -107,24 +108,24 @@ public final class TraefikProbeRateLimiter {
         unreachable = true;
     }
 
-    /** Records an answer for which the edge needed that many nanoseconds of its own. */
+    /** Records a response for which the edge needed that many nanoseconds of its own. */
     public synchronized void answered(long waited) {
         long now = nanoTime.getAsLong();
-        lastAnswer = now;
+        lastResponse = now;
         if (waited < QUEUED) {
-            setPause(pause(now) * AFTER_PROMPT_ANSWER, now);
+            setPause(pause(now) * AFTER_PROMPT_RESPONSE, now);
             return;
         }
         shrink(waited, now);
         if (waited >= LATE) {
             // Answers that have waited together count once, so that one stop of a proxy does not make it slow.
             boolean separate = now - waited - lateAt.get() >= 0;
-            lateAnswers = answersLate() ? Math.min(lateAnswers + (separate ? 1 : 0), LATE_ANSWERS_UNTIL_SLOW) : 1;
+            lateResponses = answersLate() ? Math.min(lateResponses + (separate ? 1 : 0), LATE_RESPONSES_UNTIL_SLOW) : 1;
             lateAt.set(now);
         }
     }
 
-    /** Records that the edge has left a connection without an answer for that many nanoseconds. */
+    /** Records that the edge has left a connection without a response for that many nanoseconds. */
     public synchronized void timedOut(long waited) {
         if (waited >= QUEUED) {
             lastTimeout = nanoTime.getAsLong();
@@ -139,7 +140,7 @@ public final class TraefikProbeRateLimiter {
 
     /** Returns true if the edge has answered any connection within that many nanoseconds. */
     public synchronized boolean hasAnsweredWithin(long nanos) {
-        return nanoTime.getAsLong() - lastAnswer < Math.min(nanos, MEMORY);
+        return nanoTime.getAsLong() - lastResponse < Math.min(nanos, MEMORY);
     }
 
     /** Returns true if the edge has lately answered late. A timeout there does not show that it hangs. */
@@ -147,21 +148,21 @@ public final class TraefikProbeRateLimiter {
         return !unreachable && nanoTime.getAsLong() - lateAt.get() < MEMORY;
     }
 
-    /** Returns true if the edge answers late or not at all, which explains a request that got no answer. */
+    /** Returns true if the edge answers late or not at all, which explains a request that got no response. */
     public synchronized boolean isBehind() {
         return answersLate() || speed() == TraefikResponsiveness.STALLED;
     }
 
     public synchronized TraefikResponsiveness speed() {
-        if (answersLate() && lateAnswers >= LATE_ANSWERS_UNTIL_SLOW) {
+        if (answersLate() && lateResponses >= LATE_RESPONSES_UNTIL_SLOW) {
             return TraefikResponsiveness.SLOW;
         }
-        boolean unanswered = lastTimeout - lastAnswer > 0 && nanoTime.getAsLong() - lastTimeout < MEMORY;
+        boolean unanswered = lastTimeout - lastResponse > 0 && nanoTime.getAsLong() - lastTimeout < MEMORY;
         return unanswered && !unreachable ? TraefikResponsiveness.STALLED : TraefikResponsiveness.PROMPT;
     }
 
     private void shrink(long waited, long now) {
-        setPause(Math.max(pause(now), Math.min(2.0 * waited, (double) LONGEST_PAUSE)), now);
+        setPause(Math.max(pause(now), Math.min(2.0 * waited, (double) MAX_PAUSE)), now);
     }
 
     private void setPause(double nanos, long now) {
@@ -171,6 +172,6 @@ public final class TraefikProbeRateLimiter {
 
     private double pause(long now) {
         double left = pause == 0 ? 0 : pause * Math.pow(2, (double) (pauseSince - now) / HALF_LIFE);
-        return left < SHORTEST_PAUSE ? 0 : left;
+        return left < MIN_PAUSE ? 0 : left;
     }
 }

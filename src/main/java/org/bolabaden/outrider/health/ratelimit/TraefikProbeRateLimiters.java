@@ -10,7 +10,9 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.support.names.Endpoint;
 
-/** Keeps one {@link TraefikProbeRateLimiter} for each node's Traefik, at however many addresses it listens. Thread-safe. */
+/**
+ * Keeps one {@link TraefikProbeRateLimiter} for each node's Traefik, at however many addresses it listens. Thread-safe.
+ */
 public final class TraefikProbeRateLimiters {
     private final TraefikProbeRateLimiter own = new TraefikProbeRateLimiter(System::nanoTime);
     private final Map<NodeName, TraefikProbeRateLimiter> byNode = new ConcurrentHashMap<>();

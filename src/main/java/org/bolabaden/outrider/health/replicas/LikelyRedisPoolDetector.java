@@ -8,8 +8,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.RegistrySection;
+import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.support.names.Endpoint;
 
@@ -53,7 +53,10 @@ public final class LikelyRedisPoolDetector {
                 .collect(Collectors.joining(", ", "sentinel: {master: " + service.name() + ", sentinels: [", "]}"));
     }
 
-    /** Returns the backends of a pool that may be asked for their role, each with the check that asks; none of any other service. */
+    /**
+     * Returns the backends of a pool that may be asked for their role, each with the check that asks; none of any other
+     * service.
+     */
     static List<Backend> askable(Service service) {
         if (!isPool(service)) {
             return List.of();

@@ -24,8 +24,9 @@ import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.DiagnosticsProvider;
 
 /**
- * Asks the backends of {@linkplain LikelyRedisPoolDetector Redis pools} for their roles, and reports a pool that has a primary and a
- * replica. It has no schedule: a question follows a check that has passed, so a backend that is down gets none.
+ * Asks the backends of {@linkplain LikelyRedisPoolDetector Redis pools} for their roles, and reports a pool that has a
+ * primary and a replica. It has no schedule: a request follows a check that has passed, so a backend that is down gets
+ * none.
  */
 public final class RedisPrimaryReplicaMixDetector implements Stage, DiagnosticsProvider {
 
@@ -110,14 +111,14 @@ public final class RedisPrimaryReplicaMixDetector implements Stage, DiagnosticsP
             member.askedAt = result.at();
             member.hasFailed = false;
             var _ = prober.apply(member.backend.of(ASKING, member.backend.check()))
-                    .thenAccept(answer -> answered(member, answer));
+                    .thenAccept(response -> answered(member, response));
         }
     }
 
-    private static void answered(Member member, ProbeResult answer) {
-        if (answer.passed()) {
+    private static void answered(Member member, ProbeResult response) {
+        if (response.passed()) {
             member.role = Role.PRIMARY;
-        } else if (answer.failure().map(FailureReason::detail).equals(Optional.of("is_replica"))) {
+        } else if (response.failure().map(FailureReason::detail).equals(Optional.of("is_replica"))) {
             member.role = Role.REPLICA;
         }
     }

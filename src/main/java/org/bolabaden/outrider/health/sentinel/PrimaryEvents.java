@@ -23,9 +23,9 @@ public final class PrimaryEvents {
     /** Returns the events for a failover or conflict that a signal began or ended, before a decision is in force. */
     public static List<Event> seen(PrimaryTracker.Step step) {
         PrimaryState after = step.after();
-        ServiceName service = after.followed().service();
-        Optional<Failover> was = step.before().timeline().current();
-        Optional<Failover> is = after.timeline().current();
+        ServiceName service = after.tracked().service();
+        Optional<Failover> was = step.before().history().current();
+        Optional<Failover> is = after.history().current();
         List<Event> events = new ArrayList<>();
         if (is.isPresent() && !is.equals(was) && !sameBeginning(was, is)) {
             first(is)
@@ -62,7 +62,7 @@ public final class PrimaryEvents {
     /** Returns why the failover ended without a new primary, if it did so in this step. */
     public static Optional<String> abandoned(PrimaryTracker.Step step) {
         return abandoned(
-                step.before().timeline().current(), step.after().timeline().current());
+                step.before().history().current(), step.after().history().current());
     }
 
     private static Optional<String> abandoned(Optional<Failover> was, Optional<Failover> is) {
@@ -85,7 +85,7 @@ public final class PrimaryEvents {
      */
     public static Optional<Event> published(@Nullable PrimaryState before, PrimaryState after) {
         Primary was = before == null ? new Primary.Unknown(java.util.Set.of(), "") : before.primary();
-        ServiceName service = after.followed().service();
+        ServiceName service = after.tracked().service();
         String from = Optional.ofNullable(before)
                 .flatMap(PrimaryState::offeredAt)
                 .map(Endpoint::toString)
@@ -97,7 +97,7 @@ public final class PrimaryEvents {
                     .backend(now.backend().endpoint())
                     .change(from, now.backend().endpoint())
                     .reason(now.proof());
-            return Optional.of(took(after.timeline()).map(event::took).orElse(event));
+            return Optional.of(took(after.history()).map(event::took).orElse(event));
         }
         if (is instanceof Primary.Withheld now && !(was instanceof Primary.Withheld)) {
             return Optional.of(Event.warn("primary_withheld")
@@ -109,8 +109,8 @@ public final class PrimaryEvents {
     }
 
     /** Returns the time from the first sign of the failover to the offer of the new primary. */
-    private static Optional<Duration> took(FailoverHistory timeline) {
-        Optional<Failover> current = timeline.current().filter(one -> one.from().isPresent());
+    private static Optional<Duration> took(FailoverHistory history) {
+        Optional<Failover> current = history.current().filter(one -> one.from().isPresent());
         return current.flatMap(one -> one.at(Kind.OFFERED))
                 .flatMap(offered -> first(current).map(step -> Duration.between(step.at(), offered)))
                 .filter(time -> !time.isNegative());

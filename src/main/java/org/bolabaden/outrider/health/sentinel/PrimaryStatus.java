@@ -14,11 +14,11 @@ import org.bolabaden.outrider.health.sentinel.decision.Failover;
 import org.bolabaden.outrider.health.sentinel.decision.LastRoleReplies;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;
 import org.bolabaden.outrider.health.sentinel.decision.PrimaryState;
-import org.bolabaden.outrider.health.sentinel.decision.TrackedService;
 import org.bolabaden.outrider.health.sentinel.decision.RolePrimaryState;
 import org.bolabaden.outrider.health.sentinel.decision.Sentinel;
 import org.bolabaden.outrider.health.sentinel.decision.SentinelPrimaryState;
 import org.bolabaden.outrider.health.sentinel.decision.StaticPrimaryState;
+import org.bolabaden.outrider.health.sentinel.decision.TrackedService;
 import org.bolabaden.outrider.health.sentinel.replies.Epoch;
 import org.bolabaden.outrider.health.sentinel.replies.MinReplicas;
 import org.bolabaden.outrider.health.sentinel.replies.RedisRole;
@@ -29,7 +29,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
 /**
  * Everything that is known about one service's primary at one moment.
  *
- * @param source how the primary is found: through Sentinels, by the backends' answers to ROLE, or by hand in the
+ * @param source how the primary is found: through Sentinels, by the backends' responses to ROLE, or by hand in the
  *     registry
  * @param master the master's name among the Sentinels; empty without Sentinels
  * @param primary the backend that is offered
@@ -90,27 +90,27 @@ public record PrimaryStatus(
             List<RedisConnectionStatus> sentinels,
             List<RedisConnectionStatus> servers,
             Map<Endpoint, Optional<MinReplicas>> minReplicas) {
-        TrackedService followed = detector.followed();
+        TrackedService tracked = detector.tracked();
         return new PrimaryStatus(
-                followed.service(),
+                tracked.service(),
                 switch (detector) {
-                    case SentinelPrimaryState tracker -> "sentinel";
+                    case SentinelPrimaryState state -> "sentinel";
                     case RolePrimaryState byRole -> "role";
                     case StaticPrimaryState byHand -> "by hand";
                 },
-                Optional.of(followed.master()).filter(name -> !name.isEmpty()),
+                Optional.of(tracked.master()).filter(name -> !name.isEmpty()),
                 detector.primary(),
-                detector instanceof SentinelPrimaryState tracker ? sentinels(tracker, sentinels) : List.of(),
+                detector instanceof SentinelPrimaryState state ? sentinels(state, sentinels) : List.of(),
                 servers(detector, servers),
                 detector.offeredAt().flatMap(address -> minReplicas.getOrDefault(address, Optional.empty())),
-                detector.timeline().all());
+                detector.history().all());
     }
 
-    private static List<OfSentinel> sentinels(SentinelPrimaryState tracker, List<RedisConnectionStatus> reached) {
+    private static List<OfSentinel> sentinels(SentinelPrimaryState state, List<RedisConnectionStatus> reached) {
         return reached.stream()
-                .filter(one -> one.services().contains(tracker.followed().service()))
+                .filter(one -> one.services().contains(state.tracked().service()))
                 .sorted(Comparator.comparing(RedisConnectionStatus::address))
-                .map(one -> sentinel(one, one.id().map(id -> tracker.heard().get(id))))
+                .map(one -> sentinel(one, one.id().map(id -> state.heard().get(id))))
                 .toList();
     }
 
@@ -122,8 +122,8 @@ public record PrimaryStatus(
                 reach.id(),
                 reach.up(),
                 reach.since(),
-                heard.map(one -> one.view().address()),
-                heard.map(one -> one.view().epoch()),
+                heard.map(one -> one.reply().address()),
+                heard.map(one -> one.reply().epoch()),
                 heard.flatMap(Sentinel::tilt).isPresent(),
                 reach.reason());
     }
@@ -133,16 +133,16 @@ public record PrimaryStatus(
         List<OfServer> all = new ArrayList<>();
         Optional<LastRoleReplies> roles =
                 switch (detector) {
-                    case SentinelPrimaryState tracker ->
-                        Optional.of(tracker.reports().roles());
+                    case SentinelPrimaryState state ->
+                        Optional.of(state.reports().roles());
                     case RolePrimaryState byRole -> Optional.of(byRole.roles());
                     case StaticPrimaryState byHand -> Optional.empty();
                 };
         reached.stream()
-                .filter(one -> one.services().contains(detector.followed().service()))
+                .filter(one -> one.services().contains(detector.tracked().service()))
                 .filter(one -> asked.add(one.address()))
                 .sorted(Comparator.comparing(RedisConnectionStatus::address))
-                .forEach(one -> Optional.ofNullable(detector.followed().listed().get(one.address()))
+                .forEach(one -> Optional.ofNullable(detector.tracked().listed().get(one.address()))
                         .ifPresent(backend ->
                                 all.add(server(backend, one, roles.flatMap(said -> said.last(one.address()))))));
         return all;

@@ -17,7 +17,6 @@ import org.bolabaden.outrider.health.sentinel.decision.LastPrimaryDecision;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;
 import org.bolabaden.outrider.health.sentinel.decision.PrimaryState;
 import org.bolabaden.outrider.health.sentinel.decision.PrimaryStateFile;
-import org.bolabaden.outrider.health.sentinel.decision.TrackedService;
 import org.bolabaden.outrider.health.sentinel.decision.RolePrimaryState;
 import org.bolabaden.outrider.health.sentinel.decision.SavedPrimary;
 import org.bolabaden.outrider.health.sentinel.decision.SentinelObservation;
@@ -25,6 +24,7 @@ import org.bolabaden.outrider.health.sentinel.decision.SentinelObservationMessag
 import org.bolabaden.outrider.health.sentinel.decision.SentinelPrimaryState;
 import org.bolabaden.outrider.health.sentinel.decision.SinglePrimaryService;
 import org.bolabaden.outrider.health.sentinel.decision.StaticPrimaryState;
+import org.bolabaden.outrider.health.sentinel.decision.TrackedService;
 import org.bolabaden.outrider.health.sentinel.replies.MinReplicas;
 import org.bolabaden.outrider.health.sentinel.risks.FailoverReadiness;
 import org.bolabaden.outrider.health.sentinel.sessions.RedisConnectionStatus;
@@ -50,32 +50,32 @@ public final class PrimaryTracker {
     /** Replaces the tracked services. A decision is kept while its service and its source stay the same. */
     public synchronized void follow(Collection<SinglePrimaryService> watches, Instant now) {
         Map<ServiceName, PrimaryState> next = new HashMap<>();
-        for (SinglePrimaryService watch : watches) {
-            next.put(watch.service(), follow(watch, finders.get(watch.service()), now));
+        for (SinglePrimaryService service : watches) {
+            next.put(service.service(), follow(service, finders.get(service.service()), now));
         }
         finders = Map.copyOf(next);
         remembered.clear();
     }
 
-    private PrimaryState follow(SinglePrimaryService watch, @Nullable PrimaryState before, Instant now) {
-        return switch (watch.source()) {
+    private PrimaryState follow(SinglePrimaryService service, @Nullable PrimaryState before, Instant now) {
+        return switch (service.source()) {
             case PrimaryDetectionMethod.Sentinels sentinels -> {
-                TrackedService followed = TrackedService.of(watch, sentinels.settings());
-                SavedPrimary old = remembered(watch.service(), SavedPrimary.bySentinels(followed.master()));
+                TrackedService tracked = TrackedService.of(service, sentinels.settings());
+                SavedPrimary old = remembered(service.service(), SavedPrimary.bySentinels(tracked.master()));
                 yield before instanceof SentinelPrimaryState known
-                        ? known.following(followed)
-                        : SentinelPrimaryState.begin(followed, old.standing(), old.timeline(), now);
+                        ? known.following(tracked)
+                        : SentinelPrimaryState.begin(tracked, old.lastDecision(), old.timeline(), now);
             }
             case PrimaryDetectionMethod.ByRole _ -> {
-                TrackedService followed = withoutSentinels(watch);
-                SavedPrimary old = remembered(watch.service(), SavedPrimary.BY_ROLE);
+                TrackedService tracked = withoutSentinels(service);
+                SavedPrimary old = remembered(service.service(), SavedPrimary.BY_ROLE);
                 yield before instanceof RolePrimaryState known
-                        ? known.following(followed)
-                        : RolePrimaryState.begin(followed, old.standing(), old.timeline(), now);
+                        ? known.following(tracked)
+                        : RolePrimaryState.begin(tracked, old.lastDecision(), old.timeline(), now);
             }
             case PrimaryDetectionMethod.Named named ->
                 new StaticPrimaryState(
-                        withoutSentinels(watch),
+                        withoutSentinels(service),
                         named.backend(),
                         before instanceof StaticPrimaryState known
                                         && known.backend().equals(named.backend())
@@ -84,8 +84,8 @@ public final class PrimaryTracker {
         };
     }
 
-    private static TrackedService withoutSentinels(SinglePrimaryService watch) {
-        return new TrackedService(watch.service(), "", List.of(), watch.listed(), Optional.empty());
+    private static TrackedService withoutSentinels(SinglePrimaryService service) {
+        return new TrackedService(service.service(), "", List.of(), service.listed(), Optional.empty());
     }
 
     private SavedPrimary remembered(ServiceName service, String source) {
@@ -99,18 +99,18 @@ public final class PrimaryTracker {
      *
      * @return the detector before and after the signal; empty if the service is not tracked
      */
-    public Optional<Step> accept(SentinelObservationMessage signal) {
-        return change(signal.service(), detector -> detector.next(signal.signal()));
+    public Optional<Step> accept(SentinelObservationMessage message) {
+        return change(message.service(), state -> state.next(message.observation()));
     }
 
     /** Records which backends of the service HAProxy has ready. */
     public void adopt(ServiceName service, Set<BackendId> ready) {
-        change(service, detector -> detector.adopting(ready));
+        change(service, state -> state.adopting(ready));
     }
 
     /** Forgets what was decided about the service, and decides again from what is known now. */
     void forget(ServiceName service, Instant now) {
-        change(service, detector -> detector.forgetting().next(new SentinelObservation.Ticked(now)));
+        change(service, state -> state.forgetting().next(new SentinelObservation.Ticked(now)));
     }
 
     private synchronized Optional<Step> change(ServiceName service, UnaryOperator<PrimaryState> change) {
@@ -137,7 +137,7 @@ public final class PrimaryTracker {
          * the servers need fast polling.
          */
         public boolean matters() {
-            return !before.standing().equals(after.standing())
+            return !before.lastDecision().equals(after.lastDecision())
                     || before.urgent() != after.urgent()
                     || before.needsCloseWatch() != after.needsCloseWatch()
                     || !before.primary().equals(after.primary());
@@ -164,7 +164,7 @@ public final class PrimaryTracker {
 
         public Map<ServiceName, Primary> primaries() {
             Map<ServiceName, Primary> all = new HashMap<>();
-            finders.forEach((service, detector) -> all.put(service, detector.primary()));
+            finders.forEach((service, state) -> all.put(service, state.primary()));
             return Map.copyOf(all);
         }
 
@@ -180,8 +180,8 @@ public final class PrimaryTracker {
         public Map<Endpoint, Boolean> offered() {
             Map<Endpoint, Boolean> all = new HashMap<>();
             finders.values()
-                    .forEach(detector -> detector.offeredAt()
-                            .ifPresent(primary -> all.merge(primary, detector.needsCloseWatch(), Boolean::logicalOr)));
+                    .forEach(state -> state.offeredAt()
+                            .ifPresent(primary -> all.merge(primary, state.needsCloseWatch(), Boolean::logicalOr)));
             return all;
         }
 
@@ -195,15 +195,15 @@ public final class PrimaryTracker {
             List<RedisConnectionStatus> servers = connector.servers();
             Map<Endpoint, Optional<MinReplicas>> minReplicas = connector.minReplicas();
             Map<ServiceName, PrimaryStatus> all = new HashMap<>();
-            finders.forEach((service, detector) ->
-                    all.put(service, PrimaryStatus.of(detector, sentinels, servers, minReplicas)));
+            finders.forEach(
+                    (service, state) -> all.put(service, PrimaryStatus.of(state, sentinels, servers, minReplicas)));
             return Map.copyOf(all);
         }
 
         /** Returns what the next failover depends on, for each service with Sentinels. */
         List<FailoverReadiness> readiness(SentinelConnector connector) {
             return finders.values().stream()
-                    .flatMap(detector -> detector instanceof SentinelPrimaryState tracker
+                    .flatMap(state -> state instanceof SentinelPrimaryState tracker
                             ? Stream.of(FailoverReadiness.of(tracker, connector))
                             : Stream.empty())
                     .toList();
@@ -212,9 +212,9 @@ public final class PrimaryTracker {
         /** Returns the decisions that must survive a restart. */
         public PrimaryStateFile memory() {
             Map<ServiceName, SavedPrimary> all = new HashMap<>();
-            finders.forEach((service, detector) -> {
-                if (!(detector instanceof StaticPrimaryState)) {
-                    all.put(service, SavedPrimary.of(detector));
+            finders.forEach((service, state) -> {
+                if (!(state instanceof StaticPrimaryState)) {
+                    all.put(service, SavedPrimary.of(state));
                 }
             });
             return new PrimaryStateFile(all);

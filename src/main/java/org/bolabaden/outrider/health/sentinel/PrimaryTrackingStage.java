@@ -51,11 +51,11 @@ import org.bolabaden.outrider.support.time.Deadline;
  */
 public final class PrimaryTrackingStage implements Stage, DiagnosticsProvider {
     private static final Duration CALM = Duration.ofSeconds(1);
-    // Longer than the second between two rounds of answers, so that no tick meets one of them.
+    // Longer than the second between two rounds of responses, so that no tick meets one of them.
     private static final Duration QUIET = Duration.ofMillis(1_300);
     private static final Duration URGENT = Duration.ofMillis(100);
-    private static final Duration LONGEST_TURN = Duration.ofMinutes(1);
-    private static final Duration PATIENCE = Duration.ofSeconds(1);
+    private static final Duration MAX_TURN = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
     private final SentinelConnector connector;
     private final Path file;
@@ -114,9 +114,9 @@ public final class PrimaryTrackingStage implements Stage, DiagnosticsProvider {
         // After an unexpected exception, the present primaries stay in force and the loop goes on.
         this.worker = new PeriodicWorker(
                 "primaries",
-                LONGEST_TURN,
+                MAX_TURN,
                 CALM,
-                PATIENCE,
+                TIMEOUT,
                 this::turn,
                 bug -> events.emit(Event.error("primaries_fault").reason(String.valueOf(bug))));
     }
@@ -182,19 +182,19 @@ public final class PrimaryTrackingStage implements Stage, DiagnosticsProvider {
     }
 
     /** Processes one signal of a Sentinel or Redis server. Never blocks; any thread may call it. */
-    public void heard(SentinelObservationMessage signal) {
-        quietFrom.put(signal.service(), Deadline.after(QUIET));
-        if (!(signal.signal() instanceof SentinelObservation.Viewed
-                || signal.signal() instanceof SentinelObservation.Answered)) {
+    public void heard(SentinelObservationMessage message) {
+        quietFrom.put(message.service(), Deadline.after(QUIET));
+        if (!(message.observation() instanceof SentinelObservation.Viewed
+                || message.observation() instanceof SentinelObservation.Answered)) {
             worker.endRest();
         }
-        accept(signal);
+        accept(message);
     }
 
-    private void accept(SentinelObservationMessage signal) {
-        tracker.accept(signal).ifPresent(step -> {
+    private void accept(SentinelObservationMessage message) {
+        tracker.accept(message).ifPresent(step -> {
             PrimaryEvents.seen(step).forEach(events::emit);
-            PrimaryEvents.abandoned(step).ifPresent(why -> metrics.count(signal.service(), SentinelMetrics.ABANDONED));
+            PrimaryEvents.abandoned(step).ifPresent(why -> metrics.count(message.service(), SentinelMetrics.ABANDONED));
             if (step.matters()) {
                 worker.endRest();
                 worker.wake();
@@ -241,11 +241,11 @@ public final class PrimaryTrackingStage implements Stage, DiagnosticsProvider {
                 .map(Backend::address);
     }
 
-    private Optional<Endpoint> offeredAt(SinglePrimaryService watch, Predicate<BackendId> among) {
-        return Optional.ofNullable(primaries().get(watch.service()))
+    private Optional<Endpoint> offeredAt(SinglePrimaryService service, Predicate<BackendId> among) {
+        return Optional.ofNullable(primaries().get(service.service()))
                 .flatMap(Primary::offered)
                 .filter(among)
-                .flatMap(id -> watch.listed().entrySet().stream()
+                .flatMap(id -> service.listed().entrySet().stream()
                         .filter(listed -> listed.getValue().equals(id))
                         .map(Map.Entry::getKey)
                         .findFirst());

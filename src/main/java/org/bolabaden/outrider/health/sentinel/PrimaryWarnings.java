@@ -49,13 +49,13 @@ public final class PrimaryWarnings {
         List<Event> events = new ArrayList<>();
         Map<List<Object>, Wrong> problems = new HashMap<>();
         minReplicasReported.retain(snapshot.services());
-        snapshot.finders().forEach((service, detector) -> {
-            if (detector.primary() instanceof Primary.Unknown unknown) {
+        snapshot.finders().forEach((service, state) -> {
+            if (state.primary() instanceof Primary.Unknown unknown) {
                 Event event = Event.warn("primary_unknown").service(service).reason(unknown.reason());
                 problems.put(List.of("unknown", service), new Wrong(UNKNOWN, event));
             }
-            minReplicas(service, detector, minReplicas).ifPresent(events::add);
-            if (detector instanceof SentinelPrimaryState tracker) {
+            minReplicas(service, state, minReplicas).ifPresent(events::add);
+            if (state instanceof SentinelPrimaryState tracker) {
                 quorum(service, tracker, now, problems).ifPresent(events::add);
                 disagreements(service, tracker, problems);
                 if (tracker.refusesTheNamed() && tracker.ruling() instanceof FailoverDecision.Keep keep) {
@@ -88,12 +88,12 @@ public final class PrimaryWarnings {
 
     /** Notes a missing majority of the Sentinels, and returns an event when the majority is back. */
     private Optional<Event> quorum(
-            ServiceName service, SentinelPrimaryState tracker, Instant now, Map<List<Object>, Wrong> problems) {
+            ServiceName service, SentinelPrimaryState state, Instant now, Map<List<Object>, Wrong> problems) {
         List<Object> topic = List.of("quorum", service);
-        if (!tracker.majorityAt().plus(NO_QUORUM).isAfter(now)) {
+        if (!state.majorityAt().plus(NO_QUORUM).isAfter(now)) {
             Event event = Event.warn("sentinel_no_quorum")
                     .service(service)
-                    .reason(tracker.ruling().reason());
+                    .reason(state.ruling().reason());
             problems.put(topic, new Wrong(Duration.ZERO, event));
             return Optional.empty();
         }
@@ -106,17 +106,18 @@ public final class PrimaryWarnings {
 
     /** Notes each counted Sentinel that names another primary, or a later epoch, than the majority does. */
     private static void disagreements(
-            ServiceName service, SentinelPrimaryState tracker, Map<List<Object>, Wrong> problems) {
-        Map<SentinelId, Sentinel> sentinels = new HashMap<>(tracker.heard());
-        sentinels.keySet().retainAll(tracker.roster().members());
+            ServiceName service, SentinelPrimaryState state, Map<List<Object>, Wrong> problems) {
+        Map<SentinelId, Sentinel> sentinels = new HashMap<>(state.heard());
+        sentinels.keySet().retainAll(state.roster().members());
         Map<Map.Entry<Endpoint, Epoch>, Long> counts = sentinels.values().stream()
-                .map(Sentinel::view)
-                .collect(Collectors.groupingBy(view -> Map.entry(view.address(), view.epoch()), Collectors.counting()));
-        counts.values().removeIf(count -> count < tracker.roster().majority());
+                .map(Sentinel::reply)
+                .collect(Collectors.groupingBy(
+                        reply -> Map.entry(reply.address(), reply.epoch()), Collectors.counting()));
+        counts.values().removeIf(count -> count < state.roster().majority());
         counts.keySet()
                 .forEach(agreed -> sentinels.forEach((id, sentinel) -> {
-                    if (!sentinel.view().names(agreed.getKey())
-                            || sentinel.view().epoch().after(agreed.getValue())) {
+                    if (!sentinel.reply().names(agreed.getKey())
+                            || sentinel.reply().epoch().after(agreed.getValue())) {
                         Event event = Event.warn("sentinel_disagrees")
                                 .service(service)
                                 .backend(sentinel.address())
@@ -128,15 +129,15 @@ public final class PrimaryWarnings {
     }
 
     private Optional<Event> minReplicas(
-            ServiceName service, PrimaryState detector, Map<Endpoint, Optional<MinReplicas>> known) {
+            ServiceName service, PrimaryState state, Map<Endpoint, Optional<MinReplicas>> known) {
         Optional<MinReplicas> found =
-                detector.offeredAt().flatMap(address -> known.getOrDefault(address, Optional.empty()));
+                state.offeredAt().flatMap(address -> known.getOrDefault(address, Optional.empty()));
         if (found.isEmpty() || found.get().set() || !minReplicasReported.begins(service)) {
             return Optional.empty();
         }
         return Optional.of(Event.info("min_replicas_unset")
                 .service(service)
-                .backend(detector.offeredAt().orElseThrow())
+                .backend(state.offeredAt().orElseThrow())
                 .reason("during a network partition, the primary would accept writes that will be lost: set"
                         + " min-replicas-to-write"
                         + " 1 and min-replicas-max-lag 2 on every Redis of " + service));

@@ -38,7 +38,7 @@ final class RedisDataLossDetector {
         losses.values().removeIf(loss -> loss.at().plus(SHOWN).isBefore(now));
         List<Event> events = new ArrayList<>();
         snapshot.finders()
-                .forEach((service, detector) -> detector.offeredAt().ifPresent(primary -> {
+                .forEach((service, state) -> state.offeredAt().ifPresent(primary -> {
                     PrimaryInfo known = facts.getOrDefault(primary, PrimaryInfo.NONE);
                     known.info()
                             .flatMap(info -> restart(service, new Seen(primary, info), now))

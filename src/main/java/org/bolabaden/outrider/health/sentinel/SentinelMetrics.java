@@ -70,26 +70,26 @@ public final class SentinelMetrics {
         primaries
                 .get()
                 .finders()
-                .forEach((service, detector) -> detector.offeredAt()
-                        .ifPresent(address ->
-                                offered.put(master(service, detector).and("address", address.toString()), 1)));
+                .forEach((service, state) -> state.offeredAt()
+                        .ifPresent(
+                                address -> offered.put(master(service, state).and("address", address.toString()), 1)));
         return offered;
     }
 
     /** Counts the switches by master. If two services track one master, the first by name stands for both. */
     private Map<Tags, Long> switched() {
         Map<Tags, Long> counts = new HashMap<>();
-        new TreeMap<>(primaries.get().finders()).forEach((service, detector) -> {
+        new TreeMap<>(primaries.get().finders()).forEach((service, state) -> {
             for (String result : List.of(OFFERED, WITHHELD, ABANDONED)) {
                 LongAdder count = switches.get(List.of(service.value(), result));
-                counts.putIfAbsent(master(service, detector).and("result", result), count == null ? 0 : count.sum());
+                counts.putIfAbsent(master(service, state).and("result", result), count == null ? 0 : count.sum());
             }
         });
         return counts;
     }
 
-    private static Tags master(ServiceName service, PrimaryState detector) {
-        String master = detector.followed().master();
+    private static Tags master(ServiceName service, PrimaryState state) {
+        String master = state.tracked().master();
         return Tags.of("master", master.isEmpty() ? service.value() : master);
     }
 }

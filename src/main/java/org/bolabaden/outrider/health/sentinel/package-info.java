@@ -1,8 +1,9 @@
 /**
  * Finds the primary of each Redis service. In come each Sentinel's views, votes and events, and each Redis server's
- * answer to ROLE. Out goes one {@link org.bolabaden.outrider.health.sentinel.decision.Primary} for each service: the backend that may
- * get sessions, or none. The decision ({@code FailoverRules}, {@code SentinelPrimaryState}) is pure; the classes around it
- * hold the connections. The package never offers two primaries, nor one that a later epoch has replaced.
+ * response to ROLE. Out goes one {@link org.bolabaden.outrider.health.sentinel.decision.Primary} for each service: the
+ * backend that may get sessions, or none. The decision ({@code FailoverRules}, {@code SentinelPrimaryState}) is pure;
+ * the classes around it hold the connections. The package never offers two primaries, nor one that a later epoch has
+ * replaced.
  */
 @NullMarked
 package org.bolabaden.outrider.health.sentinel;

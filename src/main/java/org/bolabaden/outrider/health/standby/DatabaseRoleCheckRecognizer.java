@@ -4,14 +4,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.RegistrySection;
+import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.health.followed.HaproxyServerReport;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 
-/** Recognises the checks that choose servers by their role, and the answers of a standby. Pure. */
+/** Recognises the checks that choose servers by their role, and the responses of a standby. Pure. */
 public final class DatabaseRoleCheckRecognizer {
     /** The port of Patroni's API, at which even {@code /} asks for the primary. */
     public static final int PATRONI_PORT = 8008;
@@ -55,7 +55,10 @@ public final class DatabaseRoleCheckRecognizer {
         });
     }
 
-    /** Returns true if Outrider's check is plainly about health, so that its failure is a fault whatever HAProxy's check asks. */
+    /**
+     * Returns true if Outrider's check is plainly about health, so that its failure is a fault whatever HAProxy's check
+     * asks.
+     */
     static boolean asksForHealth(HealthCheckDefinition check) {
         return check instanceof HealthCheckDefinition.Http http
                 && !namesRole(http.request().path())
@@ -76,10 +79,10 @@ public final class DatabaseRoleCheckRecognizer {
             return false;
         }
         return result.failure()
-                .filter(why -> (why.isWrongAnswer() && mayDeclineWith(result.status()))
-                        || why.kind().equals(FailureReason.Kind.UNEXPECTED)
-                        || why.detail().equals("is_replica")
-                        || why.detail().equals("is_primary"))
+                .filter(reason -> (reason.isWrongAnswer() && mayDeclineWith(result.status()))
+                        || reason.kind().equals(FailureReason.Kind.UNEXPECTED)
+                        || reason.detail().equals("is_replica")
+                        || reason.detail().equals("is_primary"))
                 .isPresent();
     }
 
@@ -89,7 +92,7 @@ public final class DatabaseRoleCheckRecognizer {
                 && http.request().path().startsWith("/v1/sys/health");
     }
 
-    /** Returns true if the files have a check by role, and the result is a standby's answer to it. */
+    /** Returns true if the files have a check by role, and the result is a standby's response to it. */
     public static boolean showsStandby(Service service, Backend backend, ProbeResult result) {
         return service.readsOf().isEmpty() && byFiles(service).orElse(false) && declines(backend.check(), result);
     }
@@ -98,7 +101,7 @@ public final class DatabaseRoleCheckRecognizer {
     static boolean isPostgres(Backend backend, Optional<HaproxyServerReport> report) {
         int port = backend.address().port();
         boolean patroni = (backend.check() instanceof HealthCheckDefinition.Http http && asksPatroni(http))
-                || report.filter(one -> one.question() == HaproxyServerReport.Question.PATRONI)
+                || report.filter(one -> one.request() == HaproxyServerReport.Question.PATRONI)
                         .isPresent();
         return port == POSTGRES_PORT || (patroni && port / 100 != 33);
     }

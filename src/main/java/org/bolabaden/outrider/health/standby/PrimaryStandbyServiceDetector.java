@@ -21,12 +21,13 @@ import org.bolabaden.outrider.support.names.Endpoint;
 /**
  * Finds the services in which HAProxy's own check chooses by role. It has no effects, and is not thread-safe.
  *
- * <p>Where a check {@linkplain HaproxyServerReport.Question#PERHAPS_ROLE may ask for anything}, the first clear sight decides. One server that
- * passes beside others that decline is a primary. Several that pass are a pool, such as Galera, which stays one when its members fail.
+ * <p>Where a check {@linkplain HaproxyServerReport.Question#PERHAPS_ROLE may ask for anything}, the first clear sight
+ * decides. One server that passes beside others that decline is a primary. Several that pass are a pool, such as
+ * Galera, which stays one when its members fail.
  */
 final class PrimaryStandbyServiceDetector {
     // During a switchover, the last checks of two servers may both have passed.
-    private static final Duration LONGEST_SWITCHOVER = Duration.ofSeconds(30);
+    private static final Duration MAX_SWITCHOVER = Duration.ofSeconds(30);
 
     private final Map<ServiceName, Boolean> byRole = new HashMap<>();
     private final Map<ServiceName, Instant> severalSince = new HashMap<>();
@@ -39,32 +40,33 @@ final class PrimaryStandbyServiceDetector {
         severalSince.keySet().retainAll(names);
         primaries.clear();
         for (Service service : services) {
-            Map<HaproxyServerReport.Answer, List<Endpoint>> answers = new EnumMap<>(HaproxyServerReport.Answer.class);
+            Map<HaproxyServerReport.Answer, List<Endpoint>> responses = new EnumMap<>(HaproxyServerReport.Answer.class);
             for (Backend backend : service.backends()) {
                 HaproxyServerReport report = reports.get(backend.id());
                 if (report != null) {
-                    answers.computeIfAbsent(report.answer(), _ -> new ArrayList<>())
+                    responses
+                            .computeIfAbsent(report.response(), _ -> new ArrayList<>())
                             .add(backend.address());
                 }
             }
-            judge(service.name(), answers, now);
+            judge(service.name(), responses, now);
         }
     }
 
-    private void judge(ServiceName service, Map<HaproxyServerReport.Answer, List<Endpoint>> answers, Instant now) {
-        List<Endpoint> passing = answers.getOrDefault(HaproxyServerReport.Answer.PASSED, List.of());
+    private void judge(ServiceName service, Map<HaproxyServerReport.Answer, List<Endpoint>> responses, Instant now) {
+        List<Endpoint> passing = responses.getOrDefault(HaproxyServerReport.Answer.PASSED, List.of());
         if (passing.size() > 1) {
             if (!byRole.containsKey(service)
                     || now.isAfter(
-                            severalSince.computeIfAbsent(service, _ -> now).plus(LONGEST_SWITCHOVER))) {
+                            severalSince.computeIfAbsent(service, _ -> now).plus(MAX_SWITCHOVER))) {
                 byRole.put(service, false);
             }
             return;
         }
         severalSince.remove(service);
         if (passing.size() == 1
-                && answers.containsKey(HaproxyServerReport.Answer.DECLINED)
-                && !answers.containsKey(HaproxyServerReport.Answer.PENDING)) {
+                && responses.containsKey(HaproxyServerReport.Answer.DECLINED)
+                && !responses.containsKey(HaproxyServerReport.Answer.PENDING)) {
             byRole.putIfAbsent(service, true);
         }
         if (byRole.getOrDefault(service, false)) {
@@ -72,9 +74,12 @@ final class PrimaryStandbyServiceDetector {
         }
     }
 
-    /** Returns true if HAProxy's check of the server is about its role. A primary also stands by in the backend of its replicas. */
+    /**
+     * Returns true if HAProxy's check of the server is about its role. A primary also stands by in the backend of its
+     * replicas.
+     */
     boolean asksRole(Backend backend, HaproxyServerReport report) {
-        return switch (report.question()) {
+        return switch (report.request()) {
             case HEALTH -> false;
             case ROLE, PATRONI -> true;
             case PERHAPS_ROLE ->

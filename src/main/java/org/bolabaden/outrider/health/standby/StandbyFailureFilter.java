@@ -33,7 +33,7 @@ public final class StandbyFailureFilter implements ProbeListener, Stage {
 
     private final Function<BackendId, Optional<BackendHealth>> health;
     private final Function<Backend, CompletionStage<ProbeResult>> prober;
-    private final ProbeListener judge;
+    private final ProbeListener listener;
     private final PrimaryStandbyServiceDetector pools = new PrimaryStandbyServiceDetector();
     private final Map<BackendId, Instant> portTriedAt = new HashMap<>();
     private final Set<BackendId> portClosed = ConcurrentHashMap.newKeySet();
@@ -49,10 +49,10 @@ public final class StandbyFailureFilter implements ProbeListener, Stage {
     public StandbyFailureFilter(
             Function<BackendId, Optional<BackendHealth>> health,
             Function<Backend, CompletionStage<ProbeResult>> prober,
-            ProbeListener judge) {
+            ProbeListener listener) {
         this.health = health;
         this.prober = prober;
-        this.judge = judge;
+        this.listener = listener;
     }
 
     @Override
@@ -81,9 +81,9 @@ public final class StandbyFailureFilter implements ProbeListener, Stage {
                 ? Optional.empty()
                 : review(backend, result, Optional.ofNullable(report));
         if (other.isEmpty()) {
-            return judge.onResult(backend, result);
+            return listener.onResult(backend, result);
         }
-        Duration delay = judge.onResult(backend, result.failing(other.get()));
+        Duration delay = listener.onResult(backend, result.failing(other.get()));
         Duration interval = backend.check().schedule().interval();
         if (other.get().equals(FailureReason.STANDBY_IN_HAPROXY)) {
             // Only HAProxy's check lets this server in, and its report of a promotion starts a check at once.
@@ -97,16 +97,16 @@ public final class StandbyFailureFilter implements ProbeListener, Stage {
             Backend backend, ProbeResult result, Optional<HaproxyServerReport> report) {
         return Optional.ofNullable(services.get(backend.id().service()))
                 .flatMap(service -> standby(service, backend, result, report))
-                .map(why ->
+                .map(reason ->
                         DatabaseRoleCheckRecognizer.isPostgres(backend, report) && isPortClosed(backend, result.at())
                                 ? new FailureReason(FailureReason.Kind.REFUSED)
-                                : why);
+                                : reason);
     }
 
     private Optional<FailureReason> standby(
             Service service, Backend backend, ProbeResult result, Optional<HaproxyServerReport> report) {
         boolean passesOurs = result.failure()
-                .filter(why -> !why.kind().equals(FailureReason.Kind.HAPROXY))
+                .filter(reason -> !reason.kind().equals(FailureReason.Kind.HAPROXY))
                 .isEmpty();
         boolean aboutHealth = DatabaseRoleCheckRecognizer.asksForHealth(backend.check()) && !result.passed();
         if (!DatabaseRoleCheckRecognizer.byFiles(service)
@@ -125,7 +125,10 @@ public final class StandbyFailureFilter implements ProbeListener, Stage {
                 : Optional.empty();
     }
 
-    /** An absence acts at once, so a serving backend first gets its usual tries. A check that has never passed takes no backend out. */
+    /**
+     * An absence acts at once, so a serving backend first gets its usual tries. A check that has never passed takes no
+     * backend out.
+     */
     private boolean mayGoOut(Service service, Backend backend) {
         BackendHealth known = health.apply(backend.id()).orElse(null);
         if (known == null || !known.verdict().alive()) {
@@ -149,7 +152,7 @@ public final class StandbyFailureFilter implements ProbeListener, Stage {
                             new HealthCheckDefinition.Tcp(backend.check().schedule())))
                     .thenAccept(port -> {
                         if (port.failure()
-                                .filter(why -> why.kind().equals(FailureReason.Kind.REFUSED))
+                                .filter(reason -> reason.kind().equals(FailureReason.Kind.REFUSED))
                                 .isPresent()) {
                             portClosed.add(id);
                         } else {
@@ -162,6 +165,6 @@ public final class StandbyFailureFilter implements ProbeListener, Stage {
 
     @Override
     public Optional<Duration> oneMore(Backend backend, ProbeResult failed) {
-        return judge.oneMore(backend, failed);
+        return listener.oneMore(backend, failed);
     }
 }

@@ -62,7 +62,7 @@ public record BackendHealth(
         record Falling(int failures) implements State {}
 
         /**
-         * The backend stays in rotation although enough checks failed: they got no answer, and no other host answered
+         * The backend stays in rotation although enough checks failed: they got no response, and no other host answered
          * either, so this node may be the one that is cut off ({@link TimeoutStreak}). Only the isolation guard leads
          * to this state.
          */
@@ -171,7 +171,7 @@ public record BackendHealth(
 
     /** Returns when the certificate that the last check saw expires; empty if the check made no TLS handshake. */
     public Optional<Instant> certificateExpiry() {
-        return last.flatMap(check -> check.observed().certificateExpiry());
+        return last.flatMap(check -> check.details().certificateExpiry());
     }
 
     /** A backend of which nothing is known: no traffic before its first passed check. */
@@ -240,7 +240,7 @@ public record BackendHealth(
                     true);
         }
         if (result.failure().filter(FailureReason::isForbidden).isPresent()) {
-            // A forbidden address is this node's own rule and cannot be a false alarm, so the backend is down at once.
+            // A forbidden address is this node's own rule and cannot be a false alert, so the backend is down at once.
             return moved(new State.Down(), Optional.empty(), result, finished, rules);
         }
         if (result.failure().filter(FailureReason::isAbsence).isPresent()) {
@@ -337,7 +337,7 @@ public record BackendHealth(
         return verdict.status() == BackendVerdict.Status.DOWN
                 && verdict.evidence()
                         .lastFailure()
-                        .filter(why -> why.kind().equals(FailureReason.Kind.RESPONSE_TIMEOUT))
+                        .filter(reason -> reason.kind().equals(FailureReason.Kind.RESPONSE_TIMEOUT))
                         .isPresent();
     }
 

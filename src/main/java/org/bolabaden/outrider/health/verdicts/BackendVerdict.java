@@ -36,7 +36,10 @@ public record BackendVerdict(
         UP,
         /** The backend's checks pass, but it flapped too often to be trusted yet. It serves only if no other is up. */
         HELD,
-        /** The backend's node has no container for it now, it is a standby, or it is the primary in a read pool. That is not a fault. */
+        /**
+         * The backend's node has no container for it now, it is a standby, or it is the primary in a read pool. That is
+         * not a fault.
+         */
         ABSENT,
         /** The backend must not serve. */
         DOWN

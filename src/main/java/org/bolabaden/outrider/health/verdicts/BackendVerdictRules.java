@@ -137,7 +137,7 @@ record BackendVerdictRules(
 
     private String failure() {
         return lastFailure().map(Object::toString).orElse("failed")
-                + result.observed()
+                + result.details()
                         .said()
                         .filter(line -> !line.isEmpty())
                         .map(line -> " (" + line + ")")
@@ -195,7 +195,7 @@ record BackendVerdictRules(
         return "flap penalty " + Math.round(flap.penalty(now))
                 + rules.flap()
                         .map(FlapDamping::ceiling)
-                        .map(most -> " of " + most)
+                        .map(max -> " of " + max)
                         .orElse("");
     }
 

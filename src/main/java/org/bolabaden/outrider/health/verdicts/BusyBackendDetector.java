@@ -21,16 +21,18 @@ import org.bolabaden.outrider.health.verdicts.BackendHealth.State;
 import org.bolabaden.outrider.support.observe.ObservableValue;
 
 /**
- * Tells a busy backend from a dead one. Taking a busy backend out gives its load to the others, which turns a peak into an outage.
+ * Tells a busy backend from a dead one. Taking a busy backend out gives its load to the others, which turns a peak into
+ * an outage.
  *
- * <p>A backend whose checks time out stays while it shows life: it answers a visitor, or passes a check that waits longer. Only an answer
- * after the first of these checks began counts, so a frozen backend goes out as soon as without this class. Without any sign of life it
- * stays for ten seconds if no peer is prompt. The peers are checked at its first timeout, since their last results may be from before.
+ * <p>A backend whose checks time out stays while it shows life: it answers a client, or passes a check that waits
+ * longer. Only a response after the first of these checks began counts, so a frozen backend goes out as soon as without
+ * this class. Without any sign of life it stays for ten seconds if no peer is prompt. The peers are checked at its
+ * first timeout, since their last results may be from before.
  *
  * <p>Guarded by the lock of {@link HealthTracker}, but for {@link #answered} and {@link #busy}.
  */
 final class BusyBackendDetector {
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
     // Beside a prompt peer, a busy backend may be silent for this long. Traefik's counters are read every two seconds.
     private static final Duration SILENCE = Duration.ofSeconds(3);
     private static final int PEERS_ASKED = 4;
@@ -38,7 +40,7 @@ final class BusyBackendDetector {
     private final BusyBackendProber checks;
     private final InstantSource clock;
     private final Map<BackendId, BackendHealth> health;
-    private final Map<BackendId, Answer> answers = new ConcurrentHashMap<>();
+    private final Map<BackendId, Answer> responses = new ConcurrentHashMap<>();
     // When each backend last passed a patient check within seconds.
     private final Map<BackendId, Instant> queuedAt = new ConcurrentHashMap<>();
     private final Set<BackendId> awaited = ConcurrentHashMap.newKeySet();
@@ -75,7 +77,7 @@ final class BusyBackendDetector {
                 .filter(backend -> backend.weight().value() > 0
                         && !unpooled.contains(backend.id().service()))
                 .collect(Collectors.groupingBy(backend -> backend.id().service()));
-        Stream.of(answers, queuedAt, timeouts, asked)
+        Stream.of(responses, queuedAt, timeouts, asked)
                 .forEach(known -> known.keySet().retainAll(health.keySet()));
         busy.set(busy.get().stream().filter(health::containsKey).collect(Collectors.toUnmodifiableSet()));
     }
@@ -90,7 +92,7 @@ final class BusyBackendDetector {
 
     private void noteLife(BackendId backend, Instant after) {
         // Of two sources, the slower must not hide what the faster has seen.
-        answers.merge(
+        responses.merge(
                 backend,
                 new Answer(after, clock.instant()),
                 (old, next) -> old.after().isAfter(after) && !old.seen().isAfter(next.seen()) ? old : next);
@@ -103,7 +105,7 @@ final class BusyBackendDetector {
     /** Returns true if the backend took the check's connection, and did not answer in time. */
     static boolean isLate(ProbeResult result) {
         return result.failure()
-                .filter(why -> why.kind().equals(FailureReason.Kind.RESPONSE_TIMEOUT))
+                .filter(reason -> reason.kind().equals(FailureReason.Kind.RESPONSE_TIMEOUT))
                 .isPresent();
     }
 
@@ -152,7 +154,7 @@ final class BusyBackendDetector {
             return judged;
         }
         if ((serves || !spared)
-                && showsLife(backend.id(), earlier, spared || !isLate(result) ? SILENCE : PATIENCE, now)) {
+                && showsLife(backend.id(), earlier, spared || !isLate(result) ? SILENCE : TIMEOUT, now)) {
             return before.serving(
                     new State.Busy(true),
                     result,
@@ -173,13 +175,13 @@ final class BusyBackendDetector {
 
     /** Returns why a backend that has been silent since that time may stay a little longer. */
     private Optional<String> excuse(Backend backend, boolean peersAreSlow, Instant since, Instant now) {
-        if ((peersAreSlow || isOnlySurvivor(backend)) && now.isBefore(since.plus(PATIENCE))) {
+        if ((peersAreSlow || isOnlySurvivor(backend)) && now.isBefore(since.plus(TIMEOUT))) {
             return Optional.of("and the other backends are " + (peersAreSlow ? "as slow" : "down"));
         }
         // Otherwise a backend whose queue fills at once would go out and come back for as long as the peak lasts.
         return Optional.ofNullable(queuedAt.get(backend.id()))
                 .filter(at ->
-                        Duration.between(at, since).abs().compareTo(PATIENCE) < 0 && now.isBefore(since.plus(SILENCE)))
+                        Duration.between(at, since).abs().compareTo(TIMEOUT) < 0 && now.isBefore(since.plus(SILENCE)))
                 .map(_ -> "and it answered late a moment ago");
     }
 
@@ -190,11 +192,11 @@ final class BusyBackendDetector {
                 && pool.stream()
                         .filter(peer -> !peer.id().equals(backend.id()))
                         .map(peer -> health.get(peer.id()))
-                        .allMatch(known -> known != null && known.verdict().status() == BackendVerdict.Status.DOWN);
+                        .allMatch(health -> health != null && health.verdict().status() == BackendVerdict.Status.DOWN);
     }
 
     private boolean showsLife(BackendId backend, Timeouts earlier, Duration within, Instant now) {
-        Answer last = answers.get(backend);
+        Answer last = responses.get(backend);
         return last != null
                 && last.after().isAfter(earlier.first())
                 && !last.seen().isAfter(clock.instant())
@@ -203,7 +205,7 @@ final class BusyBackendDetector {
 
     private void ask(Backend backend, Instant since, Instant now) {
         if (awaited.add(backend.id())) {
-            var _ = checks.passesWithin(backend, PATIENCE).whenComplete((passed, _) -> {
+            var _ = checks.passesWithin(backend, TIMEOUT).whenComplete((passed, _) -> {
                 if (Boolean.TRUE.equals(passed)) {
                     noteLife(backend.id(), now);
                     if (clock.instant().isBefore(now.plus(SILENCE))) {
@@ -242,7 +244,10 @@ final class BusyBackendDetector {
         });
     }
 
-    /** A peer is slow if its check takes three times as long as usual, and a fifth of the timeout. Only a recent check shows it prompt. */
+    /**
+     * A peer is slow if its check takes three times as long as usual, and a fifth of the timeout. Only a recent check
+     * shows it prompt.
+     */
     private Pace pace(Backend peer, Instant since, Instant now) {
         BackendHealth known = Objects.requireNonNull(health.get(peer.id()));
         ProbeResult last = known.last().orElse(null);

@@ -7,7 +7,7 @@ import org.bolabaden.outrider.config.registry.Backend;
 
 /** Makes the checks beside the schedule that tell a busy backend from a dead one. No method may block. */
 public interface BusyBackendProber {
-    /** Makes no checks, so that only visitors and the regular checks tell. */
+    /** Makes no checks, so that only clients and the regular checks tell. */
     BusyBackendProber NONE = new BusyBackendProber() {
         @Override
         public boolean soon(Backend backend) {
@@ -15,7 +15,7 @@ public interface BusyBackendProber {
         }
 
         @Override
-        public CompletionStage<Boolean> passesWithin(Backend backend, Duration patience) {
+        public CompletionStage<Boolean> passesWithin(Backend backend, Duration timeout) {
             return CompletableFuture.completedFuture(false);
         }
     };
@@ -24,5 +24,5 @@ public interface BusyBackendProber {
     boolean soon(Backend backend);
 
     /** Makes the backend's check once with a longer timeout. */
-    CompletionStage<Boolean> passesWithin(Backend backend, Duration patience);
+    CompletionStage<Boolean> passesWithin(Backend backend, Duration timeout);
 }

@@ -32,7 +32,7 @@ public record CheckInterval(Duration fast, double jitter, Optional<SlowPace> slo
 
     // The checks of fewer backends seldom meet. Those of more would wait for each other, which would show in their
     // latency.
-    private static final int FEWEST_SHARING = 8;
+    private static final int MIN_SHARING = 8;
     private static final int MAX_SHARING = 100;
 
     /**
@@ -44,16 +44,16 @@ public record CheckInterval(Duration fast, double jitter, Optional<SlowPace> slo
      * @param random a uniform random number from 0 to 1
      */
     public Duration delay(State state, Duration lasting, Duration interval, double random) {
-        Duration shortest = fast.compareTo(interval) < 0 ? fast : interval;
+        Duration min = fast.compareTo(interval) < 0 ? fast : interval;
         if (state.undecided()) {
-            return shortest;
+            return min;
         }
         return switch (state) {
-            case State.Absent absent when lasting.compareTo(RESTART) < 0 -> shortest;
-            case State.Busy busy when !busy.proven() -> half(interval, shortest, random);
-            case State.Suspected suspected -> half(interval, shortest, random);
+            case State.Absent absent when lasting.compareTo(RESTART) < 0 -> min;
+            case State.Busy busy when !busy.proven() -> half(interval, min, random);
+            case State.Suspected suspected -> half(interval, min, random);
             case State.Down down -> {
-                Duration half = half(interval, shortest, random);
+                Duration half = half(interval, min, random);
                 yield slow.filter(pace -> lasting.compareTo(pace.after()) >= 0)
                         .map(pace -> longer(half, vary(pace.interval(), random)))
                         .orElse(half);
@@ -70,34 +70,34 @@ public record CheckInterval(Duration fast, double jitter, Optional<SlowPace> slo
     }
 
     /**
-     * Moves a healthy backend's next check to the nearest instant that it shares with others, as far as the jitter allows. Waking up
-     * for a check costs more than the check. The default settings leave seven or eight such instants in an interval.
+     * Moves a healthy backend's next check to the nearest instant that it shares with others, as far as the jitter
+     * allows. Waking up for a check costs more than the check. The default settings leave seven or eight such instants
+     * in an interval.
      *
      * @param delay the backend's own delay
      * @param began when its last check started
      * @param backends how many backends this node checks
      */
     Duration shared(Duration delay, Instant began, Duration interval, int backends) {
-        if (backends < FEWEST_SHARING || backends > MAX_SHARING) {
+        if (backends < MIN_SHARING || backends > MAX_SHARING) {
             return delay;
         }
-        long longest = interval.toMillis();
-        long leeway = (long) (longest * jitter);
+        long max = interval.toMillis();
+        long leeway = (long) (max * jitter);
         long step = Math.ceilDiv(2 * leeway, 3);
         if (step == 0) {
             return delay;
         }
         long start = began.toEpochMilli();
         long nearest = Math.floorDiv(start + delay.toMillis() + step / 2, step);
-        long allowed =
-                Math.clamp(nearest, Math.ceilDiv(start + longest - leeway, step), Math.floorDiv(start + longest, step));
+        long allowed = Math.clamp(nearest, Math.ceilDiv(start + max - leeway, step), Math.floorDiv(start + max, step));
         return Duration.ofMillis(allowed * step - start);
     }
 
-    private Duration half(Duration interval, Duration shortest, double random) {
+    private Duration half(Duration interval, Duration min, double random) {
         // Duration.dividedBy is avoided: it uses BigDecimal, and costs more than everything else that a result causes
         // here.
-        return longer(shortest, vary(Duration.ofNanos(interval.toNanos() / 2), random));
+        return longer(min, vary(Duration.ofNanos(interval.toNanos() / 2), random));
     }
 
     private Duration vary(Duration interval, double random) {

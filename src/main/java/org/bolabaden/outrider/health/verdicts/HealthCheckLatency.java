@@ -41,7 +41,7 @@ public record HealthCheckLatency(double nanos, int samples) {
         return new HealthCheckLatency(nanos + GAIN * (bounded - nanos), Math.min(samples + 1, ENOUGH));
     }
 
-    /** Returns the time to the answer's first byte, or the connect time for a check that sends no request. */
+    /** Returns the time to the response's first byte, or the connect time for a check that sends no request. */
     private static long sample(ProbeResult.Timings timings) {
         return timings.firstByte() > 0 ? timings.firstByte() : timings.connect();
     }

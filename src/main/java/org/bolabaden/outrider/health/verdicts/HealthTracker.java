@@ -168,11 +168,11 @@ public final class HealthTracker implements ProbeListener, Stage {
     }
 
     /** Returns true if the backend answers, and is down only by a check that has never passed. */
-    private boolean isInDoubt(BackendId id, BackendHealth known) {
+    private boolean isInDoubt(BackendId id, BackendHealth health) {
         Backend backend = listed.get(id);
         return backend != null
-                && known.state().status() == BackendVerdict.Status.DOWN
-                && known.last().filter(failureWeight(backend)::excuses).isPresent();
+                && health.state().status() == BackendVerdict.Status.DOWN
+                && health.last().filter(failureWeight(backend)::excuses).isPresent();
     }
 
     private NeverPassedCheckPolicy failureWeight(Backend backend) {
@@ -202,7 +202,7 @@ public final class HealthTracker implements ProbeListener, Stage {
                 running.registry().backends(),
                 running.registry().services().values().stream()
                         .filter(service ->
-                                service.isExclusive() || service.copies().takesTurns())
+                                service.isExclusive() || service.copyPolicy().takesTurns())
                         .map(Service::name)
                         .collect(Collectors.toSet()));
     }
@@ -254,7 +254,7 @@ public final class HealthTracker implements ProbeListener, Stage {
         Duration usual = up ? judgement.cadence().shared(own, result.at(), interval, listed.size()) : own;
         if (after.state() instanceof State.Falling
                 && result.failure()
-                        .filter(why -> why.kind().equals(FailureReason.Kind.REFUSED))
+                        .filter(reason -> reason.kind().equals(FailureReason.Kind.REFUSED))
                         .isPresent()) {
             // A refusal cannot come from a lost packet or a server's pause, so it is confirmed twice as fast.
             return Duration.ofNanos(usual.toNanos() / 2);
@@ -266,9 +266,9 @@ public final class HealthTracker implements ProbeListener, Stage {
     }
 
     /** Returns true if the check timed out while a later one passed, so that it is not a failure in a row. */
-    private static boolean isOvertaken(Backend backend, ProbeResult result, BackendHealth known) {
+    private static boolean isOvertaken(Backend backend, ProbeResult result, BackendHealth health) {
         return result.failure().filter(FailureReason::isTimeout).isPresent()
-                && known.last()
+                && health.last()
                         .filter(last -> last.passed()
                                 && last.at().isAfter(result.at())
                                 // Ignore the timeout only if the passing check began while the failed one was running.
@@ -290,14 +290,17 @@ public final class HealthTracker implements ProbeListener, Stage {
         Duration after = Duration.ofNanos(
                 Math.max(timeout.toNanos() / 2, judgement.cadence().fast().toNanos()));
         return of(backend.id())
-                .filter(known -> known.state().equals(twoToGo) && after.compareTo(timeout) < 0)
-                .flatMap(known -> failed.failure())
+                .filter(health -> health.state().equals(twoToGo) && after.compareTo(timeout) < 0)
+                .flatMap(health -> failed.failure())
                 .filter(FailureReason::isTimeout)
                 .map(any -> after);
     }
 
-    /** Records that the backend has answered a visitor at some time after the given one. Any thread may call it, and none waits. */
-    public void answeredVisitor(BackendId backend, Instant after) {
+    /**
+     * Records that the backend has answered a client at some time after the given one. Any thread may call it, and none
+     * waits.
+     */
+    public void answeredClient(BackendId backend, Instant after) {
         busyWatch.answered(backend, after);
     }
 
@@ -325,9 +328,9 @@ public final class HealthTracker implements ProbeListener, Stage {
         });
     }
 
-    private boolean elsewhere(Backend backend, ProbeResult result, BackendHealth known) {
+    private boolean elsewhere(Backend backend, ProbeResult result, BackendHealth health) {
         return reachability.isRemote(
-                backend, result.address().map(InetSocketAddress::getAddress).or(known.verdict()::address));
+                backend, result.address().map(InetSocketAddress::getAddress).or(health.verdict()::address));
     }
 
     private void put(Backend backend, BackendHealth before, BackendHealth after) {
@@ -396,7 +399,7 @@ public final class HealthTracker implements ProbeListener, Stage {
     /** Returns a copy of every backend's verdict. */
     public Map<BackendId, BackendVerdict> verdicts() {
         Map<BackendId, BackendVerdict> verdicts = new HashMap<>();
-        health.forEach((id, known) -> verdicts.put(id, known.verdict()));
+        health.forEach((id, health) -> verdicts.put(id, health.verdict()));
         return verdicts;
     }
 }

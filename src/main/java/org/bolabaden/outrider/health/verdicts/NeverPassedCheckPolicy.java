@@ -7,7 +7,7 @@ import org.bolabaden.outrider.health.probe.ProbeResult;
 
 /**
  * Decides how much a failed check counts against a serving backend. A check that has never passed for any backend of
- * its service may ask the wrong question: another path, plain HTTP to a TLS port, a page behind a login. So it takes
+ * its service may ask the wrong request: another path, plain HTTP to a TLS port, a page behind a login. So it takes
  * out no backend that answers in any way, while a backend that refuses the connection is still taken out. Pure.
  *
  * @param proven whether the check, as now configured, has passed for one of the service's backends
@@ -35,7 +35,7 @@ record NeverPassedCheckPolicy(boolean proven, Optional<HealthCheckDefinition> ch
 
     /** Says in one line what the check asked, what came back, and what to configure instead. */
     String remedy(FailureReason failure) {
-        String asked = check.map(NeverPassedCheckPolicy::question).orElse("it") + ": " + failure;
+        String asked = check.map(NeverPassedCheckPolicy::request).orElse("it") + ": " + failure;
         return asked + ". Set a suitable check in services.yaml: "
                 + switch (failure.kind().word()) {
                     case "status" ->
@@ -48,7 +48,7 @@ record NeverPassedCheckPolicy(boolean proven, Optional<HealthCheckDefinition> ch
                 };
     }
 
-    private static String question(HealthCheckDefinition check) {
+    private static String request(HealthCheckDefinition check) {
         return check instanceof HealthCheckDefinition.Http http
                 ? http.request().toString()
                 : "a check of type " + check.type();

@@ -7,7 +7,7 @@ import java.time.Instant;
  * The presumed state of this node's link to the other hosts; every state is a type.
  *
  * <pre>
- *              a silent failure            a backend is suspected, and 1 s without an answer
+ *              a silent failure            a backend is suspected, and 1 s without a response
  *  Working ─────────────────────► Asking ──────────────────────────────────────────────────► Isolated
  *     ▲                              │                                                           │
  *     └──────────────────────────────┴───────────────── a host answered ─────────────────────────┘
@@ -18,7 +18,7 @@ sealed interface NodeConnectivityState {
      * How long no other host may answer before this node counts as cut off. It is twice the timeout for
      * {@link ReachabilityTargets}, so every living host has answered by then.
      */
-    Duration PATIENCE = Duration.ofSeconds(1);
+    Duration TIMEOUT = Duration.ofSeconds(1);
 
     /** Nothing suggests that this node's link is broken. */
     record Working() implements NodeConnectivityState {}
@@ -37,16 +37,16 @@ sealed interface NodeConnectivityState {
      */
     record Isolated(Instant since) implements NodeConnectivityState {}
 
-    /** Returns the state after a check of another host got no answer. */
+    /** Returns the state after a check of another host got no response. */
     default NodeConnectivityState silent(Instant now, boolean suspected) {
         return switch (this) {
             case Working _ -> new Asking(now);
-            case Asking(Instant since) when suspected && !now.isBefore(since.plus(PATIENCE)) -> new Isolated(since);
+            case Asking(Instant since) when suspected && !now.isBefore(since.plus(TIMEOUT)) -> new Isolated(since);
             case Asking _, Isolated _ -> this;
         };
     }
 
-    /** Returns the state after another host answered. An answer to a check from before the silence proves nothing. */
+    /** Returns the state after another host answered. A response to a check from before the silence proves nothing. */
     default NodeConnectivityState heard(ReachabilityEvidence evidence) {
         return switch (this) {
             case Asking(Instant since) when evidence.asked().isBefore(since) -> this;

@@ -35,7 +35,7 @@ final class NodeIsolationDetector {
         return isolation;
     }
 
-    /** Returns true while this node needs an answer from another host to tell whether its own network works. */
+    /** Returns true while this node needs a response from another host to tell whether its own network works. */
     boolean waits() {
         return !unheard.isEmpty() || !(link instanceof NodeConnectivityState.Working);
     }
@@ -61,7 +61,7 @@ final class NodeIsolationDetector {
         link = next;
         // While this node is cut off, other hosts are probed less often. The regular checks of the silent backends are
         // enough to notice that the network is back.
-        if (isolation.isEmpty() || !now.isBefore(asked.plus(NodeConnectivityState.PATIENCE))) {
+        if (isolation.isEmpty() || !now.isBefore(asked.plus(NodeConnectivityState.TIMEOUT))) {
             asked = now;
             reachability.ask();
         }
@@ -78,7 +78,8 @@ final class NodeIsolationDetector {
             end(now, evidence.from() + " answers");
         }
         if (!unheard.isEmpty()) {
-            // Probe other hosts again for the backends that stopped answering after this probe began. Its answer is too
+            // Probe other hosts again for the backends that stopped answering after this probe began. Its response is
+            // too
             // old to show that our network worked then, and its host got no new probe while it ran.
             reachability.ask();
         }

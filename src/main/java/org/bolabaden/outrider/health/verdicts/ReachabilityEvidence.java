@@ -11,7 +11,7 @@ import org.bolabaden.outrider.health.probe.ProbeResult;
  *
  * @param from the host that answered, for messages
  * @param asked when the check started
- * @param heard when the first answer came: the connection, or the refusal
+ * @param heard when the first response came: the connection, or the refusal
  */
 public record ReachabilityEvidence(String from, Instant asked, Instant heard) {
     // Linux resends the first SYN after this time, so an earlier answer was to the first attempt.
@@ -33,13 +33,13 @@ public record ReachabilityEvidence(String from, Instant asked, Instant heard) {
 
     /**
      * Returns when the network is known to have worked: when the check started or, if its SYN had to be resent, when
-     * the answer came.
+     * the response came.
      */
     Instant worked() {
         return Duration.between(asked, heard).compareTo(RESENT) < 0 ? asked : heard;
     }
 
-    /** Returns true if the check failed without any answer from the other host, as far as we know. */
+    /** Returns true if the check failed without any response from the other host, as far as we know. */
     static boolean silent(ProbeResult result) {
         return !result.passed() && !result.answered();
     }

@@ -21,15 +21,15 @@ import org.bolabaden.outrider.support.observe.PeriodicWorker;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**
- * Probes {@link ReachabilityTargets} and other backends to find out whether this node is cut off, and knows this machine's own
- * addresses. Its thread reads the interfaces and routes every {@link #LOOK}, and probes at most once in
+ * Probes {@link ReachabilityTargets} and other backends to find out whether this node is cut off, and knows this
+ * machine's own addresses. Its thread reads the interfaces and routes every {@link #LOOK}, and probes at most once in
  * {@link #TOGETHER}, however many requests come.
  */
 public final class ReachabilityProber implements ReachabilityCheck, Stage {
     private static final Duration LOOK = Duration.ofSeconds(10);
     // The worker counts as stuck if one round of its loop takes longer. Normally it waits ten seconds and works for
     // milliseconds.
-    private static final Duration LONGEST_TURN = Duration.ofMinutes(1);
+    private static final Duration MAX_TURN = Duration.ofMinutes(1);
     // Requests to ask other hosts are batched for this time. TimeoutStreak.PROMPT relies on it.
     private static final Duration TOGETHER = Duration.ofMillis(50);
 
@@ -37,7 +37,7 @@ public final class ReachabilityProber implements ReachabilityCheck, Stage {
     private final Supplier<Configuration> running;
     private final Supplier<HealthTracker> health;
     private final Supplier<ProbeEngine> engine;
-    private final AtomicBoolean wanted = new AtomicBoolean();
+    private final AtomicBoolean desired = new AtomicBoolean();
     private final PeriodicWorker worker;
     private Deadline nextLook = Deadline.after(LOOK);
     private volatile LocalNetwork network = LocalNetwork.UNKNOWN.readAgain();
@@ -54,7 +54,7 @@ public final class ReachabilityProber implements ReachabilityCheck, Stage {
         this.engine = engine;
         this.worker = new PeriodicWorker(
                 "isolation",
-                LONGEST_TURN,
+                MAX_TURN,
                 TOGETHER,
                 Duration.ZERO,
                 this::turn,
@@ -66,11 +66,11 @@ public final class ReachabilityProber implements ReachabilityCheck, Stage {
             nextLook = Deadline.after(LOOK);
             network = network.readAgain();
         }
-        if (wanted.getAndSet(false)) {
+        if (desired.getAndSet(false)) {
             askNow();
             Thread.sleep(TOGETHER);
         }
-        return wanted.get() ? Duration.ZERO : LOOK;
+        return desired.get() ? Duration.ZERO : LOOK;
     }
 
     @Override
@@ -90,13 +90,13 @@ public final class ReachabilityProber implements ReachabilityCheck, Stage {
 
     @Override
     public void ask() {
-        wanted.set(true);
+        desired.set(true);
         worker.wake();
     }
 
     private void askNow() {
         health.get().others().forEach(engine.get()::probeSoon);
-        // A future that fails counts as no answer: the engine is closing, or too many checks are waiting.
+        // A future that fails counts as no response: the engine is closing, or too many checks are waiting.
         endpoints()
                 .forEach(witness -> engine.get()
                         .probeOnce(ReachabilityTargets.asked(witness))

@@ -9,9 +9,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.BackendTls;
 import org.bolabaden.outrider.config.registry.PeerList;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.BackendTls;
 import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.settings.HealthCheckDampingSettings.IsolationGuard;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
@@ -23,7 +23,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
  * The hosts that this node probes, besides other backends, to find out whether it is cut off: those in the settings,
- * the other nodes' Outriders, and the default gateways. It tries to connect, and counts even a refusal as an answer.
+ * the other nodes' Outriders, and the default gateways. It tries to connect, and counts even a refusal as a response.
  */
 public final class ReachabilityTargets {
     static final int MAX = 24;

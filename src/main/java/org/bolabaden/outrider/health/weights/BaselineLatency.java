@@ -4,8 +4,9 @@ import java.util.DoubleSummaryStatistics;
 import java.util.List;
 
 /**
- * The latency that a pool's clients are used to, in seconds. It moves only when all servers have moved, because a single server that became
- * faster may send empty pages. It belongs to the pool, so it also holds for a server that comes back broken from a deploy.
+ * The latency that a pool's clients are used to, in seconds. It moves only when all servers have moved, because a
+ * single server that became faster may send empty pages. It belongs to the pool, so it also holds for a server that
+ * comes back broken from a deploy.
  */
 final class BaselineLatency {
     // Until the pool has had clients for so long and so many responses, its typical latency is the normal one.
@@ -18,7 +19,10 @@ final class BaselineLatency {
     private double age;
     private double responses;
 
-    /** Takes the latencies of the servers that have their whole weight, and returns the normal one; 0 while it is unknown. */
+    /**
+     * Takes the latencies of the servers that have their whole weight, and returns the normal one; 0 while it is
+     * unknown.
+     */
     double next(List<ServerLatencyTracker> servers, double typical, double rate, double elapsed) {
         if (servers.size() < 2) {
             return seconds;

@@ -8,7 +8,10 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.Percent;
 import org.jspecify.annotations.Nullable;
 
-/** Protects the servers that have less than half of the pool's highest configured weight: the operator wants few clients there. Pure. */
+/**
+ * Protects the servers that have less than half of the pool's highest configured weight: the operator wants few clients
+ * there. Pure.
+ */
 final class CanaryOverloadGuard {
     // Shedding half of the pool's weight would double a canary's share. The rest is left for the rounding of weights.
     private static final double MAX_SHED = 0.45;
@@ -18,7 +21,7 @@ final class CanaryOverloadGuard {
     static Predicate<ServerTrafficSample> among(List<ServerTrafficSample> members) {
         int highest =
                 members.stream().mapToInt(ServerTrafficSample::weight).max().orElse(0);
-        return member -> member.weight() > 0 && 2 * member.weight() < highest;
+        return sample -> sample.weight() > 0 && 2 * sample.weight() < highest;
     }
 
     /** Returns the lowered shares, raised as far as it takes to keep each canary below twice its configured share. */
@@ -27,7 +30,7 @@ final class CanaryOverloadGuard {
         double allowed = MAX_SHED
                 * members.stream().mapToInt(ServerTrafficSample::weight).sum();
         double shed = members.stream()
-                .mapToDouble(member -> member.weight() * lost(lowered.get(member.id())) / 100.0)
+                .mapToDouble(sample -> sample.weight() * lost(lowered.get(sample.id())) / 100.0)
                 .sum();
         if (shed <= allowed || members.stream().noneMatch(among(members))) {
             return lowered;

@@ -8,7 +8,8 @@ import java.util.List;
 /**
  * The refusals that the receivers of a shift have if the shift does no harm. Each figure is a share of requests. Pure.
  *
- * @param background the refusals before the shift, but no more than the relieved servers still have, since a scanner may have left
+ * @param background the refusals before the shift, but no more than the relieved servers still have, since a scanner
+ *     may have left
  * @param own what the moved requests would lose at the relieved servers
  * @param moved the receivers' requests that were moved to them
  * @param received the requests of the pool that the receivers have now

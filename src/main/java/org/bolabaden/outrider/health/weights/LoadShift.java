@@ -26,7 +26,7 @@ record LoadShift(Set<BackendId> relieved, boolean countedTogether, double delay)
         Set<BackendId> relieved = new HashSet<>(ejected);
         members.stream()
                 .filter(spills ? ServerTrafficSample::preferred : belowTheMean(inForce, members))
-                .forEach(member -> relieved.add(member.id()));
+                .forEach(sample -> relieved.add(sample.id()));
         return new LoadShift(relieved, spills && spread == LocalQueueingEvidence.Spread.BY_LOAD_TOGETHER, delay);
     }
 
@@ -34,10 +34,10 @@ record LoadShift(Set<BackendId> relieved, boolean countedTogether, double delay)
     private static Predicate<ServerTrafficSample> belowTheMean(
             PoolWeightAdjustments inForce, List<ServerTrafficSample> members) {
         ToIntFunction<ServerTrafficSample> percent =
-                member -> Optional.ofNullable(inForce.lowered().get(member.id()))
+                sample -> Optional.ofNullable(inForce.lowered().get(sample.id()))
                         .map(share -> share.percent().points())
                         .orElse(100);
         double mean = members.stream().mapToInt(percent).average().orElse(0);
-        return member -> percent.applyAsInt(member) < mean;
+        return sample -> percent.applyAsInt(sample) < mean;
     }
 }

@@ -4,7 +4,7 @@ package org.bolabaden.outrider.health.weights;
  * What is known of a queue at the local servers, besides the mean times that the {@link WeightController} keeps.
  *
  * @param evidence the words for a queue that is {@link Finding#PROVEN}
- * @param spread how the proxy spreads the visitors once the local servers share them
+ * @param spread how the proxy spreads the clients once the local servers share them
  */
 public record LocalQueueingEvidence(Finding finding, String evidence, Spread spread) {
     public static final LocalQueueingEvidence UNWATCHED = new LocalQueueingEvidence(Finding.UNWATCHED, "");
@@ -33,7 +33,7 @@ public record LocalQueueingEvidence(Finding finding, String evidence, Spread spr
         PROVEN,
         /** Nothing shows a queue. Long times may be those of heavy pages or long polls. */
         DOUBTED,
-        /** The other servers are slow too, and would only lose their own visitors. */
+        /** The other servers are slow too, and would only lose their own clients. */
         NO_ROOM
     }
 }

@@ -12,26 +12,29 @@ record PoolRequestTotals(
         double usuals,
         double queues,
         int whole) {
-    /** A server may take this many times as long as its peers, and {@link #UNFELT} seconds more, before it counts as slow. */
+    /**
+     * A server may take this many times as long as its peers, and {@link #UNFELT} seconds more, before it counts as
+     * slow.
+     */
     static final double TOLERANCE = 1.4;
 
     static final double UNFELT = 0.01;
-    // A visitor who joins a queue also delays those behind him.
+    // A client who joins a queue also delays those behind him.
     private static final double QUEUEING = 1.3;
     static final PoolRequestTotals NONE = new PoolRequestTotals(0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
 
     /**
-     * Returns one server's part. It counts by its share, since that is where shed visitors would go.
+     * Returns one server's part. It counts by its share, since that is where shed clients would go.
      *
      * @param timed false if the server's time is no yardstick
-     * @param shortest the time with which it counts at least
-     * @param longest the time with which it counts at most
+     * @param min the time with which it counts at least
+     * @param max the time with which it counts at most
      */
-    static PoolRequestTotals of(ServerWeightState server, boolean timed, double shortest, double longest) {
+    static PoolRequestTotals of(ServerWeightState server, boolean timed, double min, double max) {
         ServerLatencyTracker times = server.times();
         Ewma errors = server.errors().lasting();
         double share = server.share();
-        double time = Math.max(shortest, Math.min(times.asPeer(), longest));
+        double time = Math.max(min, Math.min(times.asPeer(), max));
         double unloaded = Math.min(times.usual(), time);
         double queue = server.queue().beyond(server.queue().rate() * unloaded);
         double trust = timed ? share * Math.min(1, times.samples() / 5) : 0;
@@ -84,7 +87,10 @@ record PoolRequestTotals(
         return hasTime() ? Math.clamp(usuals / trust, 0, time()) : 0;
     }
 
-    /** Returns the seconds above which another server's visitor is better off here. It rises steeply once these servers have a queue. */
+    /**
+     * Returns the seconds above which another server's client is better off here. It rises steeply once these servers
+     * have a queue.
+     */
     double yardstick() {
         return TOLERANCE * time() + QUEUEING * (time() - unloaded()) + UNFELT;
     }

@@ -8,7 +8,7 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
  * What the {@link WeightController} asks of one pool's plan.
  *
  * @param lowered the servers that keep only a part of their weight
- * @param localShares why the local servers share their visitors with the others; empty while they keep up
+ * @param localShares why the local servers share their clients with the others; empty while they keep up
  * @param overloaded the evidence that no server has room; empty if one has
  * @param kept why each of these servers keeps its load although it is slow or fails
  */

@@ -13,13 +13,14 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 /**
  * Undoes a shift of load that the other servers answer with 4xx or 5xx. All times are seconds.
  *
- * <p>A server at its rate or concurrency limit refuses at once, so its latency shows no lack of capacity. The guard therefore compares
- * the receiving servers' responses with the {@link ExpectedRefusals}, which the same clients would have got without the shift. So a
- * steady background of 404 undoes nothing, nor do refusals that are far fewer than the errors which they replace.
+ * <p>A server at its rate or concurrency limit refuses at once, so its latency shows no lack of capacity. The guard
+ * therefore compares the receiving servers' responses with the {@link ExpectedRefusals}, which the same clients would
+ * have got without the shift. So a steady background of 404 undoes nothing, nor do refusals that are far fewer than the
+ * errors which they replace.
  *
  * <p>Once the {@link RefusalEvidence} suffices, the relieved servers keep their load for a time that doubles with each
- * vain try. That time ends early if clients fare as badly without the shift: then a scanner had caused the refusals, or the server has
- * become worse.
+ * vain try. That time ends early if clients fare as badly without the shift: then a scanner had caused the refusals, or
+ * the server has become worse.
  */
 final class RefusalGuard {
     // Many limits count by the second, and refuse only at its end.
@@ -74,12 +75,12 @@ final class RefusalGuard {
             }
         }
         outSince.entrySet().removeIf(out -> present.contains(out.getKey()) || now > out.getValue() + OUTAGE);
-        for (ServerTrafficSample member : members) {
-            ServerRefusalHistory server = servers.computeIfAbsent(member.id(), _ -> new ServerRefusalHistory());
-            if (!shift.countedTogether() || !shift.relieved().contains(member.id())) {
+        for (ServerTrafficSample sample : members) {
+            ServerRefusalHistory server = servers.computeIfAbsent(sample.id(), _ -> new ServerRefusalHistory());
+            if (!shift.countedTogether() || !shift.relieved().contains(sample.id())) {
                 server.add(
-                        serverErrors ? RefusalCounts.ofServerErrors(member) : RefusalCounts.of(member),
-                        member.unanswered());
+                        serverErrors ? RefusalCounts.ofServerErrors(sample) : RefusalCounts.of(sample),
+                        sample.unanswered());
             }
         }
         if (now - windowBegan >= WINDOW) {
@@ -92,7 +93,10 @@ final class RefusalGuard {
         return kept;
     }
 
-    /** Returns true if the server's errors may come from a shift of load. Blaming it for them would overload the next server. */
+    /**
+     * Returns true if the server's errors may come from a shift of load. Blaming it for them would overload the next
+     * server.
+     */
     boolean excuses(BackendId id) {
         ServerRefusalHistory server = servers.get(id);
         return server != null
@@ -145,7 +149,10 @@ final class RefusalGuard {
         }
     }
 
-    /** A limit may go on refusing after the shift has ended. So the others' rise counts only as far as the kept servers have it too. */
+    /**
+     * A limit may go on refusing after the shift has ended. So the others' rise counts only as far as the kept servers
+     * have it too.
+     */
     private void releaseIfNoBetter(List<ServerRefusalHistory> kept) {
         List<ServerRefusalHistory> others = those(server -> server.kept().isEmpty() && !server.isRelieved());
         double own = Math.max(0, sum(kept, ServerRefusalHistory::recent).atLeast(1) - missed.own());
@@ -158,7 +165,7 @@ final class RefusalGuard {
         }
     }
 
-    private List<ServerRefusalHistory> those(Predicate<ServerRefusalHistory> wanted) {
-        return servers.values().stream().filter(wanted).toList();
+    private List<ServerRefusalHistory> those(Predicate<ServerRefusalHistory> desired) {
+        return servers.values().stream().filter(desired).toList();
     }
 }

@@ -1,14 +1,14 @@
 package org.bolabaden.outrider.health.weights;
 
 /**
- * What a request at one server costs its visitor, in seconds, and the share that follows from it. Pure.
+ * What a request at one server costs its client, in seconds, and the share that follows from it. Pure.
  *
  * @param forFailures the cost of the failures that its peers would not have had
  */
 record RequestCost(double time, double forFailures, PoolRequestTotals peers) {
-    // A server counts as at most this much worse than its peers, so that sparing it never makes their visitors give up
+    // A server counts as at most this much worse than its peers, so that sparing it never makes their clients give up
     // too.
-    private static final double LONGEST_DETOUR = 1.5;
+    private static final double MAX_DETOUR = 1.5;
     private static final double FAILURE_SECONDS = 5;
     // A lowered server has recovered when it takes no more than this many times as long as its peers.
     private static final double RECOVERED = 1.3;
@@ -21,8 +21,8 @@ record RequestCost(double time, double forFailures, PoolRequestTotals peers) {
     }
 
     /**
-     * Returns the share that the server deserves. At twice its peers' time it can do half their work, and gets no more. It gets far less
-     * while they have room.
+     * Returns the share that the server deserves. At twice its peers' time it can do half their work, and gets no more.
+     * It gets far less while they have room.
      */
     double deserved() {
         double able = bounded(time) > RECOVERED * peers.time() + PoolRequestTotals.UNFELT
@@ -31,7 +31,7 @@ record RequestCost(double time, double forFailures, PoolRequestTotals peers) {
         return Math.min(able, Math.pow(peers.yardstick() / bounded(time + forFailures), 3));
     }
 
-    /** Returns by how many seconds a visitor is better off here than at the peers. */
+    /** Returns by how many seconds a client is better off here than at the peers. */
     double advantage() {
         return peers.yardstick() - bounded(time + forFailures);
     }
@@ -41,6 +41,6 @@ record RequestCost(double time, double forFailures, PoolRequestTotals peers) {
     }
 
     private double bounded(double seconds) {
-        return Math.min(seconds, LONGEST_DETOUR + 3 * peers.unloaded());
+        return Math.min(seconds, MAX_DETOUR + 3 * peers.unloaded());
     }
 }

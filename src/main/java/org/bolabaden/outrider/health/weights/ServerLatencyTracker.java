@@ -7,12 +7,12 @@ final class ServerLatencyTracker {
 
     private static final double LONG_MEMORY = 30;
     // The recent mean rests on about SAMPLES requests, within these two times.
-    private static final double SHORTEST_MEMORY = 1;
-    private static final double LONGEST_MEMORY = 4;
+    private static final double MIN_MEMORY = 1;
+    private static final double MAX_MEMORY = 4;
     private static final double SAMPLES = 15;
     private static final double USUAL_MEMORY = 600;
     private static final int SCATTER_READINGS = 100;
-    // The least evidence of slowness: so many slow readings, in which visitors have lost so many yardsticks, and so
+    // The least evidence of slowness: so many slow readings, in which clients have lost so many yardsticks, and so
     // many seconds. The first two grow with the scatter.
     private static final double SLOW_READINGS = 2;
     private static final double CERTAINTY = 15;
@@ -48,19 +48,19 @@ final class ServerLatencyTracker {
         lastRounded = times.seconds();
         // A single request is half a reading. A long and full one, as from a proxy with many servers, is up to three.
         lastWorth = Math.min(lastCount / 2, Math.clamp(Math.min(4 * silence, lastCount / 4), 1, 3));
-        double patience = Math.max(1, 2 * poolScatter);
-        recent.fade(elapsed / (LONGEST_MEMORY * Math.min(patience, 2)));
+        double timeout = Math.max(1, 2 * poolScatter);
+        recent.fade(elapsed / (MAX_MEMORY * Math.min(timeout, 2)));
         steady.fade(elapsed / LONG_MEMORY);
 
-        rejections.fade(elapsed / LONGEST_MEMORY);
+        rejections.fade(elapsed / MAX_MEMORY);
         excess *= Math.exp(-elapsed / LONG_MEMORY);
         slowReadings *= Math.exp(-elapsed / LONG_MEMORY);
         if (lastCount == 0) {
             return;
         }
-        recent.fade(Math.min(Math.min(1, silence / SHORTEST_MEMORY), lastCount / (SAMPLES * patience)));
+        recent.fade(Math.min(Math.min(1, silence / MIN_MEMORY), lastCount / (SAMPLES * timeout)));
         recent.add(lastSeconds, lastCount);
-        steady.fade(Math.min(silence / 3, lastCount / (50 * patience)));
+        steady.fade(Math.min(silence / 3, lastCount / (50 * timeout)));
         steady.add(lastSeconds, lastCount);
         rejections.add((double) times.rejections(), lastCount);
         if (before > 0) {
@@ -78,8 +78,9 @@ final class ServerLatencyTracker {
     }
 
     /**
-     * Returns by how much the reading exceeds the expected time, without what rounding explains. A leap of seconds is taken for the end
-     * of a long poll or an upload, unless it comes three times, and no quick response came for half as long.
+     * Returns by how much the reading exceeds the expected time, without what rounding explains. A leap of seconds is
+     * taken for the end of a long poll or an upload, unless it comes three times, and no quick response came for half
+     * as long.
      */
     private double surprise(ResponseTimes times, double expected) {
         double surprise = times.seconds() + rounding - lastCount * expected;
@@ -100,8 +101,8 @@ final class ServerLatencyTracker {
     }
 
     /**
-     * Weighs the last reading against its peers, by two cumulative sums (CUSUM). One counts the seconds that visitors have lost, and the
-     * other the readings in which they lost any, since a few long requests can make up many seconds.
+     * Weighs the last reading against its peers, by two cumulative sums (CUSUM). One counts the seconds that clients
+     * have lost, and the other the readings in which they lost any, since a few long requests can make up many seconds.
      *
      * @return true if chance does not explain how slow the server is
      */
@@ -120,7 +121,7 @@ final class ServerLatencyTracker {
         return excess >= needed && slowReadings >= readings;
     }
 
-    /** Returns true if requests take several times as long as they do without a queue, and visitors feel it. */
+    /** Returns true if requests take several times as long as they do without a queue, and clients feel it. */
     boolean exceeds(double unloaded) {
         return isKnown() && recent.count() >= 5 && mean() > 3 * unloaded + 0.1;
     }
@@ -154,7 +155,10 @@ final class ServerLatencyTracker {
         return usual;
     }
 
-    /** Returns the variance of the requests' times over the square of their mean. A few readings are taken to hide a wide one. */
+    /**
+     * Returns the variance of the requests' times over the square of their mean. A few readings are taken to hide a
+     * wide one.
+     */
     double scatter() {
         return (scatter.mean() * scatter.count() + 3) / (scatter.count() + 1);
     }

@@ -1,6 +1,9 @@
 package org.bolabaden.outrider.health.weights;
 
-/** How many requests queue at one server now. Its responses would tell that only when the queue has passed. All times are seconds. */
+/**
+ * How many requests queue at one server now. Its responses would tell that only when the queue has passed. All times
+ * are seconds.
+ */
 final class ServerQueueEstimator {
 
     private static final double RATE_MEMORY = 3;

@@ -5,10 +5,10 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.support.observe.ResponseTimes;
 
 /**
- * A server that may get visitors, and what they got from it since the controller's last step.
+ * A server that may get clients, and what they got from it since the controller's last step.
  *
  * @param weight as the operator has configured it
- * @param preferred true for a local server that gets all visitors while it keeps up
+ * @param preferred true for a local server that gets all clients while it keeps up
  * @param busy true if its checks time out although it is alive
  * @param suspicion why it is on trial for requests that fail or hang
  * @param excused further errors, which are held against no server, but can prove a shift of load harmful

@@ -45,7 +45,7 @@ final class ServerWeightState {
         return queue;
     }
 
-    /** Returns true if the server has been lowered for a while, and the others have no room for all its visitors. */
+    /** Returns true if the server has been lowered for a while, and the others have no room for all its clients. */
     boolean isNeeded() {
         return loweredFor > NEEDED_AFTER && loop.level() > 0.2;
     }
@@ -115,7 +115,10 @@ final class ServerWeightState {
         return false;
     }
 
-    /** A server that carries another's load has less room for a pause. So it sheds a backlog without evidence, until that is gone. */
+    /**
+     * A server that carries another's load has less room for a pause. So it sheds a backlog without evidence, until
+     * that is gone.
+     */
     private Optional<ReducedWeight> forBacklog(PoolRequestTotals peers, Step step) {
         double backlog = queue.beyond(2 * step.fullRate() * peers.unloaded()) - 2 * Math.max(0, peers.queue());
         boolean comparable = step.shedding() && times.isKnown() && peers.hasTime();
@@ -127,7 +130,10 @@ final class ServerWeightState {
                         "it has more pending requests than the other servers"));
     }
 
-    /** A backlog that the peers do not have is a second witness of slowness, except where very unequal requests make queues come and go. */
+    /**
+     * A backlog that the peers do not have is a second witness of slowness, except where very unequal requests make
+     * queues come and go.
+     */
     private double caution(PoolRequestTotals peers, Step step) {
         boolean backlog = queue.beyond(2 * step.fullRate() * peers.time()) >= 2;
         return backlog && peers.scatter() < 1.2 && step.caution() < 1.5 ? WITH_A_BACKLOG : step.caution();
@@ -147,8 +153,8 @@ final class ServerWeightState {
     }
 
     /**
-     * Returns the change of the share that evens out its queue and its peers' within two steps. Its own queue counts only up to what
-     * arrives in 0.4 s, so that a hopeless server does not drown the others.
+     * Returns the change of the share that evens out its queue and its peers' within two steps. Its own queue counts
+     * only up to what arrives in 0.4 s, so that a hopeless server does not drown the others.
      */
     private double relief(RequestCost cost, Step step) {
         PoolRequestTotals peers = cost.peers();

@@ -3,11 +3,11 @@ package org.bolabaden.outrider.health.weights;
 import java.util.Optional;
 
 /**
- * Decides when the local servers share their visitors with the others. All times are seconds.
+ * Decides when the local servers share their clients with the others. All times are seconds.
  *
- * <p>They share once requests queue there. What they got done at that moment tells how many requests they can work on at once. They are
- * preferred again when the whole pool's requests would fit into that, or when the others have no room. Each return that proves wrong
- * doubles the wait for the next.
+ * <p>They share once requests queue there. What they got done at that moment tells how many requests they can work on
+ * at once. They are preferred again when the whole pool's requests would fit into that, or when the others have no
+ * room. Each return that proves wrong doubles the wait for the next.
  */
 final class SpilloverController {
     private static final double LASTING = 1;
@@ -17,7 +17,7 @@ final class SpilloverController {
     private static final double MARGIN = 0.8;
     private static final double FIRST_WAIT = 20;
     private static final double FIRST_RETRY = 10;
-    private static final double LONGEST_WAIT = 640;
+    private static final double MAX_WAIT = 640;
     // At this part of the rate at which they fell behind, the peak is over even if its pages were heavier than usual.
     private static final double PAST_THE_PEAK = 0.6;
     // At this part of it they are about idle, and the first return does not wait.
@@ -26,7 +26,7 @@ final class SpilloverController {
     private Optional<String> shares = Optional.empty();
     private double queuedFor;
     private double easedFor;
-    private double sinceChange = LONGEST_WAIT;
+    private double sinceChange = MAX_WAIT;
     private double wait = FIRST_WAIT;
     private double retry;
     private boolean inVain;
@@ -46,7 +46,7 @@ final class SpilloverController {
     record Load(Optional<String> queue, boolean busy, double time, double unloaded, double rate, double served) {}
 
     /**
-     * Returns why the local servers share their visitors; empty if they do not.
+     * Returns why the local servers share their clients; empty if they do not.
      *
      * @param noRoom true if the others have turned out to have no room
      */
@@ -59,7 +59,7 @@ final class SpilloverController {
             return shares;
         }
         if (watched) {
-            // A copy that was busy from its first visitor on has never shown its time without a queue. The others show
+            // A copy that was busy from its first client on has never shown its time without a queue. The others show
             // it now.
             workers = Math.clamp(fullRate * load.unloaded(), 1, workers);
         }
@@ -68,8 +68,8 @@ final class SpilloverController {
         easedFor = fits ? easedFor + elapsed : 0;
         boolean eased = fits && (!watched || easedFor >= LASTING_EASE);
         double due = load.rate() <= IDLE * fullRate ? wait - FIRST_WAIT : wait;
-        if (noRoom || (queuedFor == 0 && sinceChange >= (eased ? due : LONGEST_WAIT))) {
-            retry = noRoom ? Math.clamp(2 * retry, FIRST_RETRY, LONGEST_WAIT) : 0;
+        if (noRoom || (queuedFor == 0 && sinceChange >= (eased ? due : MAX_WAIT))) {
+            retry = noRoom ? Math.clamp(2 * retry, FIRST_RETRY, MAX_WAIT) : 0;
             inVain = noRoom;
             change(Optional.empty());
         }
@@ -90,8 +90,8 @@ final class SpilloverController {
     }
 
     private void begin(Load load, String why) {
-        wait = sinceChange < 3 * FIRST_WAIT && !inVain ? Math.min(2 * wait, LONGEST_WAIT) : FIRST_WAIT;
-        retry = sinceChange < retry + LONGEST_WAIT ? retry : 0;
+        wait = sinceChange < 3 * FIRST_WAIT && !inVain ? Math.min(2 * wait, MAX_WAIT) : FIRST_WAIT;
+        retry = sinceChange < retry + MAX_WAIT ? retry : 0;
         fullRate = load.served();
         workers = Math.max(1, fullRate * Math.min(load.unloaded(), load.time()));
         easedFor = 0;

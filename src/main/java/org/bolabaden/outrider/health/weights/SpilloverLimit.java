@@ -5,10 +5,11 @@ import org.bolabaden.outrider.config.registry.values.Percent;
 import org.bolabaden.outrider.support.observe.ResponseTimes;
 
 /**
- * Limits what another node's server gets of a busy local server's visitors. All times are seconds.
+ * Limits what another node's server gets of a busy local server's clients. All times are seconds.
  *
- * <p>The proxy gives each request to the server with the fewest open ones, which evens out the queues. But that server has visitors of its
- * own, and must not drown with the local one. So it loses weight while requests wait long there or fail.
+ * <p>The proxy gives each request to the server with the fewest open ones, which evens out the queues. But that server
+ * has clients of its own, and must not drown with the local one. So it loses weight while requests wait long there or
+ * fail.
  */
 final class SpilloverLimit {
     private static final double MIN = 0.02;
@@ -19,7 +20,7 @@ final class SpilloverLimit {
     // A time that all servers have together includes the local backlog.
     private static final double BEARABLE_TOGETHER = 2.5;
     // A server that had a queue from the start is not taken to need longer than this for a request.
-    private static final double LONGEST_PAGE = 2;
+    private static final double MAX_PAGE = 2;
     private static final int BATCH = 6;
     private static final double BEARABLE_FAILURES = 0.25;
     // Each change is a new plan, so a smaller one than this factor is not passed on.
@@ -28,7 +29,7 @@ final class SpilloverLimit {
     private double share = 1;
     private double told = 1;
     private ResponseTimes batch = ResponseTimes.NONE;
-    private double unloaded = LONGEST_PAGE;
+    private double unloaded = MAX_PAGE;
     private double earlierTime;
     private boolean failing;
 

@@ -60,7 +60,7 @@ public final class WeightController {
     // A server that is this many times faster than normal is no baseline at all.
     private static final double TOO_FAST = 4;
     private static final double OVERLOAD_AFTER = 3;
-    // In some pools queues come and go by chance. Each such false alarm doubles the evidence that the next one needs.
+    // In some pools queues come and go by chance. Each such false alert doubles the evidence that the next one needs.
     private static final double MAX_CAUTION = 8;
     private static final double CAUTION_MEMORY = 600;
     // If more of the requests go to other hosts, a hand-written haproxy.cfg has overruled the preference.
@@ -130,8 +130,8 @@ public final class WeightController {
         Map<BackendId, String> kept = new HashMap<>();
         guards.forEach(guard -> guard.step(members, shift, elapsed).forEach(kept::putIfAbsent));
         members.stream()
-                .filter(member -> member.suspicion().isPresent()
-                        || server(member).errors().rate() > NOTABLE_ERRORS)
+                .filter(sample -> sample.suspicion().isPresent()
+                        || server(sample).errors().rate() > NOTABLE_ERRORS)
                 .map(ServerTrafficSample::id)
                 .filter(id -> guards.stream().anyMatch(guard -> guard.excuses(id)))
                 .forEach(id -> kept.putIfAbsent(
@@ -143,11 +143,11 @@ public final class WeightController {
         servers.values().forEach(ServerWeightState::restore);
         lenders.keySet().retainAll(servers.keySet());
         Map<BackendId, ReducedWeight> lowered = new HashMap<>();
-        for (ServerTrafficSample member : members) {
-            if (!member.preferred()) {
-                SpilloverLimit room = lenders.computeIfAbsent(member.id(), _ -> new SpilloverLimit());
-                room.step(server(member), member.times(), together, elapsed);
-                room.lowered().filter(_ -> !together).ifPresent(share -> lowered.put(member.id(), share));
+        for (ServerTrafficSample sample : members) {
+            if (!sample.preferred()) {
+                SpilloverLimit room = lenders.computeIfAbsent(sample.id(), _ -> new SpilloverLimit());
+                room.step(server(sample), sample.times(), together, elapsed);
+                room.lowered().filter(_ -> !together).ifPresent(share -> lowered.put(sample.id(), share));
             }
         }
         return lowered;
@@ -164,27 +164,29 @@ public final class WeightController {
         return rate.mean();
     }
 
-    private ServerWeightState server(ServerTrafficSample member) {
-        return servers.computeIfAbsent(member.id(), _ -> new ServerWeightState());
+    private ServerWeightState server(ServerTrafficSample sample) {
+        return servers.computeIfAbsent(sample.id(), _ -> new ServerWeightState());
     }
 
-    /** Returns true if the servers on other hosts get next to no visitors, and not because their weights were lowered. */
+    /**
+     * Returns true if the servers on other hosts get next to no clients, and not because their weights were lowered.
+     */
     private boolean standBy(List<ServerTrafficSample> members) {
         return elsewhere.mean() < PREFERENCE_IN_FORCE
                 && members.stream()
-                        .allMatch(member -> member.preferred() || server(member).isWhole());
+                        .allMatch(sample -> sample.preferred() || server(sample).isWhole());
     }
 
     private void record(List<ServerTrafficSample> members, double elapsed) {
         servers.keySet().retainAll(members.stream().map(ServerTrafficSample::id).collect(Collectors.toSet()));
         elsewhere.fade(elapsed / RATE_MEMORY);
         PoolRequestTotals before = sum(members);
-        for (ServerTrafficSample member : members) {
-            double answered = (double) member.answered();
-            elsewhere.add(member.preferred() ? 0 : answered, answered);
-            server(member).times().add(member.times(), elapsed, before.time(), before.scatter());
-            server(member).errors().add(member, elapsed);
-            server(member).queue().add(member, server(member).times().mean(), elapsed);
+        for (ServerTrafficSample sample : members) {
+            double answered = (double) sample.answered();
+            elsewhere.add(sample.preferred() ? 0 : answered, answered);
+            server(sample).times().add(sample.times(), elapsed, before.time(), before.scatter());
+            server(sample).errors().add(sample, elapsed);
+            server(sample).queue().add(sample, server(sample).times().mean(), elapsed);
         }
         served.fade(elapsed / RATE_MEMORY);
         served.add(
@@ -195,21 +197,21 @@ public final class WeightController {
         rate.fade(elapsed / RATE_MEMORY);
         rate.add(
                 members.stream()
-                        .mapToDouble(member -> (double) (member.answered() + member.failed()))
+                        .mapToDouble(sample -> (double) (sample.answered() + sample.failed()))
                         .sum(),
                 elapsed);
     }
 
     private PoolRequestTotals sum(List<ServerTrafficSample> members) {
         return members.stream()
-                .map(member -> PoolRequestTotals.of(server(member), true, 0, Double.MAX_VALUE))
+                .map(sample -> PoolRequestTotals.of(server(sample), true, 0, Double.MAX_VALUE))
                 .reduce(PoolRequestTotals.NONE, PoolRequestTotals::plus);
     }
 
     private void steer(
             List<ServerTrafficSample> serving, Set<BackendId> kept, Rules rules, double elapsed, double delay) {
         if (serving.size() < 2) {
-            serving.forEach(member -> server(member).restore());
+            serving.forEach(sample -> server(sample).restore());
             return;
         }
         caution = Math.max(1, caution * Math.exp(-elapsed / CAUTION_MEMORY));
@@ -223,10 +225,10 @@ public final class WeightController {
         ServerWeightState.Step step = new ServerWeightState.Step(
                 rules, trickle, rate() / all.shares(), tight ? MAX_CAUTION : caution, shedding, elapsed, delay);
         for (int at = 0; at < serving.size(); at++) {
-            ServerTrafficSample member = serving.get(at);
-            if (kept.contains(member.id())) {
-                server(member).restore();
-            } else if (server(member).steer(all.without(parts.get(at)), member.suspicion(), step)) {
+            ServerTrafficSample sample = serving.get(at);
+            if (kept.contains(sample.id())) {
+                server(sample).restore();
+            } else if (server(sample).steer(all.without(parts.get(at)), sample.suspicion(), step)) {
                 caution = Math.min(2 * caution, MAX_CAUTION);
             }
         }
@@ -234,9 +236,9 @@ public final class WeightController {
 
     /** Returns what each server adds to the baseline of the others. */
     private List<PoolRequestTotals> asPeers(List<ServerTrafficSample> serving, double elapsed) {
-        double fewest = serving.stream().mapToDouble(this::errorShare).min().orElseThrow();
+        double min = serving.stream().mapToDouble(this::errorShare).min().orElseThrow();
         Predicate<ServerTrafficSample> comparable =
-                CanaryOverloadGuard.among(serving).negate().and(member -> errorShare(member) <= fewest + MORE_ERRORS);
+                CanaryOverloadGuard.among(serving).negate().and(sample -> errorShare(sample) <= min + MORE_ERRORS);
         List<ServerLatencyTracker> whole = serving.stream()
                 .filter(comparable)
                 .map(this::server)
@@ -247,9 +249,9 @@ public final class WeightController {
         double typical = typicalTime(whole);
         double normal = normalLatency.next(whole, typical, rate(), elapsed);
         Predicate<ServerTrafficSample> timed = comparable.and(
-                member -> TOO_FAST * server(member).times().steady() + PoolRequestTotals.UNFELT >= normal);
+                sample -> TOO_FAST * server(sample).times().steady() + PoolRequestTotals.UNFELT >= normal);
         return serving.stream()
-                .map(member -> PoolRequestTotals.of(server(member), timed.test(member), normal, UNTYPICAL * typical))
+                .map(sample -> PoolRequestTotals.of(server(sample), timed.test(sample), normal, UNTYPICAL * typical))
                 .toList();
     }
 
@@ -262,8 +264,8 @@ public final class WeightController {
         return sorted.length == 0 ? Double.POSITIVE_INFINITY : sorted[(int) (sorted.length * FASTER_SIDE)];
     }
 
-    private double errorShare(ServerTrafficSample member) {
-        return server(member).times().rejected() + server(member).errors().rate();
+    private double errorShare(ServerTrafficSample sample) {
+        return server(sample).times().rejected() + server(sample).errors().rate();
     }
 
     private SpilloverController.Load localLoad(List<ServerTrafficSample> locals, Rules rules) {
@@ -272,7 +274,7 @@ public final class WeightController {
                 .min()
                 .orElseThrow();
         boolean queue = locals.stream()
-                .allMatch(member -> member.busy() || (rules.slowFloor().isPresent() && queues(member, unloaded)));
+                .allMatch(sample -> sample.busy() || (rules.slowFloor().isPresent() && queues(sample, unloaded)));
         return new SpilloverController.Load(
                 queue ? Optional.of(evidence(locals)) : Optional.empty(),
                 locals.stream().allMatch(ServerTrafficSample::busy),
@@ -283,16 +285,16 @@ public final class WeightController {
     }
 
     /** By Little's law, rate times time is the number of open requests. A single one waits for no other. */
-    private boolean queues(ServerTrafficSample member, double unloaded) {
-        ServerLatencyTracker times = server(member).times();
+    private boolean queues(ServerTrafficSample sample, double unloaded) {
+        ServerLatencyTracker times = server(sample).times();
         return times.exceeds(unloaded) && rate() * times.mean() >= 2;
     }
 
     private Optional<String> overload(List<ServerTrafficSample> members, double elapsed) {
         boolean full = !members.isEmpty()
                 && members.stream()
-                        .allMatch(member -> member.busy()
-                                || queues(member, server(member).times().usual()));
+                        .allMatch(sample -> sample.busy()
+                                || queues(sample, server(sample).times().usual()));
         overloadedFor = Math.clamp(overloadedFor + (full ? Math.min(1, elapsed) : -elapsed), 0, OVERLOAD_AFTER);
         if (overloadedFor >= OVERLOAD_AFTER) {
             return shares.overloaded().or(() -> Optional.of(evidence(members)));
@@ -303,7 +305,7 @@ public final class WeightController {
     private String evidence(List<ServerTrafficSample> queued) {
         double time = sum(queued).time();
         double usual = queued.stream()
-                .mapToDouble(member -> server(member).times().usual())
+                .mapToDouble(sample -> server(sample).times().usual())
                 .average()
                 .orElseThrow();
         if (time > 2 * usual) {

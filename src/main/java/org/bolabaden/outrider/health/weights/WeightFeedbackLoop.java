@@ -3,9 +3,9 @@ package org.bolabaden.outrider.health.weights;
 /**
  * Moves one server's share. All times are seconds.
  *
- * <p>The share has a level, which follows what the server deserves: fast in its first second, and calmly from then on. That alone would
- * swing between all and nothing wherever the server is needed, because a queue shows in the responses only when it has passed. So the
- * queues of this moment correct it, as with {@code leastconn}.
+ * <p>The share has a level, which follows what the server deserves: fast in its first second, and calmly from then on.
+ * That alone would swing between all and nothing wherever the server is needed, because a queue shows in the responses
+ * only when it has passed. So the queues of this moment correct it, as with {@code leastconn}.
  */
 final class WeightFeedbackLoop {
     // These speeds are parts of the remaining way in a second.
@@ -23,11 +23,11 @@ final class WeightFeedbackLoop {
      * What the share is moved by.
      *
      * @param deserved above 1 for a server that does better than it must
-     * @param least the share below which it must not fall
+     * @param min the share below which it must not fall
      * @param correction the change of the share that would even out the queues
      * @param lag how many times longer than usual a change takes to show
      */
-    record Pull(double deserved, double least, double correction, double lag) {}
+    record Pull(double deserved, double min, double correction, double lag) {}
 
     /** Lowers the level without delay. */
     void cut(Pull pull) {
@@ -40,7 +40,7 @@ final class WeightFeedbackLoop {
         boolean farTooHigh = level > 3 * pull.deserved();
         double speed = (farTooHigh ? 3 : 1) * CALM_SPEED + FIRST_SPEED / pull.lag() * Math.exp(-age);
         level += Math.min(FASTEST_RISE * time, (pull.deserved() - level) * (1 - Math.exp(-speed * time)));
-        share = Math.clamp(level + Math.max(pull.correction(), -level * DEEPEST_CORRECTION), pull.least(), 1);
+        share = Math.clamp(level + Math.max(pull.correction(), -level * DEEPEST_CORRECTION), pull.min(), 1);
     }
 
     double level() {

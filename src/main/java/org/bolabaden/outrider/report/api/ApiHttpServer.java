@@ -42,8 +42,8 @@ import org.bolabaden.outrider.support.tls.TlsFileReloadEvents;
  */
 @ApplicationScoped
 public class ApiHttpServer implements AutoCloseable {
-    private static final int LONGEST_LINE = 4_096;
-    private static final int LARGEST_HEAD = 16_384;
+    private static final int MAX_LINE = 4_096;
+    private static final int MAX_HEAD = 16_384;
     private static final int HANDSHAKE_SECONDS = 10;
     private static final long LOOK_MILLIS = 1_000;
 
@@ -146,8 +146,8 @@ public class ApiHttpServer implements AutoCloseable {
 
     private static HttpServerOptions plain() {
         return new HttpServerOptions()
-                .setMaxInitialLineLength(LONGEST_LINE)
-                .setMaxHeaderSize(LARGEST_HEAD)
+                .setMaxInitialLineLength(MAX_LINE)
+                .setMaxHeaderSize(MAX_HEAD)
                 .setHandle100ContinueAutomatically(true)
                 .setHttp2ClearTextEnabled(false);
     }

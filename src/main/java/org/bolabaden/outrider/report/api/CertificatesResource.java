@@ -18,8 +18,8 @@ import java.util.Optional;
 import org.bolabaden.outrider.apply.certificates.CertificateWithKey;
 import org.bolabaden.outrider.config.registry.settings.CertificateSettings;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
-import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
+import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 import org.bolabaden.outrider.fleet.certificates.CertificateOrigin;
 import org.bolabaden.outrider.report.api.access.WriteAccess;
 import org.bolabaden.outrider.report.api.json.CertificatesJson;
@@ -38,14 +38,14 @@ import org.jspecify.annotations.Nullable;
 @Produces(MediaType.APPLICATION_JSON)
 @Tag(name = "Certificates Resource")
 public class CertificatesResource {
-    private static final int LONGEST_NAME = 253;
+    private static final int MAX_NAME = 253;
 
     private final Stages stages;
-    private final WriteAccess guard;
+    private final WriteAccess writeAccess;
 
-    CertificatesResource(Stages stages, WriteAccess guard) {
+    CertificatesResource(Stages stages, WriteAccess writeAccess) {
         this.stages = stages;
-        this.guard = guard;
+        this.writeAccess = writeAccess;
     }
 
     @GET
@@ -70,13 +70,13 @@ public class CertificatesResource {
     @APIResponse(responseCode = "409", description = "This node requests no such certificate")
     public CertificatesJson.Renewals renew(
             @Context HttpServerRequest request, @QueryParam("name") @Nullable String name) {
-        guard.require(request);
-        Optional<String> wanted = Optional.ofNullable(name)
+        writeAccess.require(request);
+        Optional<String> desired = Optional.ofNullable(name)
                 .filter(text -> !text.isEmpty())
                 .map(text -> HostPattern.parse(text).orElse(text).toLowerCase(Locale.ROOT));
-        List<CertificateNames> renewing = stages.orderer().renew(wanted);
+        List<CertificateNames> renewing = stages.orderer().renew(desired);
         if (renewing.isEmpty()) {
-            throw new ClientErrorException(whyNot(wanted), Response.Status.CONFLICT);
+            throw new ClientErrorException(whyNot(desired), Response.Status.CONFLICT);
         }
         return new CertificatesJson.Renewals(
                 renewing.stream().map(CertificateNames::names).toList());
@@ -97,7 +97,7 @@ public class CertificatesResource {
             return "this node requests no certificates: set certificates.email in watcher.yaml";
         }
         return "this node requests no certificate"
-                + name.map(text -> " for " + PrintableText.escaped(text, LONGEST_NAME))
+                + name.map(text -> " for " + PrintableText.escaped(text, MAX_NAME))
                         .orElse("") + ": 'outrider certificates' lists the names";
     }
 }

@@ -16,13 +16,13 @@ import org.bolabaden.outrider.report.stages.Stages;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
-/** The API route by which {@code outrider redeploy} tries a new container before any visitor does. */
+/** The API route by which {@code outrider redeploy} tries a new container before any client does. */
 @Path("/api/v1/copies")
 @Produces(MediaType.APPLICATION_JSON)
 @Tag(name = "Copies Resource")
 public class CopiesResource {
     private final Stages stages;
-    private final WriteAccess guard;
+    private final WriteAccess writeAccess;
 
     /**
      * What this node's copy has answered.
@@ -33,9 +33,9 @@ public class CopiesResource {
     @RegisterForReflection
     public record CopyTrial(String outcome, String text) {}
 
-    CopiesResource(Stages stages, WriteAccess guard) {
+    CopiesResource(Stages stages, WriteAccess writeAccess) {
         this.stages = stages;
-        this.guard = guard;
+        this.writeAccess = writeAccess;
     }
 
     /** Sends Outrider's own request to this node's containers of the service, also while they are drained. */
@@ -45,8 +45,8 @@ public class CopiesResource {
     @Blocking
     @Operation(summary = "Sends a probe to this node's copy of a service")
     public CopyTrial trial(@Context HttpServerRequest request, @PathParam("service") String service) {
-        guard.require(request);
-        ContainerProbeResult answer = stages.frontDoor().askOwnCopy(service);
-        return new CopyTrial(answer.outcome().word(), answer.words());
+        writeAccess.require(request);
+        ContainerProbeResult response = stages.frontDoor().askOwnCopy(service);
+        return new CopyTrial(response.outcome().word(), response.words());
     }
 }

@@ -14,7 +14,7 @@ import org.bolabaden.outrider.support.observe.PrintableText;
 final class DrainRequestParser {
     private static final String EXPECTED =
             "expected {\"reason\": \"…\", \"for\": \"30m\", \"force\": true, \"move_primary\": true, \"message\": \"…\"}, all optional";
-    private static final int LONGEST_SHOWN = 100;
+    private static final int MAX_SHOWN = 100;
     private static final Set<String> FIELDS = Set.of("reason", "for", "force", "move_primary", "message");
 
     private DrainRequestParser() {}
@@ -30,7 +30,7 @@ final class DrainRequestParser {
         root.fieldNames()
                 .forEachRemaining(field -> require(
                         FIELDS.contains(field),
-                        "unknown field '" + PrintableText.escaped(field, LONGEST_SHOWN) + "', " + EXPECTED));
+                        "unknown field '" + PrintableText.escaped(field, MAX_SHOWN) + "', " + EXPECTED));
         return new DrainRequest(
                 text(root, "reason"),
                 text(root, "for").map(DrainRequestParser::duration),
@@ -57,8 +57,8 @@ final class DrainRequestParser {
 
     private static Duration duration(String text) {
         return DurationText.parse(text)
-                .orElseThrow(() -> new IllegalArgumentException("'for' is '"
-                        + PrintableText.escaped(text, LONGEST_SHOWN) + "', expected a duration such as 30m, 2h or 1d"));
+                .orElseThrow(() -> new IllegalArgumentException("'for' is '" + PrintableText.escaped(text, MAX_SHOWN)
+                        + "', expected a duration such as 30m, 2h or 1d"));
     }
 
     private static boolean flag(JsonNode root, String field) {

@@ -50,12 +50,12 @@ public class DrainsResource {
 
     private final Stages stages;
     private final OperatorCommandExecutor operator;
-    private final WriteAccess guard;
+    private final WriteAccess writeAccess;
 
-    DrainsResource(Stages stages, OperatorCommandExecutor operator, WriteAccess guard) {
+    DrainsResource(Stages stages, OperatorCommandExecutor operator, WriteAccess writeAccess) {
         this.stages = stages;
         this.operator = operator;
-        this.guard = guard;
+        this.writeAccess = writeAccess;
     }
 
     /** Lists all drains with their remaining sessions. */
@@ -93,7 +93,7 @@ public class DrainsResource {
             @Parameter(description = TARGET) @PathParam("target") String target,
             @Parameter(description = KIND) @QueryParam("kind") @Nullable String kind,
             @Nullable String body) {
-        guard.require(request);
+        writeAccess.require(request);
         DrainRequest options = parseRequest(Optional.ofNullable(body).orElse(""));
         // A backend whose container has gone can still have its drain changed.
         DrainTarget found =
@@ -120,7 +120,7 @@ public class DrainsResource {
             @Context HttpServerRequest request,
             @Parameter(description = TARGET) @PathParam("target") String target,
             @Parameter(description = KIND) @QueryParam("kind") @Nullable String kind) {
-        guard.require(request);
+        writeAccess.require(request);
         Drains drains = stages.drains().inForce();
         DrainTarget found = find(target, kind, drains);
         if (!operator.undrain(found)) {

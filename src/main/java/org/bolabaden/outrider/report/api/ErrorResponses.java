@@ -23,9 +23,9 @@ class ErrorResponses {
     Response refused(WebApplicationException refused) {
         Response problem = problem(refused.getResponse().getStatus(), Optional.ofNullable(refused.getMessage()));
         // Keep the WWW-Authenticate header, which says what credentials are required and carries the nonce for peers.
-        List<Object> wanted = refused.getResponse().getHeaders().get(HttpHeaders.WWW_AUTHENTICATE);
-        if (wanted != null) {
-            problem.getHeaders().put(HttpHeaders.WWW_AUTHENTICATE, wanted);
+        List<Object> desired = refused.getResponse().getHeaders().get(HttpHeaders.WWW_AUTHENTICATE);
+        if (desired != null) {
+            problem.getHeaders().put(HttpHeaders.WWW_AUTHENTICATE, desired);
         }
         return problem;
     }
@@ -36,8 +36,8 @@ class ErrorResponses {
      */
     @ServerExceptionMapper
     Uni<Response> guessed(TooManyWrongTokensException guessed) {
-        Uni<Response> answer = Uni.createFrom().item(refused(guessed));
-        return guessed.pause().isZero() ? answer : answer.onItem().delayIt().by(guessed.pause());
+        Uni<Response> response = Uni.createFrom().item(refused(guessed));
+        return guessed.pause().isZero() ? response : response.onItem().delayIt().by(guessed.pause());
     }
 
     @ServerExceptionMapper

@@ -25,16 +25,16 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 public class GoneResource {
 
     private static final int MAX_NAMED = 10;
-    private static final int LONGEST_NAME = 253;
+    private static final int MAX_NAME = 253;
 
     private final Stages stages;
     private final OperatorCommandExecutor operator;
-    private final WriteAccess guard;
+    private final WriteAccess writeAccess;
 
-    GoneResource(Stages stages, OperatorCommandExecutor operator, WriteAccess guard) {
+    GoneResource(Stages stages, OperatorCommandExecutor operator, WriteAccess writeAccess) {
         this.stages = stages;
         this.operator = operator;
-        this.guard = guard;
+        this.writeAccess = writeAccess;
     }
 
     /** Ends the outage of a gone name on all nodes. It starts or stops no container. */
@@ -45,9 +45,9 @@ public class GoneResource {
     @APIResponse(responseCode = "204", description = "It is forgotten")
     @APIResponse(responseCode = "404", description = "No stopped container or dead node has that name")
     public void forget(@Context HttpServerRequest request, @PathParam("name") String name) {
-        guard.require(request);
+        writeAccess.require(request);
         if (!operator.forget(name)) {
-            throw new NotFoundException("'" + PrintableText.line(name, LONGEST_NAME)
+            throw new NotFoundException("'" + PrintableText.line(name, MAX_NAME)
                     + "' cannot be forgotten, because no stopped container or dead node has that name; these can be forgotten: "
                     + listed(stages.discovery().routing().planned().gone()));
         }

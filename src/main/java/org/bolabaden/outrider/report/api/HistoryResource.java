@@ -27,8 +27,8 @@ import org.bolabaden.outrider.report.history.Incident;
 import org.bolabaden.outrider.report.history.LatencyWeightSeries;
 import org.bolabaden.outrider.report.history.ObservationReport;
 import org.bolabaden.outrider.report.history.Uptime;
-import org.bolabaden.outrider.report.stages.Stages;
 import org.bolabaden.outrider.report.overview.Overview;
+import org.bolabaden.outrider.report.stages.Stages;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
@@ -124,7 +124,10 @@ public class HistoryResource {
         return backends;
     }
 
-    /** Returns the latency and weight of each of a service's servers in the last ten minutes. An unknown service has no servers. */
+    /**
+     * Returns the latency and weight of each of a service's servers in the last ten minutes. An unknown service has no
+     * servers.
+     */
     @GET
     @Path("/series")
     @Gzipped
@@ -155,11 +158,11 @@ public class HistoryResource {
     @APIResponse(responseCode = "200", description = "The uptimes")
     @APIResponse(responseCode = "404", description = "No such service or node")
     public Uptimes uptime(@QueryParam("about") Optional<String> about) {
-        Overview verdict = stages.overview();
+        Overview overview = stages.overview();
         Optional<String> name = about.map(this::fullName);
         return new Uptimes(
-                each(verdict.services().keySet(), name, stages.history()::ofService),
-                each(verdict.nodes().keySet(), name, stages.history()::ofNode));
+                each(overview.services().keySet(), name, stages.history()::ofService),
+                each(overview.nodes().keySet(), name, stages.history()::ofNode));
     }
 
     private static Map<String, Uptime> each(Set<String> names, Optional<String> only, Function<String, Uptime> uptime) {
@@ -182,9 +185,9 @@ public class HistoryResource {
                         : found.target().toString();
             case DrainTargetParser.Ambiguous _ -> written;
             case DrainTargetParser.Unknown unknown -> {
-                Overview verdict = stages.overview();
-                if (!verdict.nodes().containsKey(written)
-                        && !verdict.services().containsKey(written)
+                Overview overview = stages.overview();
+                if (!overview.nodes().containsKey(written)
+                        && !overview.services().containsKey(written)
                         && stages.history().incidents(Optional.of(written), 1).isEmpty()) {
                     throw new NotFoundException(unknown.message());
                 }

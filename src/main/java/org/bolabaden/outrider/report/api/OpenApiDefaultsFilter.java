@@ -21,8 +21,8 @@ import org.eclipse.microprofile.openapi.models.media.Schema.SchemaType;
 import org.eclipse.microprofile.openapi.models.responses.APIResponse;
 
 /**
- * Writes the rules that hold for all routes into the OpenAPI document, so that no resource has to repeat them. Only the build runs this
- * class, after it has read the resources and {@code META-INF/openapi.yaml}.
+ * Writes the rules that hold for all routes into the OpenAPI document, so that no resource has to repeat them. Only the
+ * build runs this class, after it has read the resources and {@code META-INF/openapi.yaml}.
  */
 public final class OpenApiDefaultsFilter implements OASFilter {
     /** The name of the schema of a list of events. */
@@ -31,7 +31,9 @@ public final class OpenApiDefaultsFilter implements OASFilter {
     /** A report for peers leaves out its empty lists too, so these records promise no field. */
     private static final Set<String> SPARSE = Set.of("NodeReportJson", "GoneReportJson");
 
-    /** Any request can be refused before it reaches its resource, and {@link ErrorResponses} gives all errors one form. */
+    /**
+     * Any request can be refused before it reaches its resource, and {@link ErrorResponses} gives all errors one form.
+     */
     @Override
     public Operation filterOperation(Operation operation) {
         operation.getResponses().getAPIResponses().forEach((status, response) -> {
@@ -50,7 +52,10 @@ public final class OpenApiDefaultsFilter implements OASFilter {
         return operation;
     }
 
-    /** Plain text is a string, whichever Java type writes it. The parameter {@code qs} only ranks methods, and no client asks for it. */
+    /**
+     * Plain text is a string, whichever Java type writes it. The parameter {@code qs} only ranks methods, and no client
+     * asks for it.
+     */
     @Override
     public APIResponse filterAPIResponse(APIResponse response) {
         if (response.getContent() == null) {
@@ -94,7 +99,10 @@ public final class OpenApiDefaultsFilter implements OASFilter {
                                 .items(OASFactory.createSchema().ref("Event")));
     }
 
-    /** The scanner takes an {@code Optional} for a field that may be null. Answers leave such a field out, and have all others. */
+    /**
+     * The scanner takes an {@code Optional} for a field that may be null. Answers leave such a field out, and have all
+     * others.
+     */
     private static void describeAbsence(Schema record, boolean hasAllOthers) {
         for (Map.Entry<String, Schema> field :
                 List.copyOf(record.getProperties().entrySet())) {

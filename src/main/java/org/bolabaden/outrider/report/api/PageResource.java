@@ -79,9 +79,9 @@ public class PageResource {
 
     private Response file(StatusPageAssets.PageFile file, Request request) {
         Response.ResponseBuilder unchanged = request.evaluatePreconditions(file.tag());
-        Response.ResponseBuilder answer =
+        Response.ResponseBuilder response =
                 unchanged != null ? unchanged : Response.ok(file.content()).type(file.type());
-        return answer.tag(file.tag())
+        return response.tag(file.tag())
                 // The browser revalidates each time, and gets a short 304 while nothing has changed.
                 .header("Cache-Control", "no-cache")
                 .header("Content-Security-Policy", policy)

@@ -20,14 +20,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Holds the long polls of peers that want to learn at once when this node's offered routes change. The requests wait
- * here before they enter the {@code GetRequestConcurrencyLimit}, so that they hold neither a thread nor another client's turn.
+ * here before they enter the {@code GetRequestConcurrencyLimit}, so that they hold neither a thread nor another
+ * client's turn.
  */
 @ApplicationScoped
 class PeerRouteLongPollHandler {
     /**
      * The longest wait, which equals the longest interval that a peer may have between polls ({@code peers.interval}).
      */
-    private static final long LONGEST_MILLIS = 60_000;
+    private static final long MAX_MILLIS = 60_000;
 
     private static final Pattern MILLIS = Pattern.compile("[0-9]{1,9}");
 
@@ -49,7 +50,7 @@ class PeerRouteLongPollHandler {
      * on the request's event loop.
      */
     void await(HttpServerRequest request, Runnable next) {
-        long millis = patience(request);
+        long millis = timeout(request);
         if (millis == 0) {
             next.run();
             return;
@@ -68,11 +69,11 @@ class PeerRouteLongPollHandler {
         }
     }
 
-    private static long patience(HttpServerRequest request) {
+    private static long timeout(HttpServerRequest request) {
         return Optional.ofNullable(request.getHeader(PeerReportCollector.WAIT))
-                .filter(wanted -> request.path().equals(NodeReportJson.PATH)
-                        && MILLIS.matcher(wanted).matches())
-                .map(wanted -> Math.min(Long.parseLong(wanted), LONGEST_MILLIS))
+                .filter(desired -> request.path().equals(NodeReportJson.PATH)
+                        && MILLIS.matcher(desired).matches())
+                .map(desired -> Math.min(Long.parseLong(desired), MAX_MILLIS))
                 .orElse(0L);
     }
 
@@ -80,8 +81,8 @@ class PeerRouteLongPollHandler {
      * Returns the ETag of this node's report to its peers. It ends in a hash of the offered routes and of which are
      * healthy, so that a long poll can tell whether the peer already knows both.
      */
-    static String tag(String content, NodeReport view) {
-        return '"' + content + end(view.offers(), view.healthyRoutes());
+    static String tag(String content, NodeReport report) {
+        return '"' + content + end(report.offers(), report.healthyRoutes());
     }
 
     private boolean knows(@Nullable String tag, Optional<NodeRoutes> offers, Set<String> healthyRoutes) {

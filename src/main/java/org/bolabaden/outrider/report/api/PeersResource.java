@@ -50,7 +50,7 @@ public class PeersResource {
     // The serialised reports are cached for all peers, which poll every two seconds while a report rarely changes.
     private final Map<NodeName, Written> written = new ConcurrentHashMap<>();
 
-    private record Written(NodeReport view, String body, String tag) {}
+    private record Written(NodeReport report, String body, String tag) {}
 
     PeersResource(Stages stages, PeerAuthentication authentication) {
         this.stages = stages;
@@ -83,41 +83,44 @@ public class PeersResource {
             description = "This node has lost its saved state, and has not listed its containers yet; retry later")
     public Response local(
             @Context HttpServerRequest request, @HeaderParam(HttpHeaders.IF_NONE_MATCH) @Nullable String known) {
-        PeerAuthentication.Visitor visitor = authentication.admit(request);
+        PeerAuthentication.Visitor client = authentication.admit(request);
         if (authentication.admission(request) == PeerAdmission.REMOVED) {
-            visitor.requireMeans(stages.settings().node());
-            return removal(visitor);
+            client.requireMeans(stages.settings().node());
+            return removal(client);
         }
         if (stages.discovery().view().lacksOwnContainers()) {
             throw new ServiceUnavailableException(
                     "this sidecar has lost its saved state, and has not listed its containers yet; retry later");
         }
         NodeReport own = stages.report();
-        visitor.requireMeans(own.node());
+        client.requireMeans(own.node());
         Optional.ofNullable(request.getHeader(ProbeRequestCountExchange.HEADER))
                 .ifPresent(stages.peers().checkNotices()::heard);
         Written now = written(Optional.ofNullable(request.getHeader(PeerReportCollector.ABOUT))
                 .map(this::heardOf)
                 .orElse(own));
         boolean same = now.tag().equals(known);
-        Response.ResponseBuilder answer =
+        Response.ResponseBuilder response =
                 same ? Response.notModified() : Response.ok(now.body(), MediaType.APPLICATION_JSON_TYPE);
-        answer.header(HttpHeaders.ETAG, now.tag());
-        visitor.proof(same ? NOT_MODIFIED : OK, now.tag(), same ? "" : now.body())
-                .ifPresent(proof -> answer.header(AuthenticationInfoHeader.HEADER, proof));
-        return answer.build();
+        response.header(HttpHeaders.ETAG, now.tag());
+        client.proof(same ? NOT_MODIFIED : OK, now.tag(), same ? "" : now.body())
+                .ifPresent(proof -> response.header(AuthenticationInfoHeader.HEADER, proof));
+        return response.build();
     }
 
-    /** Returns the answer that tells a node of its removal, with a proof, so that no stranger can make a node withdraw. */
-    private static Response removal(PeerAuthentication.Visitor visitor) {
+    /**
+     * Returns the response that tells a node of its removal, with a proof, so that no stranger can make a node
+     * withdraw.
+     */
+    private static Response removal(PeerAuthentication.Visitor client) {
         String body = ErrorResponses.json(FORBIDDEN, PeerAdmission.REMOVED.refusal());
-        Response.ResponseBuilder answer = Response.status(FORBIDDEN)
+        Response.ResponseBuilder response = Response.status(FORBIDDEN)
                 .entity(body)
                 .type(ErrorResponses.MEDIA_TYPE)
                 .header(HttpHeaders.ETAG, PeerAdmission.REMOVED_TAG);
-        visitor.proof(FORBIDDEN, PeerAdmission.REMOVED_TAG, body)
-                .ifPresent(proof -> answer.header(AuthenticationInfoHeader.HEADER, proof));
-        return answer.build();
+        client.proof(FORBIDDEN, PeerAdmission.REMOVED_TAG, body)
+                .ifPresent(proof -> response.header(AuthenticationInfoHeader.HEADER, proof));
+        return response.build();
     }
 
     /**
@@ -128,22 +131,22 @@ public class PeersResource {
         return stages.peers().fleet().members().stream()
                 .filter(peer -> peer.node().value().equals(node) && peer.answersDirectly())
                 .flatMap(peer -> peer.view().stream())
-                .map(view -> view.toldAt(Instant.now()))
+                .map(report -> report.toldAt(Instant.now()))
                 .findFirst()
                 .orElseThrow(() -> new NotFoundException("this sidecar cannot reach the requested node"));
     }
 
-    private Written written(NodeReport view) {
-        Written last = written.get(view.node());
-        if (last == null || !last.view().equals(view)) {
-            byte[] bytes = NodeReportJson.write(view);
-            last = new Written(view, new String(bytes, StandardCharsets.UTF_8), tag(bytes, view));
-            written.put(view.node(), last);
+    private Written written(NodeReport report) {
+        Written last = written.get(report.node());
+        if (last == null || !last.report().equals(report)) {
+            byte[] bytes = NodeReportJson.write(report);
+            last = new Written(report, new String(bytes, StandardCharsets.UTF_8), tag(bytes, report));
+            written.put(report.node(), last);
         }
         return last;
     }
 
-    private static String tag(byte[] bytes, NodeReport view) {
-        return PeerRouteLongPollHandler.tag(UUID.nameUUIDFromBytes(bytes).toString(), view);
+    private static String tag(byte[] bytes, NodeReport report) {
+        return PeerRouteLongPollHandler.tag(UUID.nameUUIDFromBytes(bytes).toString(), report);
     }
 }

@@ -22,12 +22,12 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 public class PrimariesResource {
     private final Stages stages;
     private final OperatorCommandExecutor operator;
-    private final WriteAccess guard;
+    private final WriteAccess writeAccess;
 
-    PrimariesResource(Stages stages, OperatorCommandExecutor operator, WriteAccess guard) {
+    PrimariesResource(Stages stages, OperatorCommandExecutor operator, WriteAccess writeAccess) {
         this.stages = stages;
         this.operator = operator;
-        this.guard = guard;
+        this.writeAccess = writeAccess;
     }
 
     /** Forgets the service's saved primary, and then determines the primary afresh, as a new node would. */
@@ -38,7 +38,7 @@ public class PrimariesResource {
     @APIResponse(responseCode = "204", description = "It is forgotten")
     @APIResponse(responseCode = "404", description = "No such service, or it has no saved primary")
     public void forget(@Context HttpServerRequest request, @PathParam("service") String service) {
-        guard.require(request);
+        writeAccess.require(request);
         ServiceName name = stages.services().services().keySet().stream()
                 .filter(known -> known.value().equals(service))
                 .findFirst()

@@ -43,11 +43,11 @@ import org.jspecify.annotations.Nullable;
 @Consumes(MediaType.WILDCARD)
 @Tag(name = "Redeploys Resource")
 public class RedeploysResource {
-    private static final int LONGEST_SHOWN = 253;
+    private static final int MAX_SHOWN = 253;
     private static final String ENDED = "The redeploy has ended, or a proxy does not follow";
 
     private final RedeployHolds holds;
-    private final WriteAccess guard;
+    private final WriteAccess writeAccess;
 
     /**
      * A redeploy that has locked its services.
@@ -79,9 +79,9 @@ public class RedeploysResource {
         T take() throws RedeployHolds.RefusedException, InterruptedException;
     }
 
-    RedeploysResource(Stages stages, OperatorCommandExecutor operator, WriteAccess guard) {
+    RedeploysResource(Stages stages, OperatorCommandExecutor operator, WriteAccess writeAccess) {
         this.holds = new RedeployHolds(stages, operator);
-        this.guard = guard;
+        this.writeAccess = writeAccess;
     }
 
     /** Locks the services on all nodes, and prepares the hold of some. */
@@ -98,7 +98,7 @@ public class RedeploysResource {
             @Context HttpServerRequest request,
             @QueryParam("service") List<String> services,
             @QueryParam("hold") List<String> toHold) {
-        guard.require(request);
+        writeAccess.require(request);
         if (services.isEmpty() || !services.containsAll(toHold)) {
             throw new BadRequestException("expected ?service=NAME for each service, and &hold=NAME for some of them");
         }
@@ -116,7 +116,7 @@ public class RedeploysResource {
         try {
             return texts.stream().distinct().map(ServiceName::new).toList();
         } catch (IllegalArgumentException wrong) {
-            throw new BadRequestException(PrintableText.line(String.valueOf(wrong.getMessage()), LONGEST_SHOWN), wrong);
+            throw new BadRequestException(PrintableText.line(String.valueOf(wrong.getMessage()), MAX_SHOWN), wrong);
         }
     }
 
@@ -127,7 +127,7 @@ public class RedeploysResource {
     @APIResponse(responseCode = "204", description = "It is renewed")
     @APIResponse(responseCode = "409", description = ENDED)
     public void renew(@Context HttpServerRequest request, @PathParam("id") String id) {
-        guard.require(request);
+        writeAccess.require(request);
         take(() -> holds.renew(id));
     }
 
@@ -145,7 +145,7 @@ public class RedeploysResource {
             @Context HttpServerRequest request,
             @PathParam("id") String id,
             @QueryParam("limit") @Nullable String limit) {
-        guard.require(request);
+        writeAccess.require(request);
         Duration length = limit(Objects.requireNonNullElse(limit, ""));
         return new HoldStart(take(() -> holds.hold(id, length)));
     }
@@ -153,8 +153,8 @@ public class RedeploysResource {
     private static Duration limit(String text) {
         try {
             return SiteHold.Limit.require(DurationText.parse(text)
-                    .orElseThrow(() -> new IllegalArgumentException("'limit' is '"
-                            + PrintableText.line(text, LONGEST_SHOWN) + "', expected a duration such as 30s")));
+                    .orElseThrow(() -> new IllegalArgumentException("'limit' is '" + PrintableText.line(text, MAX_SHOWN)
+                            + "', expected a duration such as 30s")));
         } catch (IllegalArgumentException wrong) {
             throw new BadRequestException(wrong.getMessage(), wrong);
         }
@@ -170,9 +170,9 @@ public class RedeploysResource {
             content = @Content(schema = @Schema(implementation = HoldResult.class)))
     @APIResponse(responseCode = "409", description = ENDED)
     public HoldResult release(@Context HttpServerRequest request, @PathParam("id") String id) {
-        guard.require(request);
+        writeAccess.require(request);
         HoldTable.Counts counts = take(() -> holds.release(id));
-        return new HoldResult(counts.waited(), counts.longest().toMillis(), counts.turnedAway());
+        return new HoldResult(counts.waited(), counts.max().toMillis(), counts.turnedAway());
     }
 
     @DELETE
@@ -182,7 +182,7 @@ public class RedeploysResource {
     @APIResponse(responseCode = "204", description = "It has ended")
     @APIResponse(responseCode = "409", description = ENDED)
     public void end(@Context HttpServerRequest request, @PathParam("id") String id) {
-        guard.require(request);
+        writeAccess.require(request);
         take(() -> {
             holds.end(id);
             return id;

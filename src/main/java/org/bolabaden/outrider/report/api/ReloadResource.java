@@ -24,12 +24,12 @@ import org.jboss.resteasy.reactive.ResponseStatus;
 public class ReloadResource {
     private final Stages stages;
     private final OperatorCommandExecutor operator;
-    private final WriteAccess guard;
+    private final WriteAccess writeAccess;
 
-    ReloadResource(Stages stages, OperatorCommandExecutor operator, WriteAccess guard) {
+    ReloadResource(Stages stages, OperatorCommandExecutor operator, WriteAccess writeAccess) {
         this.stages = stages;
         this.operator = operator;
-        this.guard = guard;
+        this.writeAccess = writeAccess;
     }
 
     /**
@@ -51,7 +51,7 @@ public class ReloadResource {
             @QueryParam("overwrite") @DefaultValue("false") boolean overwrite,
             @QueryParam("allow_shrink") @DefaultValue("false") boolean shrink,
             @QueryParam("fetch") @DefaultValue("true") boolean fetch) {
-        guard.require(request);
+        writeAccess.require(request);
         operator.reload(new ForceReloadOptions(overwrite, shrink, force), fetch);
         return StatusJson.reloaded(stages);
     }

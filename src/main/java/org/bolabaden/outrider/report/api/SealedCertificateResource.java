@@ -53,7 +53,7 @@ public class SealedCertificateResource {
                 .textForPeer(fingerprint)
                 .orElseThrow(() -> new NotFoundException("this node holds no certificate with that fingerprint"));
         try {
-            return new EncryptedKeyExchange().close(text, asked.key(), asked.question(), askersKey);
+            return new EncryptedKeyExchange().close(text, asked.key(), asked.nonces(), askersKey);
         } catch (GeneralSecurityException unusable) {
             throw new BadRequestException(EncryptedKeyExchange.HEADER + " is not an X25519 key");
         }

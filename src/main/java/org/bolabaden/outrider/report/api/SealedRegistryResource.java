@@ -48,7 +48,7 @@ public class SealedRegistryResource {
                 request, EncryptedKeyExchange.keyOf(token(), EncryptedKeyExchange.REGISTRY, askersKey));
         try {
             return new EncryptedKeyExchange()
-                    .close(stages.editions().textForPeer(), asked.key(), asked.question(), askersKey);
+                    .close(stages.editions().textForPeer(), asked.key(), asked.nonces(), askersKey);
         } catch (IOException unreadable) {
             throw new NotFoundException("this node cannot read its copy of services.yaml in state_dir");
         } catch (GeneralSecurityException unusable) {

@@ -15,8 +15,8 @@ import org.eclipse.microprofile.health.Startup;
 
 /**
  * The health checks for orchestrators. Live means that the probe loop and the threads that act on its verdicts run.
- * Ready means that a registry is loaded, that the fleet has not removed this node, and that HAProxy answers, if there is one. Started means that the first
- * registry was loaded.
+ * Ready means that a registry is loaded, that the fleet has not removed this node, and that HAProxy answers, if there
+ * is one. Started means that the first registry was loaded.
  */
 @ApplicationScoped
 class SidecarHealthChecks {

@@ -63,7 +63,10 @@ public class StatusResource {
         return ServiceJson.service(name, stages);
     }
 
-    /** Returns the steps that a visitor of this name takes at this node, each with its result. With {@code ask}, the site gets a request first. */
+    /**
+     * Returns the steps that a client of this name takes at this node, each with its result. With {@code ask}, the site
+     * gets a request first.
+     */
     @GET
     @Path("/names/{name}")
     @APIResponse(responseCode = "200", description = "The request path")

@@ -22,23 +22,23 @@ import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
  * of the record's names have an expired certificate. A single forgotten name among many is not enough: all nodes but
  * one would withdraw, and no client would gain.
  *
- * @param answers the handshake result for each name
+ * @param responses the handshake result for each name
  * @param held the fleet's certificates that this node has
  * @param offered those that its peers have
  */
 record CertificateComparison(
-        Map<String, TlsHandshakeResult> answers,
+        Map<String, TlsHandshakeResult> responses,
         List<CertificateMetadata> held,
         List<CertificateMetadata> offered,
         Instant now) {
     /** The names for which the fleet has a valid certificate, but this node does not present it. */
     Set<String> missing() {
         Stream<String> ofFleet = offered.stream().flatMap(one -> one.names().names().stream());
-        return Stream.concat(answers.keySet().stream(), ofFleet)
+        return Stream.concat(responses.keySet().stream(), ofFleet)
                 .filter(name -> switch (answer(name)) {
                     case TlsHandshakeResult.Silent unknown -> covers(offered, name) && !covers(held, name);
-                    case TlsHandshakeResult answer ->
-                        !answer.isGood(now) && (covers(held, name) || covers(offered, name));
+                    case TlsHandshakeResult response ->
+                        !response.isGood(now) && (covers(held, name) || covers(offered, name));
                 })
                 .collect(Collectors.toCollection(TreeSet::new));
     }
@@ -64,7 +64,8 @@ record CertificateComparison(
      * passed through to a backend that is down.
      */
     boolean isProxyDown() {
-        return answers.size() > 1 && answers.values().stream().allMatch(TlsHandshakeResult.Silent.class::isInstance);
+        return responses.size() > 1
+                && responses.values().stream().allMatch(TlsHandshakeResult.Silent.class::isInstance);
     }
 
     boolean holds(String name) {
@@ -81,7 +82,7 @@ record CertificateComparison(
      * @param missing the names of {@link #missing} that have been missing for long enough
      */
     Optional<String> against(String record, Set<String> missing) {
-        List<String> shown = answers.keySet().stream()
+        List<String> shown = responses.keySet().stream()
                 .filter(name -> leadsHere(record, name) && answer(name).shown().isPresent())
                 .sorted()
                 .toList();
@@ -97,7 +98,7 @@ record CertificateComparison(
     }
 
     private TlsHandshakeResult answer(String name) {
-        return answers.getOrDefault(name, new TlsHandshakeResult.Silent());
+        return responses.getOrDefault(name, new TlsHandshakeResult.Silent());
     }
 
     /**
@@ -110,7 +111,7 @@ record CertificateComparison(
 
     /** Returns the presented certificates that end soon or have ended, in the order of their first names. */
     List<PresentedCertificate> endingSoon() {
-        return answers.entrySet().stream()
+        return responses.entrySet().stream()
                 .filter(one -> one.getValue() instanceof TlsHandshakeResult.Shows(PresentedCertificate shown)
                         && shown.endsSoon(now))
                 .sorted(Map.Entry.comparingByKey())
@@ -122,8 +123,8 @@ record CertificateComparison(
     /** Returns each certificate that the proxy presents, with the names for which it does. */
     Map<PresentedCertificate, List<String>> shown() {
         Map<PresentedCertificate, List<String>> all = new LinkedHashMap<>();
-        new TreeMap<>(answers)
-                .forEach((name, answer) -> answer.shown()
+        new TreeMap<>(responses)
+                .forEach((name, response) -> response.shown()
                         .ifPresent(certificate -> all.computeIfAbsent(certificate, first -> new ArrayList<>())
                                 .add(name)));
         return all;

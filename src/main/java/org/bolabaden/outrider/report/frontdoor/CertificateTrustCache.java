@@ -8,7 +8,9 @@ import java.util.Map;
 import org.bolabaden.outrider.support.files.FileAttributesFingerprint;
 import org.bolabaden.outrider.support.time.Deadline;
 
-/** Remembers which certificate chains a known authority has signed, since finding that out reads files. Not thread-safe. */
+/**
+ * Remembers which certificate chains a known authority has signed, since finding that out reads files. Not thread-safe.
+ */
 final class CertificateTrustCache {
     private static final Duration KEPT = Duration.ofMinutes(10);
 
@@ -20,7 +22,7 @@ final class CertificateTrustCache {
     /**
      * Sets the files with the user's authorities. All answers are forgotten if a file has changed, or they are old.
      *
-     * @return true if the answers were forgotten
+     * @return true if the responses were forgotten
      */
     boolean follow(List<Path> authorities) {
         List<FileAttributesFingerprint> now =

@@ -7,7 +7,8 @@ import org.bolabaden.outrider.report.overview.OverviewInput;
 import org.bolabaden.outrider.support.observe.RequestCounts;
 
 /**
- * How many requests of one route a proxy has served and failed since it began to count. Redirects and refusals are neither.
+ * How many requests of one route a proxy has served and failed since it began to count. Redirects and refusals are
+ * neither.
  *
  * @param refused the responses with 403 or 404, which only Traefik counts
  * @param forbidden those of them with 403
@@ -43,17 +44,17 @@ record ClientRequestCounts(long served, long failed, long refused, long forbidde
     }
 
     /** Returns what that proxy has counted for a request of Outrider's, with its redirects. */
-    static ClientRequestCounts ofOwn(String proxy, FrontDoorResult answer) {
-        if (answer.hadNoConnection() || answer.kind() == FrontDoorResult.Kind.NOT_SENT) {
+    static ClientRequestCounts ofOwn(String proxy, FrontDoorResult result) {
+        if (result.hadNoConnection() || result.kind() == FrontDoorResult.Kind.NOT_SENT) {
             return NONE;
         }
-        int failed = answer.status() >= 500 ? 1 : 0;
+        int failed = result.status() >= 500 ? 1 : 0;
         return proxy.equals(OverviewInput.HAPROXY)
-                ? new ClientRequestCounts(answer.followed().size() + 1L - failed, failed)
+                ? new ClientRequestCounts(result.followed().size() + 1L - failed, failed)
                 : ofTraefik(
-                        answer.kind() == FrontDoorResult.Kind.SILENT
+                        result.kind() == FrontDoorResult.Kind.SILENT
                                 ? RouterHttpStatusCounts.ABANDONED
-                                : answer.status(),
+                                : result.status(),
                         1);
     }
 

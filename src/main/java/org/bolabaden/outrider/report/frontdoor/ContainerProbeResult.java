@@ -7,14 +7,14 @@ import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 /**
  * What this node's containers of a service have answered to a request that went round the proxy.
  *
- * @param words the request and its answer, or why there is none
+ * @param words the request and its response, or why there is none
  */
 public record ContainerProbeResult(Outcome outcome, String words) {
     /** From the worst to the best. */
     public enum Outcome implements LowerCaseEnum {
         /** A container refuses connections, or fails a request that has worked before. */
         FAILS,
-        /** No container may be asked, or its answer says nothing. */
+        /** No container may be asked, or its response says nothing. */
         UNKNOWN,
         SERVES
     }
@@ -23,10 +23,10 @@ public record ContainerProbeResult(Outcome outcome, String words) {
     record Question(List<FrontDoorProbe> containers, boolean worked, boolean found) {}
 
     /** Asks each container, and returns the worst answer. Blocks. */
-    static ContainerProbeResult ask(List<Question> questions) {
-        return questions.stream()
-                .flatMap(question ->
-                        question.containers().stream().map(visit -> of(question, visit, FrontDoorClient.send(visit))))
+    static ContainerProbeResult ask(List<Question> requests) {
+        return requests.stream()
+                .flatMap(request ->
+                        request.containers().stream().map(probe -> of(request, probe, FrontDoorClient.send(probe))))
                 .min(Comparator.comparing(ContainerProbeResult::outcome))
                 .orElse(new ContainerProbeResult(
                         Outcome.UNKNOWN,
@@ -34,14 +34,14 @@ public record ContainerProbeResult(Outcome outcome, String words) {
                                 + " or none that Outrider is allowed to probe"));
     }
 
-    private static ContainerProbeResult of(Question question, FrontDoorProbe visit, FrontDoorResult answer) {
+    private static ContainerProbeResult of(Question request, FrontDoorProbe probe, FrontDoorResult result) {
         Outcome outcome =
-                switch (answer.kind()) {
-                    case ANSWERED -> answer.status() == 404 && question.found() ? Outcome.FAILS : Outcome.SERVES;
+                switch (result.kind()) {
+                    case ANSWERED -> result.status() == 404 && request.found() ? Outcome.FAILS : Outcome.SERVES;
                     case REFUSED -> Outcome.FAILS;
-                    case FAILED, UNCLEAR, SILENT, CLOSED -> question.worked() ? Outcome.FAILS : Outcome.UNKNOWN;
+                    case FAILED, UNCLEAR, SILENT, CLOSED -> request.worked() ? Outcome.FAILS : Outcome.UNKNOWN;
                     case NOT_SENT, UNREACHABLE -> Outcome.UNKNOWN;
                 };
-        return new ContainerProbeResult(outcome, visit + " " + answer.words());
+        return new ContainerProbeResult(outcome, probe + " " + result.words());
     }
 }

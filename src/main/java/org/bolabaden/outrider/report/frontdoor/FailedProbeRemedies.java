@@ -9,34 +9,32 @@ final class FailedProbeRemedies {
 
     private FailedProbeRemedies() {}
 
-    static String ofFailure(RequestPath way) {
-        if (way.is(RequestPath.Trait.HAND_WRITTEN)) {
+    static String ofFailure(RequestPath path) {
+        if (path.is(RequestPath.Trait.HAND_WRITTEN)) {
             return "This route worked before, so look at the last change to haproxy.cfg, and at the"
                     + " servers' logs. If the service has moved on purpose, its next client request clears"
                     + " this warning.";
         }
-        return "Read the logs of " + way.proxy() + " and of the application, and test each address in the"
+        return "Read the logs of " + path.proxy() + " and of the application, and test each address in the"
                 + " request path from "
-                + way.proxy() + "'s network.";
+                + path.proxy() + "'s network.";
     }
 
-    static PathObservation ofMiddleware(RequestPath way, PathObservation failure) {
+    static PathObservation ofMiddleware(RequestPath path, PathObservation failure) {
         return failure.with(
                 failure.result(),
                 failure.step(),
-                PathObservation.ofMiddlewares(way.application().guards().deciding()) + ": " + failure.seen()
+                PathObservation.ofMiddlewares(path.application().guards().deciding()) + ": " + failure.seen()
                         + ", although the container answers",
                 "Read the logs of Traefik, and of the bouncer or auth server that the middleware asks.");
     }
 
-    static PathObservation ofLostVisitors(RequestPath way) {
-        return way.known()
+    static PathObservation ofLostClients(RequestPath path) {
+        return path.known()
                 .with(
-                        way.isPort()
-                                ? PathObservation.Result.PARTLY_FAILED
-                                : PathObservation.Result.FAILED,
+                        path.isPort() ? PathObservation.Result.PARTLY_FAILED : PathObservation.Result.FAILED,
                         RequestPathStep.CONTAINER,
-                        way.isPort()
+                        path.isPort()
                                 ? "the server takes connections, but clients keep sending data and get none back"
                                 : "several requests in a row have failed, and none has succeeded since",
                         "Check that the application still answers, and read its log. The next successful request clears this.")
@@ -44,8 +42,8 @@ final class FailedProbeRemedies {
     }
 
     /** Pages that hang look like long polls, so they raise no alert. */
-    static PathObservation ofUnanswered(RequestPath way) {
-        return way.known()
+    static PathObservation ofUnanswered(RequestPath path) {
+        return path.known()
                 .with(
                         PathObservation.Result.UNVERIFIED,
                         RequestPathStep.CONTAINER,
@@ -53,8 +51,8 @@ final class FailedProbeRemedies {
                         "Unless those requests are long polls, open a page of the site, and read the application's log.");
     }
 
-    static PathObservation ofErrors(RequestPath way, SiteWideErrorRate errors) {
-        return way.known()
+    static PathObservation ofErrors(RequestPath path, SiteWideErrorRate errors) {
+        return path.known()
                 .with(
                         PathObservation.Result.ERRORS,
                         RequestPathStep.CONTAINER,
@@ -63,16 +61,16 @@ final class FailedProbeRemedies {
                 .met();
     }
 
-    static String toVerify(RequestPath way, FrontDoorResult answer) {
-        if (answer.hadNoConnection()) {
-            return "If " + way.proxy()
+    static String toVerify(RequestPath path, FrontDoorResult result) {
+        if (result.hadNoConnection()) {
+            return "If " + path.proxy()
                     + " listens in a separate network namespace, run Outrider in the same one,"
                     + " for example with 'network_mode: host' for both.";
         }
-        if (way.known().host().isEmpty()) {
+        if (path.known().host().isEmpty()) {
             return "Connect with the service's own client, and read the server's log if that fails too.";
         }
-        if (way.is(RequestPath.Trait.HAND_WRITTEN)) {
+        if (path.is(RequestPath.Trait.HAND_WRITTEN)) {
             return "The next client request verifies the route. To have Outrider probe it, set 'hosts: [NAME]'"
                     + " in services.yaml to the name that clients use.";
         }

@@ -15,7 +15,10 @@ import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.FaultTracker;
 
-/** Has the events and the gauge of the sites whose visitors get errors under passing checks. One thread calls {@link #follow}. */
+/**
+ * Has the events and the gauge of the sites whose clients get errors under passing checks. One thread calls
+ * {@link #follow}.
+ */
 final class FailingSiteReporter {
     private final FaultTracker<String> tracker = new FaultTracker<>();
     private final EventSink events;
@@ -29,7 +32,7 @@ final class FailingSiteReporter {
     void follow(List<PathObservation> evidence, Set<String> unseen, Plan plan) {
         Map<String, String> reasons = new TreeMap<>();
         evidence.stream()
-                .filter(way -> way.metByVisitors()
+                .filter(way -> way.metByClients()
                         || (way.result() == PathObservation.Result.PENDING
                                 && (way.step() == RequestPathStep.CONTAINER || unseen.contains(way.name()))
                                 && failing.contains(way.name())))

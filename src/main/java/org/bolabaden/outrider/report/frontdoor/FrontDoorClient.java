@@ -23,7 +23,10 @@ import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Version;
 import org.bolabaden.outrider.support.time.Deadline;
 
-/** Sends a {@link FrontDoorProbe}. It takes any certificate, since it sends no secret and {@link ProxyCertificateMonitor} judges them. */
+/**
+ * Sends a {@link FrontDoorProbe}. It takes any certificate, since it sends no secret and
+ * {@link ProxyCertificateMonitor} judges them.
+ */
 final class FrontDoorClient {
 
     private static final int CONNECT_MILLIS = 2_000;
@@ -39,16 +42,16 @@ final class FrontDoorClient {
 
     private FrontDoorClient() {}
 
-    /** The answer to one request, and the request that follows it. */
-    private record Reply(FrontDoorResult answer, Optional<FrontDoorProbe> next) {
+    /** The response to one request, and the request that follows it. */
+    private record Reply(FrontDoorResult result, Optional<FrontDoorProbe> next) {
         static Reply without(Kind kind, String words) {
             return new Reply(FrontDoorResult.without(kind, words), Optional.empty());
         }
     }
 
     /** Blocks for some seconds for each redirect. */
-    static FrontDoorResult send(FrontDoorProbe visit) {
-        FrontDoorProbe.Terms terms = visit.terms();
+    static FrontDoorResult send(FrontDoorProbe probe) {
+        FrontDoorProbe.Terms terms = probe.terms();
         if (!terms.awake().isEmpty() && terms.awake().stream().noneMatch(FrontDoorClient::isOpen)) {
             return FrontDoorResult.without(Kind.NOT_SENT, "is not sent, since the application may be scaled to zero");
         }
@@ -56,7 +59,7 @@ final class FrontDoorClient {
             return FrontDoorResult.without(Kind.NOT_SENT, "is not sent, since the site requires authentication");
         }
         try {
-            return follow(visit);
+            return follow(probe);
         } catch (RuntimeException unreadable) {
             return FrontDoorResult.without(Kind.UNCLEAR, "gets an answer that Outrider cannot read");
         }
@@ -64,32 +67,32 @@ final class FrontDoorClient {
 
     /** Any HTTP server answers this request by itself, so it is no attempt to log in, and wakes no application. */
     private static boolean isDead(Endpoint authServer) {
-        Kind answer = once(FrontDoorProbe.request(authServer, false, authServer.toString(), WHOLE_SERVER))
-                .answer()
+        Kind response = once(FrontDoorProbe.request(authServer, false, authServer.toString(), WHOLE_SERVER))
+                .result()
                 .kind();
-        return answer == Kind.REFUSED || answer == Kind.SILENT;
+        return response == Kind.REFUSED || response == Kind.SILENT;
     }
 
     private static FrontDoorResult follow(FrontDoorProbe first) {
         List<FrontDoorProbe> followed = new ArrayList<>();
         Reply reply = once(first);
-        while (reply.answer().isGood() && reply.next().isPresent() && followed.size() < MAX_REDIRECTS) {
+        while (reply.result().isGood() && reply.next().isPresent() && followed.size() < MAX_REDIRECTS) {
             FrontDoorProbe next = reply.next().get();
             // A page may be passed twice while a session is made.
             if (Collections.frequency(followed, next) > 1) {
                 return new FrontDoorResult(
-                        Kind.FAILED, reply.answer().status(), "runs into a redirect loop", List.copyOf(followed));
+                        Kind.FAILED, reply.result().status(), "runs into a redirect loop", List.copyOf(followed));
             }
             followed.add(next);
             reply = once(next);
         }
-        return reply.answer().after(followed);
+        return reply.result().after(followed);
     }
 
-    private static Reply once(FrontDoorProbe visit) {
+    private static Reply once(FrontDoorProbe probe) {
         try (Socket socket = new Socket(java.net.Proxy.NO_PROXY)) {
-            connect(socket, visit.address());
-            return exchange(socket, visit);
+            connect(socket, probe.address());
+            return exchange(socket, probe);
         } catch (ConnectException refused) {
             return Reply.without(Kind.REFUSED, "is refused");
         } catch (IOException silent) {
@@ -110,12 +113,12 @@ final class FrontDoorClient {
         }
     }
 
-    private static Reply exchange(Socket socket, FrontDoorProbe visit) {
+    private static Reply exchange(Socket socket, FrontDoorProbe probe) {
         try {
-            return switch (visit.scheme()) {
+            return switch (probe.scheme()) {
                 case TCP -> hold(socket);
-                case HTTP -> ask(socket, visit);
-                case HTTPS -> ask(secured(socket, visit.host()), visit);
+                case HTTP -> ask(socket, probe);
+                case HTTPS -> ask(secured(socket, probe.host()), probe);
             };
         } catch (SocketTimeoutException late) {
             return Reply.without(Kind.SILENT, "gets no answer in " + SLOWEST_PAGE.toSeconds() + " s");
@@ -153,18 +156,18 @@ final class FrontDoorClient {
         return TLS.secure(plain, host);
     }
 
-    private static Reply ask(Socket socket, FrontDoorProbe visit) throws IOException {
+    private static Reply ask(Socket socket, FrontDoorProbe probe) throws IOException {
         try (HttpExchange exchange = new HttpExchange(new Timed(socket, Deadline.after(SLOWEST_PAGE)))) {
-            Map<String, String> headers = new HashMap<>(visit.headers());
-            headers.putAll(Map.of("Host", visit.host(), "User-Agent", Version.userAgent(), "Accept", "*/*"));
-            HttpMethod method = visit.path().equals(WHOLE_SERVER) ? HttpMethod.OPTIONS : HttpMethod.GET;
-            int status = exchange.ask(method, visit.path(), headers, new byte[0]);
+            Map<String, String> headers = new HashMap<>(probe.headers());
+            headers.putAll(Map.of("Host", probe.host(), "User-Agent", Version.userAgent(), "Accept", "*/*"));
+            HttpMethod method = probe.path().equals(WHOLE_SERVER) ? HttpMethod.OPTIONS : HttpMethod.GET;
+            int status = exchange.ask(method, probe.path(), headers, new byte[0]);
             return new Reply(
-                    FrontDoorResult.of(visit, status, exchange::header, status >= 400 ? start(exchange) : ""),
+                    FrontDoorResult.of(probe, status, exchange::header, status >= 400 ? start(exchange) : ""),
                     exchange.header("Location")
                             .filter(_ -> status / 100 == 3)
                             .flatMap(location ->
-                                    RedirectFollower.follow(visit, location, exchange.values("Set-Cookie"))));
+                                    RedirectFollower.follow(probe, location, exchange.values("Set-Cookie"))));
         }
     }
 
@@ -177,13 +180,13 @@ final class FrontDoorClient {
     }
 
     /** A connection with one deadline for all its reads. */
-    private record Timed(Socket socket, Deadline end) implements BlockingConnection {
+    private record Timed(Socket socket, Deadline deadline) implements BlockingConnection {
         @Override
         public int read(byte[] into) throws IOException {
-            if (end.hasPassed()) {
+            if (deadline.hasPassed()) {
                 throw new SocketTimeoutException();
             }
-            socket.setSoTimeout((int) end.remaining().toMillis() + 1);
+            socket.setSoTimeout((int) deadline.remaining().toMillis() + 1);
             return socket.getInputStream().read(into);
         }
 

@@ -9,18 +9,21 @@ import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 
 /**
- * A request that this node sends through its own proxy as a visitor would, or straight to a container.
+ * A request that this node sends through its own proxy as a client would, or straight to a container.
  *
  * @param host empty for TCP, like the path
  * @param headers what it sends beside the usual ones
  */
-record FrontDoorProbe(Endpoint address, Scheme scheme, String host, String path, Map<String, String> headers, Terms terms) {
+record FrontDoorProbe(
+        Endpoint address, Scheme scheme, String host, String path, Map<String, String> headers, Terms terms) {
     /**
      * When a request is sent, and how far it goes.
      *
      * @param direct whether it goes round the proxy
-     * @param awake the ports of which one must be open first, because the request could wake the application; empty if it cannot
-     * @param logins the login servers of which one must refuse connections or hang first; empty if the request does not wait for that
+     * @param awake the ports of which one must be open first, because the request could wake the application; empty if
+     *     it cannot
+     * @param logins the auth servers of which one must refuse connections or hang first; empty if the request does not
+     *     wait for that
      * @param scope the rule for the paths to which it follows a redirect; empty if it follows none
      */
     record Terms(boolean direct, List<Endpoint> awake, List<Endpoint> logins, Optional<String> scope) {
@@ -59,13 +62,13 @@ record FrontDoorProbe(Endpoint address, Scheme scheme, String host, String path,
     }
 
     /** Returns this request as the proxy would hand it to the application. */
-    FrontDoorProbe direct(boolean visitorsUseTls) {
+    FrontDoorProbe direct(boolean clientsUseTls) {
         return new FrontDoorProbe(
                 address,
                 scheme,
                 host,
                 path,
-                Map.of("X-Forwarded-Host", host, PROTOCOL, visitorsUseTls ? "https" : "http"),
+                Map.of("X-Forwarded-Host", host, PROTOCOL, clientsUseTls ? "https" : "http"),
                 new Terms(true, List.of(), List.of(), terms.scope));
     }
 
@@ -87,20 +90,20 @@ record FrontDoorProbe(Endpoint address, Scheme scheme, String host, String path,
         return terms.direct;
     }
 
-    /** Returns the scheme that the application takes its visitor to use. */
-    String visitorsScheme() {
+    /** Returns the scheme that the application takes its client to use. */
+    String clientsScheme() {
         return headers.getOrDefault(PROTOCOL, scheme.word());
     }
 
     /** Returns true if a redirect to that location asks for this request again. */
     boolean isAt(String location) {
-        String origin = visitorsScheme() + "://" + host;
-        return Stream.of("", "//" + host, origin, origin + (visitorsScheme().equals("https") ? ":443" : ":80"))
+        String origin = clientsScheme() + "://" + host;
+        return Stream.of("", "//" + host, origin, origin + (clientsScheme().equals("https") ? ":443" : ":80"))
                 .anyMatch(start -> location.equals(start + path)
                         || (path.equals("/") && !start.isEmpty() && location.equals(start)));
     }
 
-    /** Returns the shell command that repeats this HTTP request and prints the answer. */
+    /** Returns the shell command that repeats this HTTP request and prints the response. */
     String curl() {
         return "curl -gik --noproxy '*' --connect-to " + quoted("::" + address) + " " + quoted(url());
     }

@@ -10,7 +10,10 @@ import org.bolabaden.outrider.report.overview.OverviewInput;
 import org.bolabaden.outrider.support.time.Deadline;
 import org.jspecify.annotations.Nullable;
 
-/** Sends the requests that are due, a few at a time and within the edge's budget. Its threads end when none waits. Thread-safe. */
+/**
+ * Sends the requests that are due, a few at a time and within the edge's budget. Its threads end when none waits.
+ * Thread-safe.
+ */
 final class FrontDoorQueue {
 
     private static final int AT_ONCE = 3;
@@ -22,43 +25,49 @@ final class FrontDoorQueue {
     // Thousands of new names thus cost the proxy some dozen handshakes a second.
     private static final Duration APART = Duration.ofMillis(50);
 
-    private final TraefikProbeRateLimiter budget;
+    private final TraefikProbeRateLimiter rateLimiter;
     private final Consumer<Sent> answered;
     private final Runnable drained;
-    private final Duration patienceWhileBehind;
+    private final Duration timeoutWhileBehind;
     // The next four fields are guarded by this object's lock.
     private final Deque<Waiting> waiting = new ArrayDeque<>();
     private int senders;
     private Deadline heldUp = Deadline.now();
     private Deadline heldUpWhileBehind = Deadline.now();
 
-    private record Waiting(RequestPath way, FrontDoorProbe visit) {}
+    private record Waiting(RequestPath path, FrontDoorProbe probe) {}
 
-    record Sent(RequestPath way, FrontDoorProbe visit, FrontDoorResult answer, Duration took) {}
+    record Sent(RequestPath path, FrontDoorProbe probe, FrontDoorResult result, Duration took) {}
 
     /** Creates the queue, which calls both listeners on its own threads. */
-    FrontDoorQueue(TraefikProbeRateLimiter budget, Consumer<Sent> answered, Runnable drained) {
-        this(budget, answered, drained, HELD_UP_WHILE_BEHIND);
+    FrontDoorQueue(TraefikProbeRateLimiter rateLimiter, Consumer<Sent> answered, Runnable drained) {
+        this(rateLimiter, answered, drained, HELD_UP_WHILE_BEHIND);
     }
 
     FrontDoorQueue(
-            TraefikProbeRateLimiter budget, Consumer<Sent> answered, Runnable drained, Duration patienceWhileBehind) {
-        this.budget = budget;
+            TraefikProbeRateLimiter rateLimiter,
+            Consumer<Sent> answered,
+            Runnable drained,
+            Duration timeoutWhileBehind) {
+        this.rateLimiter = rateLimiter;
         this.answered = answered;
         this.drained = drained;
-        this.patienceWhileBehind = patienceWhileBehind;
+        this.timeoutWhileBehind = timeoutWhileBehind;
     }
 
-    synchronized void add(RequestPath way, FrontDoorProbe visit) {
-        waiting.add(new Waiting(way, visit));
-        if (senders < (budget.isBehind() ? 1 : AT_ONCE)) {
+    synchronized void add(RequestPath path, FrontDoorProbe probe) {
+        waiting.add(new Waiting(path, probe));
+        if (senders < (rateLimiter.isBehind() ? 1 : AT_ONCE)) {
             addSender();
         }
     }
 
-    /** Adds senders if the present ones all wait for answers. An edge that is behind gets one more at a time, up to the usual few. */
+    /**
+     * Adds senders if the present ones all wait for answers. An edge that is behind gets one more at a time, up to the
+     * usual few.
+     */
     synchronized void relieve() {
-        if (budget.isBehind()) {
+        if (rateLimiter.isBehind()) {
             if (heldUpWhileBehind.hasPassed() && !waiting.isEmpty() && senders < AT_ONCE) {
                 addSender();
             }
@@ -78,12 +87,15 @@ final class FrontDoorQueue {
     /** Notes that a sender has got on. Its wait for a turn is the budget's doing, and calls for no other sender. */
     private synchronized void advanced(Duration turn) {
         heldUp = Deadline.after(HELD_UP);
-        heldUpWhileBehind = Deadline.after(turn.plus(patienceWhileBehind));
+        heldUpWhileBehind = Deadline.after(turn.plus(timeoutWhileBehind));
     }
 
-    /** Returns null if the sender is to end. While the edge is behind, one that was held up leaves the rest to the others. */
+    /**
+     * Returns null if the sender is to end. While the edge is behind, one that was held up leaves the rest to the
+     * others.
+     */
     private synchronized @Nullable Waiting poll(Duration lastTook) {
-        boolean relieved = senders > 1 && budget.isBehind() && lastTook.compareTo(patienceWhileBehind) >= 0;
+        boolean relieved = senders > 1 && rateLimiter.isBehind() && lastTook.compareTo(timeoutWhileBehind) >= 0;
         if (waiting.isEmpty() || relieved) {
             senders--;
             return null;
@@ -95,16 +107,16 @@ final class FrontDoorQueue {
     private void sendAll() {
         Waiting next = poll(Duration.ZERO);
         while (next != null) {
-            Duration turn = next.way().proxy().equals(OverviewInput.TRAEFIK)
-                            && !next.visit().isDirect()
-                    ? budget.spend(TraefikProbeRateLimiter.Cost.HANDSHAKE)
+            Duration turn = next.path().proxy().equals(OverviewInput.TRAEFIK)
+                            && !next.probe().isDirect()
+                    ? rateLimiter.spend(TraefikProbeRateLimiter.Cost.HANDSHAKE)
                     : Duration.ZERO;
             advanced(turn);
             LockSupport.parkNanos(Math.max(turn.toNanos(), APART.toNanos()));
             long began = System.nanoTime();
-            FrontDoorResult answer = FrontDoorClient.send(next.visit());
+            FrontDoorResult result = FrontDoorClient.send(next.probe());
             Duration took = Duration.ofNanos(System.nanoTime() - began);
-            answered.accept(new Sent(next.way(), next.visit(), answer, took));
+            answered.accept(new Sent(next.path(), next.probe(), result, took));
             next = poll(took);
         }
         drained.run();

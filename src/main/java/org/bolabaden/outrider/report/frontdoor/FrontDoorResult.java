@@ -11,8 +11,8 @@ import org.bolabaden.outrider.report.overview.PathObservation;
  * What a {@link FrontDoorProbe} got, and what that shows. Pure.
  *
  * @param status 0 without an HTTP answer
- * @param words continues a sentence whose subject is the request. It has none of the answer's text, since an error page may show
- *     the application's secrets, and these words go into messages.
+ * @param words continues a sentence whose subject is the request. It has none of the response's text, since an error
+ *     page may show the application's secrets, and these words go into messages.
  * @param followed the requests with which redirects were followed; the last one has got this answer
  */
 record FrontDoorResult(Kind kind, int status, String words, List<FrontDoorProbe> followed) {
@@ -27,11 +27,11 @@ record FrontDoorResult(Kind kind, int status, String words, List<FrontDoorProbe>
         ANSWERED,
         /** No request was sent, as when the application may sleep. */
         NOT_SENT,
-        /** No visitor can use this answer: it is an error of the proxy's own, or a redirect to itself. */
+        /** No client can use this answer: it is an error of the proxy's own, or a redirect to itself. */
         FAILED,
         /** The application has refused this request, and may serve others. */
         UNCLEAR,
-        /** The connection was taken, and no answer came in time. */
+        /** The connection was taken, and no response came in time. */
         SILENT,
         /** The connection was taken and closed, as by a server that expects another protocol. */
         CLOSED,
@@ -48,10 +48,11 @@ record FrontDoorResult(Kind kind, int status, String words, List<FrontDoorProbe>
     }
 
     /** Judges an HTTP answer by its status, its headers and the start of its body. */
-    static FrontDoorResult of(FrontDoorProbe visit, int status, Function<String, Optional<String>> header, String body) {
-        // A page that sets a cookie may well send its visitor back to itself, once.
+    static FrontDoorResult of(
+            FrontDoorProbe probe, int status, Function<String, Optional<String>> header, String body) {
+        // A page that sets a cookie may well send its client back to itself, once.
         if (status / 100 == 3
-                && header.apply("Location").filter(visit::isAt).isPresent()
+                && header.apply("Location").filter(probe::isAt).isPresent()
                 && header.apply("Set-Cookie").isEmpty()) {
             return new FrontDoorResult(
                     Kind.FAILED, status, PathObservation.answeredWith(status) + ", a redirect to itself");

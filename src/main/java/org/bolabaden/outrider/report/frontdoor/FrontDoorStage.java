@@ -18,9 +18,9 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.render.OutputStatus;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.config.registry.settings.FrontDoorSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
-import org.bolabaden.outrider.config.registry.settings.FrontDoorSettings;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
 import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
@@ -28,8 +28,8 @@ import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.plan.PlanToApply;
 import org.bolabaden.outrider.report.frontdoor.ProxyCertificateMonitor.HttpsName;
-import org.bolabaden.outrider.report.overview.PathObservation;
 import org.bolabaden.outrider.report.overview.OverviewInput;
+import org.bolabaden.outrider.report.overview.PathObservation;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.DiagnosticsProvider;
 import org.bolabaden.outrider.support.cause.RequestPathStepFault;
@@ -45,7 +45,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Checks on its own thread that this node's proxies have a router and a valid certificate for each host
- * name that it should serve. The same thread runs the {@link ProxyCertificateMonitor} for its other readers. Most rounds use cached results and ask the proxies nothing.
+ * name that it should serve. The same thread runs the {@link ProxyCertificateMonitor} for its other readers. Most
+ * rounds use cached results and ask the proxies nothing.
  */
 public final class FrontDoorStage implements Stage, DiagnosticsProvider {
     private static final Duration PACE = Duration.ofSeconds(1);
@@ -68,7 +69,7 @@ public final class FrontDoorStage implements Stage, DiagnosticsProvider {
     /**
      * The inputs of the check that this node's proxies have a router and a valid certificate for each host name.
      *
-     * @param haproxyAnswers false while there is no HAProxy to look at
+     * @param haproxyResponses false while there is no HAProxy to look at
      * @param misrouted receives the hosts whose requests Traefik does not give to their routers
      * @param labels supplies the faults of this node's labels, which get the same events
      */
@@ -76,7 +77,7 @@ public final class FrontDoorStage implements Stage, DiagnosticsProvider {
             Supplier<Optional<PlanToApply>> plan,
             Supplier<List<OutputStatus>> outputs,
             TraefikPoller traefik,
-            BooleanSupplier haproxyAnswers,
+            BooleanSupplier haproxyResponses,
             Consumer<Set<String>> misrouted,
             Supplier<List<SiteRequestPathFault>> labels,
             MissingDnsRecordCheck lookups) {}
@@ -99,11 +100,11 @@ public final class FrontDoorStage implements Stage, DiagnosticsProvider {
         this.events = events;
         this.failing = new FailingSiteReporter(events);
         this.routing = new TraefikRoutingMonitor(
-                inputs.traefik().allRouters(), inputs.traefik().budget());
+                inputs.traefik().allRouters(), inputs.traefik().rateLimiter());
         this.edge = edge;
         this.handshakes = new TlsHandshakeProber(
                 target -> PresentedCertificateChain.at(target.address(), target.host()),
-                inputs.traefik().budget(),
+                inputs.traefik().rateLimiter(),
                 System::nanoTime);
         this.certificates =
                 new ProxyCertificateMonitor(handshakes, edge, new HealthRecheckOnCertificateChange(backends));
@@ -114,7 +115,7 @@ public final class FrontDoorStage implements Stage, DiagnosticsProvider {
                 Duration.ZERO,
                 this::turn,
                 bug -> events.emit(Event.error("front_door_fault").reason(bug.toString())));
-        this.ways = new RequestPathMonitor(visits, inputs.traefik().budget(), worker::wake);
+        this.ways = new RequestPathMonitor(visits, inputs.traefik().rateLimiter(), worker::wake);
     }
 
     @Override
@@ -190,7 +191,7 @@ public final class FrontDoorStage implements Stage, DiagnosticsProvider {
                     ServedHostName.toLookUp(update.plan(), update.running().settings()),
                     PlannedRouting.of(update.plan()).passed().stream()
                             .filter(PassthroughService::isPassedOn)
-                            .map(passed -> passed.copies().name().toString())
+                            .map(passthrough -> passthrough.copies().name().toString())
                             .collect(Collectors.toSet()));
         }
         return named;
@@ -203,8 +204,8 @@ public final class FrontDoorStage implements Stage, DiagnosticsProvider {
     private Optional<Path> liveFile() {
         return inputs.outputs().get().stream()
                 .filter(output -> output.template().kind().equals("builtin:traefik-http"))
-                .filter(output -> output.state() == OutputStatus.State.LIVE
-                        || output.state() == OutputStatus.State.CHECKING)
+                .filter(output ->
+                        output.state() == OutputStatus.State.LIVE || output.state() == OutputStatus.State.CHECKING)
                 .map(output -> output.template().output())
                 .findFirst();
     }
@@ -219,7 +220,7 @@ public final class FrontDoorStage implements Stage, DiagnosticsProvider {
 
     /** Returns each name with each proxy that serves it over HTTPS; the same list while nothing has changed. */
     private List<HttpsName> httpsNames(Named now, Configuration running, Optional<TraefikConfig> traefik) {
-        boolean haproxyAnswers = inputs.haproxyAnswers().getAsBoolean();
+        boolean haproxyAnswers = inputs.haproxyResponses().getAsBoolean();
         Map<String, EntryPoint> entryPoints =
                 traefik.map(TraefikConfig::entryPoints).orElse(Map.of());
         return https.of(
@@ -288,11 +289,14 @@ public final class FrontDoorStage implements Stage, DiagnosticsProvider {
     }
 
     /** Has a service, or a host that has become none, asked at once. Waits that long for the evidence. */
-    public void askNow(String name, Duration patience) throws InterruptedException {
-        ways.askNow(name, patience);
+    public void askNow(String name, Duration timeout) throws InterruptedException {
+        ways.askNow(name, timeout);
     }
 
-    /** Asks this node's containers of a service directly, also while they are drained. Blocks for up to ten seconds for each page. */
+    /**
+     * Asks this node's containers of a service directly, also while they are drained. Blocks for up to ten seconds for
+     * each page.
+     */
     public ContainerProbeResult askOwnCopy(String service) {
         return ways.askOwnCopy(service);
     }

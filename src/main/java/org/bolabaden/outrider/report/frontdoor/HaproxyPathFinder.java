@@ -7,46 +7,49 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.HaproxyFrontends;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.FollowedServer;
-import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.RegistrySection;
+import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.Site;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
 import org.bolabaden.outrider.health.replicas.LikelyRedisPoolDetector;
-import org.bolabaden.outrider.report.overview.PathObservation.Result;
 import org.bolabaden.outrider.report.overview.OverviewInput;
+import org.bolabaden.outrider.report.overview.PathObservation.Result;
 import org.bolabaden.outrider.support.names.Endpoint;
 
-/** Finds the routes of services through HAProxy: by the settings where a built-in template makes them, and else by its files. Pure. */
+/**
+ * Finds the routes of services through HAProxy: by the settings where a built-in template makes them, and else by its
+ * files. Pure.
+ */
 record HaproxyPathFinder(NodeSettings settings, HaproxyFrontends.Reading haproxy) {
 
     /** Returns no route if HAProxy has no backend for the service. */
-    Stream<RequestPath> of(ProbedService visited) {
-        Service service = visited.service();
+    Stream<RequestPath> of(ProbedService probed) {
+        Service service = probed.service();
         String backend = haproxy.backends().get(service.name());
         if (!service.ownBinds().isEmpty() && isRendered(service)) {
             // The clients reach the local server itself, which has the port.
-            return Stream.of(RequestPath.spared(OverviewInput.HAPROXY, visited.name(), ""));
+            return Stream.of(RequestPath.spared(OverviewInput.HAPROXY, probed.name(), ""));
         }
         if (service.isFollowed() && !bearsVisits(service)) {
             // A request would have to guess the host, and a bare connection would reach a database.
-            return Stream.of(RequestPath.spared(OverviewInput.HAPROXY, visited.name(), ""));
+            return Stream.of(RequestPath.spared(OverviewInput.HAPROXY, probed.name(), ""));
         }
         if (backend == null) {
             return Stream.empty();
         }
-        List<String> hosts = visited.hosts().toList();
-        if (isRendered(service) && backend.equals(visited.name())) {
+        List<String> hosts = probed.hosts().toList();
+        if (isRendered(service) && backend.equals(probed.name())) {
             return (hosts.isEmpty() ? Stream.of("") : hosts.stream())
-                    .map(host -> rendered(visited, host).countedAs(backend));
+                    .map(host -> rendered(probed, host).countedAs(backend));
         }
         String host = service.section() == RegistrySection.TCP
                 ? ""
                 : service.isFollowed()
-                        ? service.backends().getFirst().check().askedHost().orElse(visited.name())
+                        ? service.backends().getFirst().check().askedHost().orElse(probed.name())
                         : HostPattern.sample(service.hosts().getFirst().text());
-        return Stream.of(handWritten(visited, host, backend)
+        return Stream.of(handWritten(probed, host, backend)
                 .countedAs(backend)
                 .dependingOn(haproxy.worker())
                 .with(RequestPath.Trait.HAND_WRITTEN, true)
@@ -70,37 +73,41 @@ record HaproxyPathFinder(NodeSettings settings, HaproxyFrontends.Reading haproxy
                         .equals("builtin:haproxy-" + service.section().key()));
     }
 
-    private static RequestPath asking(ProbedService visited, FrontDoorProbe visit) {
-        return visited.asking(RequestPath.pending(OverviewInput.HAPROXY, visited.name(), visit.host()), visit)
-                .passing(RequestPathText.of(List.of(), visited.addresses()));
+    private static RequestPath asking(ProbedService probed, FrontDoorProbe probe) {
+        return probed.asking(RequestPath.pending(OverviewInput.HAPROXY, probed.name(), probe.host()), probe)
+                .passing(RequestPathText.of(List.of(), probed.addresses()));
     }
 
-    private RequestPath rendered(ProbedService visited, String host) {
+    private RequestPath rendered(ProbedService probed, String host) {
         boolean edited = settings.templates().stream()
                 .anyMatch(template -> ProxyKind.of(template) == ProxyKind.HAPROXY && !template.isBuiltin());
-        return (visited.service().section() == RegistrySection.TCP
-                        ? connection(visited.service())
-                        : request(host, visited.path()))
-                .map(visit -> asking(visited, visit).dependingOn(edited ? haproxy.worker() : 0))
-                .map(way -> isProbedAtRest(visited.service())
-                        ? way.endingAt(
-                                new PathApplication(visited.name(), List.of(), List.of(), Optional.empty()))
-                        : way)
-                .orElseGet(() -> RequestPath.spared(OverviewInput.HAPROXY, visited.name(), host));
+        return (probed.service().section() == RegistrySection.TCP
+                        ? connection(probed.service())
+                        : request(host, probed.path()))
+                .map(probe -> asking(probed, probe).dependingOn(edited ? haproxy.worker() : 0))
+                .map(path -> isProbedAtRest(probed.service())
+                        ? path.endingAt(new PathApplication(probed.name(), List.of(), List.of(), Optional.empty()))
+                        : path)
+                .orElseGet(() -> RequestPath.spared(OverviewInput.HAPROXY, probed.name(), host));
     }
 
-    /** A Redis at its limit of clients passes a check of its port. With Sentinels, the primary's {@code INFO} shows that. */
+    /**
+     * A Redis at its limit of clients passes a check of its port. With Sentinels, the primary's {@code INFO} shows
+     * that.
+     */
     private static boolean isProbedAtRest(Service service) {
         return LikelyRedisPoolDetector.mayBeRedis(service) && service.sentinel().isEmpty();
     }
 
-    /** HAProxy would close a bare connection to a port that is for certain clients, or that chooses its service by TLS. */
+    /**
+     * HAProxy would close a bare connection to a port that is for certain clients, or that chooses its service by TLS.
+     */
     private Optional<FrontDoorProbe> connection(Service service) {
         Site site = service.site();
         if (site.isGuarded()
                 || !service.hosts().isEmpty()
-                || site.entrance().certificate().isPresent()
-                || !site.entrance().proxies().isEmpty()) {
+                || site.entryPoint().certificate().isPresent()
+                || !site.entryPoint().proxies().isEmpty()) {
             return Optional.empty();
         }
         return service.port().stream()
@@ -122,24 +129,24 @@ record HaproxyPathFinder(NodeSettings settings, HaproxyFrontends.Reading haproxy
                 path));
     }
 
-    private RequestPath handWritten(ProbedService visited, String host, String backend) {
-        if (visited.serving().isEmpty()) {
-            return RequestPath.pending(OverviewInput.HAPROXY, visited.name(), host);
+    private RequestPath handWritten(ProbedService probed, String host, String backend) {
+        if (probed.serving().isEmpty()) {
+            return RequestPath.pending(OverviewInput.HAPROXY, probed.name(), host);
         }
-        int port = visited.service().port().orElse(0);
+        int port = probed.service().port().orElse(0);
         return haproxy.leadingTo(backend).stream()
-                .max(Comparator.comparing((HaproxyFrontends.Bind bind) ->
-                                bind.address().port() == port)
+                .max(Comparator.comparing(
+                                (HaproxyFrontends.Bind bind) -> bind.address().port() == port)
                         .thenComparing(bind -> bind.tls() != host.isEmpty()))
                 .map(bind -> asking(
-                        visited,
+                        probed,
                         host.isEmpty()
                                 ? FrontDoorProbe.connection(bind.address())
-                                : FrontDoorProbe.request(bind.address(), bind.tls(), host, visited.path())))
+                                : FrontDoorProbe.request(bind.address(), bind.tls(), host, probed.path())))
                 .orElseGet(() -> haproxy.binds().isEmpty()
                         ? RequestPath.of(
                                 OverviewInput.HAPROXY,
-                                visited.name(),
+                                probed.name(),
                                 host,
                                 Result.UNVERIFIED,
                                 "no client request was seen yet, and Outrider does not know where HAProxy listens",
@@ -147,7 +154,7 @@ record HaproxyPathFinder(NodeSettings settings, HaproxyFrontends.Reading haproxy
                                         + " 'haproxy: {config: /etc/haproxy/haproxy.cfg}'.")
                         : RequestPath.of(
                                 OverviewInput.HAPROXY,
-                                visited.name(),
+                                probed.name(),
                                 host,
                                 Result.UNVERIFIED,
                                 "no client request was seen yet, and Outrider finds no port that leads to the backend",

@@ -25,12 +25,12 @@ import org.bolabaden.outrider.support.observe.MemoizedResult;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**
- * Has a discovered container checked again when the certificate for its name has changed. Its check requests are skipped
- * while it seems healthy, so its health would otherwise rest on the first certificate. Not thread-safe.
+ * Has a discovered container checked again when the certificate for its name has changed. Its check requests are
+ * skipped while it seems healthy, so its health would otherwise rest on the first certificate. Not thread-safe.
  *
  * <p>For this node's own names the watcher's handshakes tell. The other names are verified by the probe engine, which
- * connects as their checks do and never blocks the caller. A TLS handshake costs as much as thirty checks of an edge, so
- * the names behind one edge take turns.
+ * connects as their checks do and never blocks the caller. A TLS handshake costs as much as thirty checks of an edge,
+ * so the names behind one edge take turns.
  */
 public final class HealthRecheckOnCertificateChange {
     private static final ServiceName SERVICE = new ServiceName("certificate.outrider.invalid");
@@ -69,9 +69,9 @@ public final class HealthRecheckOnCertificateChange {
             return;
         }
         recheck(byEdge().values().stream().flatMap(List::stream).filter(backend -> {
-            PresentedCertificateChain shown = changed.get(target(backend));
+            PresentedCertificateChain presented = changed.get(target(backend));
             Optional<Instant> known = expiry(backend);
-            return shown != null && known.isPresent() && !known.equals(shown.expiry());
+            return presented != null && known.isPresent() && !known.equals(presented.expiry());
         }));
     }
 
@@ -103,7 +103,9 @@ public final class HealthRecheckOnCertificateChange {
         return new Turn(number, Deadline.after(interval.multipliedBy(INTERVALS)));
     }
 
-    /** Verifies one backend's certificate. If it has changed, all backends with the old expiry date are checked again. */
+    /**
+     * Verifies one backend's certificate. If it has changed, all backends with the old expiry date are checked again.
+     */
     private void verify(Backend backend, Optional<PresentedCertificateChain> faultless, List<Backend> atSameEdge) {
         Optional<Instant> known = expiry(backend);
         if (known.isEmpty() || known.equals(faultless.flatMap(PresentedCertificateChain::expiry))) {
@@ -140,14 +142,14 @@ public final class HealthRecheckOnCertificateChange {
         return inputs.lastCheck()
                 .apply(backend.id())
                 .filter(ProbeResult::passed)
-                .flatMap(result -> result.observed().certificateExpiry());
+                .flatMap(result -> result.details().certificateExpiry());
     }
 
     private static boolean differs(ProbeResult result, Instant known) {
         return result.failure()
-                .map(why -> why.kind().equals(FailureReason.Kind.TLS)
-                        && !why.detail().equals("timeout"))
-                .orElseGet(() -> !result.observed().certificateExpiry().equals(Optional.of(known)));
+                .map(reason -> reason.kind().equals(FailureReason.Kind.TLS)
+                        && !reason.detail().equals("timeout"))
+                .orElseGet(() -> !result.details().certificateExpiry().equals(Optional.of(known)));
     }
 
     private static Target target(Backend backend) {

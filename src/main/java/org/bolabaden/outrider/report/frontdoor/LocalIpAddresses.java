@@ -8,7 +8,9 @@ import java.util.regex.Pattern;
 import org.bolabaden.outrider.support.names.HostResolver;
 import org.bolabaden.outrider.support.time.Deadline;
 
-/** The addresses of this machine that a DNS record could have. One thread refreshes them, and any thread may read them. */
+/**
+ * The addresses of this machine that a DNS record could have. One thread refreshes them, and any thread may read them.
+ */
 final class LocalIpAddresses {
     // They seldom change, and a host has an interface for each container, all of which a reading lists.
     private static final Duration FRESH = Duration.ofSeconds(30);

@@ -32,8 +32,9 @@ import org.bolabaden.outrider.support.time.Backoff;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**
- * Knows whether the names that this node serves are in DNS. A name is looked up when it is new and then once a minute, and more
- * often while it has no address, while a node is dead, or when an operator asks about it. Safe for use by several threads.
+ * Knows whether the names that this node serves are in DNS. A name is looked up when it is new and then once a minute,
+ * and more often while it has no address, while a node is dead, or when an operator asks about it. Safe for use by
+ * several threads.
  */
 public final class MissingDnsRecordCheck {
 
@@ -86,7 +87,8 @@ public final class MissingDnsRecordCheck {
     /**
      * The result of a lookup.
      *
-     * @param denied true if the resolver said that the name has no address; false if it has one, or the resolver gave no answer
+     * @param denied true if the resolver said that the name has no address; false if it has one, or the resolver gave
+     *     no response
      */
     public record Answer(List<String> addresses, boolean denied) {
 
@@ -99,24 +101,25 @@ public final class MissingDnsRecordCheck {
      * @param earlier the addresses that it had before its present answer; empty if it has had no others
      * @param moved when other addresses count as its own
      */
-    private record Known(Answer answer, int misses, Deadline stale, List<String> earlier, Deadline moved) {
+    private record Known(Answer response, int misses, Deadline stale, List<String> earlier, Deadline moved) {
         static final Known NOTHING = new Known(Answer.NONE, 0, Deadline.now(), List.of(), Deadline.now());
 
         boolean isLost() {
-            return answer.denied() && !earlier.isEmpty();
+            return response.denied() && !earlier.isEmpty();
         }
 
         Known after(Answer next) {
-            // A resolver that gives no answer, perhaps because it ran on the dead node, says nothing new of the name.
-            if (next.equals(Answer.NONE) && (isLost() || !answer.denied())) {
-                return new Known(answer, misses, Deadline.after(FRESH), earlier, moved);
+            // A resolver that gives no response, perhaps because it ran on the dead node, says nothing new of the name.
+            if (next.equals(Answer.NONE) && (isLost() || !response.denied())) {
+                return new Known(response, misses, Deadline.after(FRESH), earlier, moved);
             }
-            boolean left = !answer.addresses().isEmpty() && Collections.disjoint(answer.addresses(), next.addresses());
+            boolean left =
+                    !response.addresses().isEmpty() && Collections.disjoint(response.addresses(), next.addresses());
             return new Known(
                     next,
                     next.denied() ? misses + 1 : 0,
                     Deadline.after(FRESH),
-                    left ? answer.addresses() : earlier,
+                    left ? response.addresses() : earlier,
                     left ? Deadline.after(MOVED_FOR_GOOD) : moved);
         }
     }
@@ -172,10 +175,10 @@ public final class MissingDnsRecordCheck {
             int unanswered = 0;
             while (turn.hasNext() && unanswered < MAX_UNANSWERED) {
                 String host = turn.next();
-                Answer answer = resolve(host);
-                take(host, answer);
+                Answer response = resolve(host);
+                take(host, response);
                 lastRechecked = host;
-                unanswered = answer.equals(Answer.NONE) ? unanswered + 1 : 0;
+                unanswered = response.equals(Answer.NONE) ? unanswered + 1 : 0;
             }
         } finally {
             rechecking.set(false);
@@ -187,14 +190,16 @@ public final class MissingDnsRecordCheck {
         return due.isEmpty() && running.isEmpty();
     }
 
-    /** Returns the name's addresses for an operator. Looks it up unless that was just done, and waits that long at most. */
-    public Answer ask(String host, Duration patience) throws InterruptedException {
+    /**
+     * Returns the name's addresses for an operator. Looks it up unless that was just done, and waits that long at most.
+     */
+    public Answer ask(String host, Duration timeout) throws InterruptedException {
         Known last = known.get(host);
         if (last != null && !last.stale().hasPassed()) {
-            return last.answer();
+            return last.response();
         }
         try {
-            return start(host).get(patience.toNanos(), TimeUnit.NANOSECONDS);
+            return start(host).get(timeout.toNanos(), TimeUnit.NANOSECONDS);
         } catch (ExecutionException | TimeoutException silent) {
             return Answer.NONE;
         }
@@ -207,10 +212,10 @@ public final class MissingDnsRecordCheck {
             return earlier;
         }
         workers.execute(() -> {
-            Answer answer = resolve(host);
-            take(host, answer);
+            Answer response = resolve(host);
+            take(host, response);
             running.remove(host);
-            mine.complete(answer);
+            mine.complete(response);
         });
         return mine;
     }
@@ -227,12 +232,12 @@ public final class MissingDnsRecordCheck {
         }
     }
 
-    private void take(String host, Answer answer) {
+    private void take(String host, Answer response) {
         Known last = known.get(host);
         if (last != null || known.size() < MAX_NAMES) {
-            known.put(host, Objects.requireNonNullElse(last, Known.NOTHING).after(answer));
+            known.put(host, Objects.requireNonNullElse(last, Known.NOTHING).after(response));
         }
-        if (last != null && !answer.addresses().isEmpty() && last.isLost()) {
+        if (last != null && !response.addresses().isEmpty() && last.isLost()) {
             // The names that were lost together are likely to be back together.
             missing().filter(followed::contains).forEach(name -> due.put(name, Deadline.now()));
         }
@@ -247,20 +252,21 @@ public final class MissingDnsRecordCheck {
     }
 
     private boolean anyResolves() {
-        return known.values().stream().anyMatch(one -> !one.answer().addresses().isEmpty());
+        return known.values().stream()
+                .anyMatch(one -> !one.response().addresses().isEmpty());
     }
 
-    /** A resolver that knows no name of a domain may not be the one that visitors ask, so it proves nothing. */
+    /** A resolver that knows no name of a domain may not be the one that clients ask, so it proves nothing. */
     private Stream<String> missing() {
         List<String> denied = known.entrySet().stream()
-                .filter(one -> one.getValue().answer().denied())
+                .filter(one -> one.getValue().response().denied())
                 .map(Map.Entry::getKey)
                 .toList();
         if (denied.isEmpty()) {
             return Stream.empty();
         }
         Set<String> domains = known.entrySet().stream()
-                .filter(one -> !one.getValue().answer().addresses().isEmpty())
+                .filter(one -> !one.getValue().response().addresses().isEmpty())
                 .map(one -> domain(one.getKey()))
                 .collect(Collectors.toSet());
         return denied.stream()
@@ -275,28 +281,32 @@ public final class MissingDnsRecordCheck {
         return host.substring(host.lastIndexOf('.', host.lastIndexOf('.') - 1) + 1);
     }
 
-    /** Returns the last known addresses of the name that no other name of its domain has; none if no other name has an address. */
+    /**
+     * Returns the last known addresses of the name that no other name of its domain has; none if no other name has an
+     * address.
+     */
     public List<String> strayAddresses(String host) {
         Set<String> usual = known.entrySet().stream()
                 .filter(one ->
                         !one.getKey().equals(host) && domain(one.getKey()).equals(domain(host)))
-                .flatMap(one -> one.getValue().answer().addresses().stream())
+                .flatMap(one -> one.getValue().response().addresses().stream())
                 .collect(Collectors.toSet());
         return Stream.ofNullable(known.get(host))
-                .flatMap(last -> last.answer().addresses().stream())
+                .flatMap(last -> last.response().addresses().stream())
                 .filter(address -> !usual.isEmpty() && !usual.contains(address))
                 .toList();
     }
 
     /**
-     * Returns the last known addresses of the followed names, and has them refreshed for the next call. Never blocks. Names with the
-     * same addresses usually share a wildcard record, so one of them is looked up for all, and the others only if its answer changes.
+     * Returns the last known addresses of the followed names, and has them refreshed for the next call. Never blocks.
+     * Names with the same addresses usually share a wildcard record, so one of them is looked up for all, and the
+     * others only if its response changes.
      */
     public Map<String, List<String>> addresses() {
         Map<String, List<String>> all = new TreeMap<>();
         Map<List<String>, List<String>> alike = new HashMap<>();
         new TreeMap<>(known).forEach((host, last) -> {
-            List<String> addresses = last.answer().addresses();
+            List<String> addresses = last.response().addresses();
             if (followed.contains(host) && !addresses.isEmpty()) {
                 all.put(host, addresses);
                 alike.computeIfAbsent(addresses, _ -> new ArrayList<>()).add(host);
@@ -309,8 +319,8 @@ public final class MissingDnsRecordCheck {
     private void refresh(List<String> addresses, List<String> hosts) {
         Known first = known.get(hosts.getFirst());
         if (first != null && first.stale().hasPassed()) {
-            var _ = start(hosts.getFirst()).thenAccept(answer -> {
-                if (!answer.addresses().isEmpty() && !answer.addresses().equals(addresses)) {
+            var _ = start(hosts.getFirst()).thenAccept(response -> {
+                if (!response.addresses().isEmpty() && !response.addresses().equals(addresses)) {
                     hosts.stream().skip(1).forEach(host -> due.put(host, Deadline.now()));
                 }
             });
@@ -337,7 +347,7 @@ public final class MissingDnsRecordCheck {
     }
 
     private static boolean hasLeft(Known name, Predicate<String> ofNodes) {
-        List<String> present = name.answer().addresses();
+        List<String> present = name.response().addresses();
         return !name.moved().hasPassed()
                 && !present.isEmpty()
                 && name.earlier().stream().anyMatch(ofNodes)

@@ -8,7 +8,8 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 /**
  * The middlewares of a route that may keep a client out. Pure.
  *
- * @param deciding the names of those that ask another program, such as a bouncer, and so may fail while nothing changes in Traefik
+ * @param deciding the names of those that ask another program, such as a bouncer, and so may fail while nothing changes
+ *     in Traefik
  * @param settings those of all guards, which change by a person's decision
  */
 record PathAccessControl(List<String> deciding, List<TraefikConfigTree> settings) {

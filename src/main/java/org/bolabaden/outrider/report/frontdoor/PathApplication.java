@@ -9,8 +9,8 @@ import org.bolabaden.outrider.support.names.Endpoint;
  *
  * @param name equal for all ways that end at the same containers; empty if this node repeats no request at rest
  * @param containers the request for each of this node's containers, which goes round the proxy
- * @param logins the login servers before it
- * @param frontPage the request for a second opinion, where a health path may pass while visitors fail
+ * @param logins the auth servers before it
+ * @param frontPage the request for a second opinion, where a health path may pass while clients fail
  */
 record PathApplication(
         String name,
@@ -18,8 +18,7 @@ record PathApplication(
         List<Endpoint> logins,
         Optional<FrontDoorProbe> frontPage,
         PathAccessControl guards) {
-    static final PathApplication UNKNOWN =
-            new PathApplication("", List.of(), List.of(), Optional.empty());
+    static final PathApplication UNKNOWN = new PathApplication("", List.of(), List.of(), Optional.empty());
 
     /** Creates an application without guards before it. */
     PathApplication(

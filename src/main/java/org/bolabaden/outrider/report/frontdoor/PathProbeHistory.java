@@ -10,31 +10,32 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.health.outliers.SiteWideErrorRate;
-import org.bolabaden.outrider.report.frontdoor.RequestPath.Trait;
 import org.bolabaden.outrider.report.frontdoor.FrontDoorResult.Kind;
+import org.bolabaden.outrider.report.frontdoor.RequestPath.Trait;
 import org.bolabaden.outrider.report.overview.PathObservation;
 import org.bolabaden.outrider.report.overview.PathObservation.Result;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one record of evidence for a route: Outrider's own requests, and what its visitors get. Time is an argument. Not thread-safe.
+ * The one record of evidence for a route: Outrider's own requests, and what its clients get. Time is an argument. Not
+ * thread-safe.
  *
- * <p>A route is asked for each {@link ProbeTrigger reason}, and a failed request is repeated until it is answered. {@link PathProbeSchedule} has the
- * requests that are open, and {@link PathHealthEvaluator} says what the record shows.
+ * <p>A route is asked for each {@link ProbeTrigger reason}, and a failed request is repeated until it is answered.
+ * {@link PathProbeSchedule} has the requests that are open, and {@link PathHealthEvaluator} says what the record shows.
  */
 final class PathProbeHistory {
     // Traefik loads a changed file after up to 2 s. The wait also keeps the request out of a failover.
     private static final Duration SETTLING = Duration.ofSeconds(3);
-    // The last answer counts for this long after the next request is due, so that a harmless change shows nowhere.
+    // The last response counts for this long after the next request is due, so that a harmless change shows nowhere.
     private static final Duration GRACE = Duration.ofSeconds(6);
     // The measured errors of a site may be this old.
     private static final Duration OLDEST_ERRORS = Duration.ofSeconds(40);
     private static final Duration PROMPT = Duration.ofMillis(1_500);
-    private final PathTrafficTracker visitors = new PathTrafficTracker();
+    private final PathTrafficTracker clients = new PathTrafficTracker();
     private final ProbeSuccessHistory worked = new ProbeSuccessHistory();
     private final PathProbeSchedule requests = new PathProbeSchedule();
     private final ProbeAdmission passage = new ProbeAdmission();
-    private RequestPath way;
+    private RequestPath path;
     private Instant changed;
     private Instant graceEnd = Instant.MIN;
     // When the proxy last counted errors that are explained: an own request's, or those of a time without a backend.
@@ -49,20 +50,20 @@ final class PathProbeHistory {
     private @Nullable ProbeFailureStreak failure;
     private PathObservation shown;
 
-    PathProbeHistory(RequestPath way, Instant now) {
-        this.way = way;
+    PathProbeHistory(RequestPath path, Instant now) {
+        this.path = path;
         this.changed = now;
-        this.shown = way.known();
-        passage.follow(way.application().guards());
+        this.shown = path.known();
+        passage.follow(path.application().guards());
         ask(ProbeTrigger.CHANGE, now, GRACE);
     }
 
-    RequestPath way() {
-        return way;
+    RequestPath path() {
+        return path;
     }
 
-    PathTrafficTracker visitors() {
-        return visitors;
+    PathTrafficTracker clients() {
+        return clients;
     }
 
     ProbeSuccessHistory worked() {
@@ -79,25 +80,25 @@ final class PathProbeHistory {
 
     /** Takes the route as it is now. A failure stands until a request shows its end. */
     void follow(RequestPath next, Instant now) {
-        if (next.equals(way)) {
+        if (next.equals(path)) {
             return;
         }
-        if (way.is(Trait.SHIELDED) && !next.is(Trait.SHIELDED) && next.is(Trait.OWN_CONTAINER)) {
+        if (path.is(Trait.SHIELDED) && !next.is(Trait.SHIELDED) && next.is(Trait.OWN_CONTAINER)) {
             worked.forget();
         }
-        explainedAt = way.isIdle() && worked.any() ? now : explainedAt;
-        way = next;
+        explainedAt = path.isIdle() && worked.any() ? now : explainedAt;
+        path = next;
         changed = now;
         settled = false;
         requests.outdate();
         pageless = false;
         good = null;
-        if (way.isIdle()) {
+        if (path.isIdle()) {
             requests.sendNoMore();
         } else {
-            passage.follow(way.application().guards());
+            passage.follow(path.application().guards());
         }
-        visitors.forgetFailures();
+        clients.forgetFailures();
         if (shown.result() != Result.FAILED || requestsOf(requests.round(), now).isEmpty()) {
             failure = null;
             requests.continueAs(ProbeTrigger.CHANGE);
@@ -105,7 +106,7 @@ final class PathProbeHistory {
         ask(ProbeTrigger.CHANGE, shown.result().passes() ? now.plus(SETTLING) : now, GRACE);
     }
 
-    /** Has the route asked. The last answer counts for the grace after that time. */
+    /** Has the route asked. The last response counts for the grace after that time. */
     private void ask(ProbeTrigger reason, Instant at, Duration grace) {
         ProbeTrigger next = Collections.max(List.of(requests.round(), reason));
         if (shown.result().passes() && graceEnd.equals(Instant.MIN)) {
@@ -120,15 +121,15 @@ final class PathProbeHistory {
     private List<FrontDoorProbe> requestsOf(ProbeTrigger reason, Instant now) {
         // The clients of a hand-written HAProxy still come where it used to answer, whatever its file says now.
         Optional<FrontDoorProbe> atProxy =
-                way.is(Trait.HAND_WRITTEN) ? worked.atProxy().or(way::visit) : way.visit();
-        boolean throughLogin = !way.is(Trait.SHIELDED) || failure != null || requests.mayAskLogin(now);
-        if (way.isIdle()) {
+                path.is(Trait.HAND_WRITTEN) ? worked.atProxy().or(path::visit) : path.visit();
+        boolean throughLogin = !path.is(Trait.SHIELDED) || failure != null || requests.mayAskLogin(now);
+        if (path.isIdle()) {
             return List.of();
         }
         return failure != null || requests.unauthorized().allows(reason)
-                ? reason.requests(way, atProxy, throughLogin)
-                : ProbeTrigger.REST.requests(way, atProxy, false).stream()
-                        .filter(visit -> !way.reachesApplication(visit))
+                ? reason.requests(path, atProxy, throughLogin)
+                : ProbeTrigger.REST.requests(path, atProxy, false).stream()
+                        .filter(probe -> !path.reachesApplication(probe))
                         .toList();
     }
 
@@ -141,55 +142,55 @@ final class PathProbeHistory {
                 && !requestsOf(ProbeTrigger.REST, time).isEmpty();
     }
 
-    /** Repeats the request that has worked. Its last answer counts meanwhile. */
+    /** Repeats the request that has worked. Its last response counts meanwhile. */
     void repeat(Instant now) {
         requests.sendAt(now);
     }
 
-    /** Asks at once for an operator, unless an answer has just come. */
+    /** Asks at once for an operator, unless a response has just come. */
     void askNow(Instant now) {
-        if (!way.isPort() && !pageless && now.isAfter(answeredAt().plus(PROMPT))) {
+        if (!path.isPort() && !pageless && now.isAfter(answeredAt().plus(PROMPT))) {
             ask(ProbeTrigger.EXPLAIN, now, PROMPT);
         }
     }
 
     /** Takes the proxy's counters, and returns true if they have changed. */
     boolean count(ClientRequestCounts total, Instant now) {
-        if (total.equals(visitors.total())) {
+        if (total.equals(clients.total())) {
             return false;
         }
         settled = false;
-        if (way.is(Trait.HAND_WRITTEN)
+        if (path.is(Trait.HAND_WRITTEN)
                 && good != null
                 && total.served() == 0
-                && visitors.total().served() > 0) {
+                && clients.total().served() > 0) {
             // After a reload or "clear counters", the counters no longer show where the last request went.
             ask(ProbeTrigger.CHANGE, now.plus(SETTLING), GRACE);
         }
-        ClientRequestCounts grown = visitors.read(total, now);
-        if (grown.equals(ClientRequestCounts.NONE) || way.isIdle()) {
+        ClientRequestCounts grown = clients.read(total, now);
+        if (grown.equals(ClientRequestCounts.NONE) || path.isIdle()) {
             return true;
         }
-        if (!way.isPort()) {
-            visitors.count(grown, now);
+        if (!path.isPort()) {
+            clients.count(grown, now);
         }
-        if (visitors.noteFirstError(grown, now) && way.isProbedAtRest() && isQuietSince(now)) {
+        if (clients.noteFirstError(grown, now) && path.isProbedAtRest() && isQuietSince(now)) {
             repeat(now);
         }
         if (failure == null) {
             if (grown.failed() * 3 > grown.served()) {
                 doubt(ProbeTrigger.DOUBT, now);
-            } else if (!pageless && way.visit().isPresent() && passage.callsForProbe(grown, now)) {
+            } else if (!pageless && path.visit().isPresent() && passage.callsForProbe(grown, now)) {
                 ask(ProbeTrigger.GUARD, now, GRACE);
             }
         } else if (grown.served() > grown.failed()
                 && now.minus(PathHealthEvaluator.LASTING).isAfter(failure.first())) {
-            // The counters are seconds old, and may at first still show visitors from before the failure.
+            // The counters are seconds old, and may at first still show clients from before the failure.
             failure = failure.beside(failure.served() + grown.served());
-            if (failure.answer().status() == HTTP_FORBIDDEN) {
+            if (failure.probeResult().status() == HTTP_FORBIDDEN) {
                 passage.contradict();
             }
-        } else if (visitors.keepFailing(PathHealthEvaluator.SOME, now)) {
+        } else if (clients.keepFailing(PathHealthEvaluator.SOME, now)) {
             failure = failure.beside(0);
         }
         return true;
@@ -198,22 +199,22 @@ final class PathProbeHistory {
     /** Takes the errors that were measured for the whole site. They count unless they may all be explained. */
     void measure(Optional<SiteWideErrorRate> measured, Instant now) {
         errors = measured.filter(
-                _ -> !way.isIdle() && (haveVisitorsFailed(now) || now.isAfter(explainedAt.plus(OLDEST_ERRORS))));
+                _ -> !path.isIdle() && (haveClientsFailed(now) || now.isAfter(explainedAt.plus(OLDEST_ERRORS))));
         if (errors.isPresent() && failure == null) {
-            doubt(errors.get().most() ? ProbeTrigger.SECOND_OPINION : ProbeTrigger.DOUBT, now);
+            doubt(errors.get().max() ? ProbeTrigger.SECOND_OPINION : ProbeTrigger.DOUBT, now);
         }
     }
 
     /** The first readings after a change still show the time before it. */
-    private boolean haveVisitorsFailed(Instant now) {
-        return visitors.failedWithin(
+    private boolean haveClientsFailed(Instant now) {
+        return clients.failedWithin(
                 Collections.min(
                         List.of(OLDEST_ERRORS, Duration.between(changed.plus(PathHealthEvaluator.LASTING), now))),
                 now);
     }
 
     private void doubt(ProbeTrigger reason, Instant now) {
-        if (!pageless || visitors.keepFailing(PathHealthEvaluator.SOME, now)) {
+        if (!pageless || clients.keepFailing(PathHealthEvaluator.SOME, now)) {
             ask(reason, Collections.max(List.of(now, answeredAt().plus(PathHealthEvaluator.LASTING))), GRACE);
         }
     }
@@ -245,40 +246,40 @@ final class PathProbeHistory {
         return isDue(now) ? requests.send(requestsOf(requests.round(), now)) : Optional.empty();
     }
 
-    /** Takes the answer to the request that {@link #next} has returned. */
+    /** Takes the response to the request that {@link #next} has returned. */
     void take(FrontDoorResult received, Instant now) {
         settled = false;
-        requests.answered(received, now).ifPresent(visit -> take(visit, received, now));
+        requests.answered(received, now).ifPresent(probe -> take(probe, received, now));
     }
 
-    private void take(FrontDoorProbe visit, FrontDoorResult received, Instant now) {
-        explainedAt = received.isGood() || visit.isDirect() ? explainedAt : now;
-        FrontDoorResult answer = worked.weigh(
-                way, visit, visit.isDirect() ? received : passage.weigh(received, visitors.servedAt(), now));
-        requests.countUnauthorized(way, visit, answer);
-        if (way.isFrontPage(visit) ? answer.isServerError() : !answer.isGood()) {
-            fail(visit, answer, now);
+    private void take(FrontDoorProbe probe, FrontDoorResult received, Instant now) {
+        explainedAt = received.isGood() || probe.isDirect() ? explainedAt : now;
+        FrontDoorResult result = worked.weigh(
+                path, probe, probe.isDirect() ? received : passage.weigh(received, clients.servedAt(), now));
+        requests.countUnauthorized(path, probe, result);
+        if (path.isFrontPage(probe) ? result.isServerError() : !result.isGood()) {
+            fail(probe, result, now);
         } else {
-            pass(visit, answer, now);
+            pass(probe, result, now);
         }
     }
 
-    private void pass(FrontDoorProbe visit, FrontDoorResult answer, Instant now) {
-        boolean answered = answer.kind() == Kind.ANSWERED;
-        if (!way.isFrontPage(visit)) {
-            good = answered || good == null ? new PathHealthEvaluator.Exchange(visit, answer) : good;
-            reached = way.reachesApplication(visit) ? answered : reached;
+    private void pass(FrontDoorProbe probe, FrontDoorResult result, Instant now) {
+        boolean answered = result.kind() == Kind.ANSWERED;
+        if (!path.isFrontPage(probe)) {
+            good = answered || good == null ? new PathHealthEvaluator.Exchange(probe, result) : good;
+            reached = path.reachesApplication(probe) ? answered : reached;
 
-            if (answered && !way.is(Trait.HAND_WRITTEN)) {
-                worked.add(visit, answer);
+            if (answered && !path.is(Trait.HAND_WRITTEN)) {
+                worked.add(probe, result);
             }
         }
         if (requests.isRoundUnfinished()) {
             requests.sendAt(now);
             return;
         }
-        if (failure != null || (reached && !way.isPort() && visitors.areLost())) {
-            visitors.forgetFailures();
+        if (failure != null || (reached && !path.isPort() && clients.areLost())) {
+            clients.forgetFailures();
             errors = Optional.empty();
         }
         recoveredAt = worked.wasDown() ? now : recoveredAt;
@@ -292,16 +293,16 @@ final class PathProbeHistory {
         }
     }
 
-    private void fail(FrontDoorProbe visit, FrontDoorResult answer, Instant now) {
+    private void fail(FrontDoorProbe probe, FrontDoorResult result, Instant now) {
         ProbeFailureStreak next = ProbeFailureStreak.of(
-                visit, answer, way.isFrontPage(visit) || worked.isFailure(way, visit, answer, visitors.total()), now);
+                probe, result, path.isFrontPage(probe) || worked.isFailure(path, probe, result, clients.total()), now);
         failure = failure == null ? next : failure.then(next);
         good = null;
         requests.startOver();
-        boolean meetsGuard = !visit.isDirect()
-                && (way.is(Trait.ONLY_IN_DOUBT) || !visit.terms().awake().isEmpty());
+        boolean meetsGuard = !probe.isDirect()
+                && (path.is(Trait.ONLY_IN_DOUBT) || !probe.terms().awake().isEmpty());
         requests.sendAt(failure.real() || !meetsGuard ? now.plus(failure.pause()) : Instant.MAX);
-        if (!visit.terms().logins().isEmpty()) {
+        if (!probe.terms().logins().isEmpty()) {
             requests.continueAs(ProbeTrigger.CHANGE);
         }
         if (requests.round() == ProbeTrigger.EXPLAIN) {
@@ -314,19 +315,19 @@ final class PathProbeHistory {
         return !requests.awaitAnswer(now.plus(GRACE))
                 && errors.isEmpty()
                 && graceEnd.equals(Instant.MIN)
-                && (shown.result() != Result.PENDING || way.isIdle());
+                && (shown.result() != Result.PENDING || path.isIdle());
     }
 
     PathObservation evidence(Instant now) {
         if (settled && isUndisturbed()) {
             return shown;
         }
-        PathHealthEvaluator judge = new PathHealthEvaluator(way, visitors, worked, requests, shown, changed, now);
+        PathHealthEvaluator judge = new PathHealthEvaluator(path, clients, worked, requests, shown, changed, now);
         PathObservation asked = ofRequests(judge);
-        if (judge.areVisitorsLost(failure, errors, reached)) {
-            visitors.giveUp();
+        if (judge.areClientsLost(failure, errors, reached)) {
+            clients.giveUp();
         }
-        PathObservation found = judge.withVisitors(asked, errors, failure != null);
+        PathObservation found = judge.withClients(asked, errors, failure != null);
         if (found.result() != Result.PENDING || !now.isBefore(graceEnd)) {
             shown = found;
             graceEnd = Instant.MIN;
@@ -337,37 +338,37 @@ final class PathProbeHistory {
 
     /** A port's bytes are counted beside this object, so a port is always judged anew. */
     private boolean isUndisturbed() {
-        return failure == null && errors.isEmpty() && !requests.areOpen() && !way.isPort();
+        return failure == null && errors.isEmpty() && !requests.areOpen() && !path.isPort();
     }
 
     private PathObservation ofRequests(PathHealthEvaluator judge) {
-        if (failure != null && judge.isUnlikeVisitors(failure)) {
+        if (failure != null && judge.isUnlikeClients(failure)) {
             dropRequest(failure);
-            return judge.servedVisitors();
+            return judge.servedClients();
         }
         if (failure == null) {
-            return pageless ? judge.servedVisitors() : judge.ofAnswer(good);
+            return pageless ? judge.servedClients() : judge.ofAnswer(good);
         }
         PathObservation seen = judge.ofFailure(failure);
-        return isOfMiddleware(failure) ? FailedProbeRemedies.ofMiddleware(way, seen) : seen;
+        return isOfMiddleware(failure) ? FailedProbeRemedies.ofMiddleware(path, seen) : seen;
     }
 
     /** Traefik answers 502 to 504 if it cannot reach the container, so these say nothing of a middleware. */
-    private boolean isOfMiddleware(ProbeFailureStreak failing) {
-        return failing.real()
+    private boolean isOfMiddleware(ProbeFailureStreak streak) {
+        return streak.real()
                 && reached
-                && !way.reachesApplication(failing.visit())
-                && !way.application().guards().deciding().isEmpty()
+                && !path.reachesApplication(streak.probe())
+                && !path.application().guards().deciding().isEmpty()
                 && Set.of(HTTP_FORBIDDEN, HTTP_INTERNAL_ERROR)
-                        .contains(failing.answer().status());
+                        .contains(streak.probeResult().status());
     }
 
-    /** The visitors are the evidence until they fail or the route changes. */
-    private void dropRequest(ProbeFailureStreak failing) {
+    /** The clients are the evidence until they fail or the route changes. */
+    private void dropRequest(ProbeFailureStreak streak) {
         failure = null;
         requests.continueAs(ProbeTrigger.REST);
-        if (way.isFrontPage(failing.visit())) {
-            requests.sendAt(failing.last());
+        if (path.isFrontPage(streak.probe())) {
+            requests.sendAt(streak.last());
         } else {
             worked.forget();
             pageless = true;

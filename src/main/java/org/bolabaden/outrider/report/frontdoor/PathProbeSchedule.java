@@ -10,7 +10,10 @@ import java.util.Optional;
 import org.bolabaden.outrider.report.frontdoor.FrontDoorResult.Kind;
 import org.jspecify.annotations.Nullable;
 
-/** The requests of one route: which is due, which is under way, and why they are sent. Time is an argument. Not thread-safe. */
+/**
+ * The requests of one route: which is due, which is under way, and why they are sent. Time is an argument. Not
+ * thread-safe.
+ */
 final class PathProbeSchedule {
     private static final Duration BETWEEN_LOGINS = Duration.ofMinutes(1);
 
@@ -54,7 +57,7 @@ final class PathProbeSchedule {
         unsent.clear();
     }
 
-    /** Starts over, and ignores the answer to the request that is under way. */
+    /** Starts over, and ignores the response to the request that is under way. */
     void outdate() {
         outdated = underWay != null;
         startOver();
@@ -64,8 +67,8 @@ final class PathProbeSchedule {
         return unauthorized;
     }
 
-    void countUnauthorized(RequestPath way, FrontDoorProbe visit, FrontDoorResult answer) {
-        unauthorized = unauthorized.after(way, visit, answer);
+    void countUnauthorized(RequestPath path, FrontDoorProbe probe, FrontDoorResult result) {
+        unauthorized = unauthorized.after(path, probe, result);
     }
 
     boolean mayAskLogin(Instant now) {
@@ -105,14 +108,14 @@ final class PathProbeSchedule {
         return Optional.ofNullable(underWay).filter(_ -> !outdated);
     }
 
-    /** Ends the request that is under way, and returns it if its answer counts. */
-    Optional<FrontDoorProbe> answered(FrontDoorResult answer, Instant now) {
+    /** Ends the request that is under way, and returns it if its response counts. */
+    Optional<FrontDoorProbe> answered(FrontDoorResult result, Instant now) {
         Optional<FrontDoorProbe> sent = underWay();
         underWay = null;
         outdated = false;
-        sent.ifPresent(visit -> {
+        sent.ifPresent(probe -> {
             answeredAt = now;
-            if (round.isOfVisitors() && !visit.isDirect() && answer.kind() != Kind.NOT_SENT) {
+            if (round.isOfClients() && !probe.isDirect() && result.kind() != Kind.NOT_SENT) {
                 loginAskedAt = now;
             }
         });

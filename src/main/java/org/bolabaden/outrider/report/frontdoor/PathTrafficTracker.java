@@ -4,13 +4,16 @@ import java.time.Duration;
 import java.time.Instant;
 import org.bolabaden.outrider.apply.haproxy.HaproxyFrontends;
 
-/** What a proxy's counters show of one route's visitors, without this node's own requests. Time is an argument. Not thread-safe. */
+/**
+ * What a proxy's counters show of one route's clients, without this node's own requests. Time is an argument. Not
+ * thread-safe.
+ */
 final class PathTrafficTracker {
-    // A page that a visitor leaves ends many requests at once.
+    // A page that a client leaves ends many requests at once.
     private static final Duration LASTING = Duration.ofSeconds(5);
     // Failures that are further apart may be those of long polls.
-    private static final Duration LONGEST_GAP = Duration.ofSeconds(10);
-    // A request that no reading has shown by then was not counted, and must not cancel a visitor's.
+    private static final Duration MAX_GAP = Duration.ofSeconds(10);
+    // A request that no reading has shown by then was not counted, and must not cancel a client's.
     private static final Duration OWED = Duration.ofSeconds(15);
     // Errors that come more often are usual for the site, as those of scanners are.
     private static final Duration WITHOUT_ERRORS = Duration.ofMinutes(10);
@@ -21,7 +24,7 @@ final class PathTrafficTracker {
     private Instant servedAt = Instant.MIN;
     private Instant failedAt = Instant.MIN;
     private Instant errorAt = Instant.MIN;
-    // The failures since a visitor was last served.
+    // The failures since a client was last served.
     private long run;
     private Instant runBegan = Instant.MIN;
     private boolean lost;
@@ -34,7 +37,7 @@ final class PathTrafficTracker {
         ownUntil = now.plus(OWED);
     }
 
-    /** Takes the proxy's counters, and returns the visitors' part of their growth. */
+    /** Takes the proxy's counters, and returns the clients' part of their growth. */
     ClientRequestCounts read(ClientRequestCounts next, Instant now) {
         ClientRequestCounts all = next.since(total);
         ClientRequestCounts grown = now.isBefore(ownUntil) ? all.minus(own) : all;
@@ -53,7 +56,7 @@ final class PathTrafficTracker {
         }
     }
 
-    /** Takes a port's totals. A server that has never sent anything, such as one for logs, owes no answer. */
+    /** Takes a port's totals. A server that has never sent anything, such as one for logs, owes no response. */
     void carry(HaproxyFrontends.Bytes next, Instant now) {
         serverSpeaks |= next.toClients() > 0;
         if (next.toClients() != carried.toClients()) {
@@ -74,7 +77,7 @@ final class PathTrafficTracker {
     }
 
     private void fail(long more, Instant now) {
-        if (run == 0 || !failedWithin(LONGEST_GAP, now)) {
+        if (run == 0 || !failedWithin(MAX_GAP, now)) {
             run = 0;
             runBegan = now;
         }
@@ -88,17 +91,17 @@ final class PathTrafficTracker {
         failedAt = Instant.MIN;
     }
 
-    /** Returns true if that many visitors have failed one after the other, and none was served. */
+    /** Returns true if that many clients have failed one after the other, and none was served. */
     boolean keepFailing(int enough, Instant now) {
         return areUnserved(enough, now) && !failedAt.isBefore(runBegan.plus(LASTING));
     }
 
     /** Returns true if the latest requests, and at least that many, have all failed. */
     boolean areUnserved(int enough, Instant now) {
-        return run >= enough && failedWithin(LONGEST_GAP, now);
+        return run >= enough && failedWithin(MAX_GAP, now);
     }
 
-    /** Notes that the route serves no visitor. That holds until one is served, since silence is no recovery. */
+    /** Notes that the route serves no client. That holds until one is served, since silence is no recovery. */
     void giveUp() {
         lost = true;
     }

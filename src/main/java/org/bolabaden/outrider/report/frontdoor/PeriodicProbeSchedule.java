@@ -20,15 +20,15 @@ final class PeriodicProbeSchedule {
 
     PeriodicProbeSchedule(Collection<PathProbeHistory> all) {
         applications = all.stream()
-                .filter(record -> record.way().isProbedAtRest())
+                .filter(history -> history.path().isProbedAtRest())
                 .collect(Collectors.groupingBy(
-                        record -> record.way().application().name()))
+                        history -> history.path().application().name()))
                 .values();
     }
 
     /** Makes the requests due whose turn has come. */
     void repeat(Instant now) {
-        applications.forEach(ways -> due(ways, now).forEach(record -> record.repeat(now)));
+        applications.forEach(ways -> due(ways, now).forEach(history -> history.repeat(now)));
     }
 
     private static List<PathProbeHistory> due(List<PathProbeHistory> ways, Instant now) {

@@ -6,7 +6,7 @@ import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 
 /** A certificate that this node's proxy presented in a handshake. */
 public record PresentedCertificate(CertificateNames names, Instant notBefore, Instant notAfter) {
-    private static final Duration LONGEST_WARNING = Duration.ofDays(14);
+    private static final Duration MAX_WARNING = Duration.ofDays(14);
     // Warn at a sixth of the lifetime: ACME clients renew with a third left, so by then renewal has been failing for a
     // while.
     private static final int WARNING_PART = 6;
@@ -23,6 +23,6 @@ public record PresentedCertificate(CertificateNames names, Instant notBefore, In
     boolean endsSoon(Instant now) {
         // Duration.dividedBy is avoided: it uses BigDecimal, and each verdict asks this of every name.
         return isExpired(
-                now.plusSeconds(Math.min(LONGEST_WARNING.toSeconds(), lifetime().toSeconds() / WARNING_PART)));
+                now.plusSeconds(Math.min(MAX_WARNING.toSeconds(), lifetime().toSeconds() / WARNING_PART)));
     }
 }

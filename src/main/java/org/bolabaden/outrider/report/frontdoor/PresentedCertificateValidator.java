@@ -20,7 +20,7 @@ import org.bolabaden.outrider.support.tls.SystemTrustManager;
 /** Judges the certificate that a proxy shows for a name as a browser does, and says how to mend a fault. */
 final class PresentedCertificateValidator {
 
-    private static final int LONGEST_NAME = 120;
+    private static final int MAX_NAME = 120;
     private static final String BEHIND_A_CDN =
             " If a CDN or a tunnel hides this certificate from clients, set health_checks.front_door to"
                     + " {certificates: off}.";
@@ -36,10 +36,10 @@ final class PresentedCertificateValidator {
     static Optional<RequestPathStepFault> of(
             String proxy,
             String host,
-            PresentedCertificateChain shown,
+            PresentedCertificateChain presented,
             Predicate<PresentedCertificateChain> trusted,
             Instant now) {
-        if (shown.chain().isEmpty()) {
+        if (presented.chain().isEmpty()) {
             return Optional.of(new RequestPathStepFault(
                     RequestPathStep.CERTIFICATE,
                     "no_certificate",
@@ -48,7 +48,7 @@ final class PresentedCertificateValidator {
                     "Give " + proxy + " a certificate for the name. The proxy's log says why it has none.",
                     true));
         }
-        X509Certificate leaf = shown.chain().getFirst();
+        X509Certificate leaf = presented.chain().getFirst();
         if (!HostName.isAddress(host) && !BrowserStyleHostnameVerifier.covers(leaf, host)) {
             return Optional.of(new RequestPathStepFault(
                     RequestPathStep.CERTIFICATE,
@@ -59,7 +59,8 @@ final class PresentedCertificateValidator {
                             + BEHIND_A_CDN,
                     false));
         }
-        return outOfDate(proxy, leaf, now).or(() -> trusted.test(shown) ? Optional.empty() : untrusted(proxy, leaf));
+        return outOfDate(proxy, leaf, now)
+                .or(() -> trusted.test(presented) ? Optional.empty() : untrusted(proxy, leaf));
     }
 
     private static Optional<RequestPathStepFault> outOfDate(String proxy, X509Certificate leaf, Instant now) {
@@ -98,19 +99,20 @@ final class PresentedCertificateValidator {
     }
 
     private static String quoted(String name) {
-        return "'" + PrintableText.line(name, LONGEST_NAME) + "'";
+        return "'" + PrintableText.line(name, MAX_NAME) + "'";
     }
 
     /** Returns true if an authority of those files, or else of the system, has signed the chain. Reads the files. */
-    static boolean isTrusted(PresentedCertificateChain shown, List<Path> files) {
-        return files.stream().anyMatch(file -> accepts(Optional.of(file), shown)) || accepts(Optional.empty(), shown);
+    static boolean isTrusted(PresentedCertificateChain presented, List<Path> files) {
+        return files.stream().anyMatch(file -> accepts(Optional.of(file), presented))
+                || accepts(Optional.empty(), presented);
     }
 
-    private static boolean accepts(Optional<Path> caFile, PresentedCertificateChain shown) {
+    private static boolean accepts(Optional<Path> caFile, PresentedCertificateChain presented) {
         try {
             // With the auth type "UNKNOWN", the JDK checks the key's usage as for TLS 1.3.
             ((X509TrustManager) SystemTrustManager.managers(caFile)[0])
-                    .checkServerTrusted(shown.chain().toArray(X509Certificate[]::new), "UNKNOWN");
+                    .checkServerTrusted(presented.chain().toArray(X509Certificate[]::new), "UNKNOWN");
             return true;
         } catch (GeneralSecurityException | PemFiles.UnreadableException refused) {
             return false;

@@ -5,8 +5,8 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * Knows whether a bouncer or auth server has let the probe pass, and so whether its 403 means that it now refuses everybody. Clients alone
- * cannot show that, since a banned one looks the same. Time is an argument. Not thread-safe.
+ * Knows whether a bouncer or auth server has let the probe pass, and so whether its 403 means that it now refuses
+ * everybody. Clients alone cannot show that, since a banned one looks the same. Time is an argument. Not thread-safe.
  */
 final class ProbeAdmission {
     // A little less than a minute, so that each request of a monitor can bring on a probe.
@@ -31,12 +31,12 @@ final class ProbeAdmission {
     }
 
     /**
-     * Returns true if these clients call for a probe through the guards. The first one waits for a client who is served, since a guard may
-     * start a sleeping application.
+     * Returns true if these clients call for a probe through the guards. The first one waits for a client who is
+     * served, since a guard may start a sleeping application.
      */
     boolean callsForProbe(ClientRequestCounts grown, Instant now) {
-        boolean wanted = grown.served() > 0 ? !tried : passed && grown.forbidden() > 0;
-        if (guards.deciding().isEmpty() || !wanted || now.isBefore(askedAt.plus(BETWEEN_PROBES))) {
+        boolean desired = grown.served() > 0 ? !tried : passed && grown.forbidden() > 0;
+        if (guards.deciding().isEmpty() || !desired || now.isBefore(askedAt.plus(BETWEEN_PROBES))) {
             return false;
         }
         askedAt = now;
@@ -48,18 +48,18 @@ final class ProbeAdmission {
         contradicted = true;
     }
 
-    /** Takes the answer to a request through the guards, and returns it as it counts. */
-    FrontDoorResult weigh(FrontDoorResult answer, Instant lastServed, Instant now) {
-        if (guards.deciding().isEmpty() || answer.kind() == FrontDoorResult.Kind.NOT_SENT) {
-            return answer;
+    /** Takes the response to a request through the guards, and returns it as it counts. */
+    FrontDoorResult weigh(FrontDoorResult result, Instant lastServed, Instant now) {
+        if (guards.deciding().isEmpty() || result.kind() == FrontDoorResult.Kind.NOT_SENT) {
+            return result;
         }
         askedAt = tried ? askedAt : Instant.MIN;
         tried = true;
-        if (answer.status() != HttpURLConnection.HTTP_FORBIDDEN) {
-            passed |= answer.isGood();
-            contradicted &= !answer.isGood();
-            return answer;
+        if (result.status() != HttpURLConnection.HTTP_FORBIDDEN) {
+            passed |= result.isGood();
+            contradicted &= !result.isGood();
+            return result;
         }
-        return passed && (!contradicted || lastServed.isBefore(now.minus(WITHOUT_CLIENTS))) ? answer.doubted() : answer;
+        return passed && (!contradicted || lastServed.isBefore(now.minus(WITHOUT_CLIENTS))) ? result.doubted() : result;
     }
 }

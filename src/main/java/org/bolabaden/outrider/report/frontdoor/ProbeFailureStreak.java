@@ -7,14 +7,20 @@ import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.bolabaden.outrider.support.time.Backoff;
 
 /**
- * The requests of one way that have got a bad answer in a row. Immutable and pure.
+ * The requests of one way that have got a bad response in a row. Immutable and pure.
  *
- * @param visit the last of them
- * @param real false if the request may never have worked, so that its answer says nothing of the site
- * @param served how many visitors were served meanwhile
+ * @param probe the last of them
+ * @param real false if the request may never have worked, so that its response says nothing of the site
+ * @param served how many clients were served meanwhile
  */
 record ProbeFailureStreak(
-        FrontDoorProbe visit, FrontDoorResult answer, boolean real, int count, Instant first, Instant last, long served) {
+        FrontDoorProbe probe,
+        FrontDoorResult probeResult,
+        boolean real,
+        int count,
+        Instant first,
+        Instant last,
+        long served) {
     private static final Backoff AT_FIRST = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(3));
     private static final Duration SLOWLY = Duration.ofSeconds(15);
     private static final Duration LONG_OUTAGE = Duration.ofMinutes(5);
@@ -22,18 +28,18 @@ record ProbeFailureStreak(
     // An application may refuse the request for good, and must not be pestered.
     private static final Backoff SELDOM = new Backoff(Duration.ofMinutes(1), Duration.ofHours(1));
 
-    static ProbeFailureStreak of(FrontDoorProbe visit, FrontDoorResult answer, boolean real, Instant now) {
-        return new ProbeFailureStreak(visit, answer, real, 1, now, now, 0);
+    static ProbeFailureStreak of(FrontDoorProbe probe, FrontDoorResult result, boolean real, Instant now) {
+        return new ProbeFailureStreak(probe, result, real, 1, now, now, 0);
     }
 
     ProbeFailureStreak then(ProbeFailureStreak next) {
         return real == next.real
-                ? new ProbeFailureStreak(next.visit, next.answer, real, count + 1, first, next.last, served)
+                ? new ProbeFailureStreak(next.probe, next.probeResult, real, count + 1, first, next.last, served)
                 : next;
     }
 
-    ProbeFailureStreak beside(long visitors) {
-        return new ProbeFailureStreak(visit, answer, real, count, first, last, visitors);
+    ProbeFailureStreak beside(long clients) {
+        return new ProbeFailureStreak(probe, probeResult, real, count, first, last, clients);
     }
 
     boolean hasLasted(Duration time) {
@@ -45,26 +51,26 @@ record ProbeFailureStreak(
         if (real) {
             return hasLasted(LONG_OUTAGE) ? SLOWLY : AT_FIRST.after(count);
         }
-        if (answer.hadNoConnection() || (answer.kind() != FrontDoorResult.Kind.UNCLEAR && count < 3)) {
+        if (probeResult.hadNoConnection() || (probeResult.kind() != FrontDoorResult.Kind.UNCLEAR && count < 3)) {
             return WHILE_UNCONNECTED.after(count);
         }
         return count == 1 ? SLOWLY : SELDOM.after(2 * count - 3);
     }
 
     /** Returns the way's evidence with this failure in it. */
-    PathObservation evidence(RequestPath way, PathObservation.Result result) {
-        RequestPathStep step = answer.hadNoConnection() && !way.is(RequestPath.Trait.DIRECT)
+    PathObservation evidence(RequestPath path, PathObservation.Result result) {
+        RequestPathStep step = probeResult.hadNoConnection() && !path.is(RequestPath.Trait.DIRECT)
                 ? RequestPathStep.ROUTER
                 : RequestPathStep.CONTAINER;
-        return way.known()
+        return path.known()
                 .shownBy(
-                        answer.status() == 0
+                        probeResult.status() == 0
                                 ? ""
-                                : visit.curl() + (answer.followed().isEmpty() ? "" : " -L"))
+                                : probe.curl() + (probeResult.followed().isEmpty() ? "" : " -L"))
                 .with(
                         result,
                         step,
-                        visit + " " + answer.words(),
-                        real ? FailedProbeRemedies.ofFailure(way) : FailedProbeRemedies.toVerify(way, answer));
+                        probe + " " + probeResult.words(),
+                        real ? FailedProbeRemedies.ofFailure(path) : FailedProbeRemedies.toVerify(path, probeResult));
     }
 }

@@ -7,8 +7,9 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Limits the repeated requests of all routes that are known to fail. They take turns, so a login server that takes hundreds of names down
- * costs the proxy no more than six names would. When one route works again, each other gets a request at once. Not thread-safe.
+ * Limits the repeated requests of all routes that are known to fail. They take turns, so an auth server that takes
+ * hundreds of names down costs the proxy no more than six names would. When one route works again, each other gets a
+ * request at once. Not thread-safe.
  */
 final class ProbeRetryRateLimit {
     private static final int AT_ONCE = 2;

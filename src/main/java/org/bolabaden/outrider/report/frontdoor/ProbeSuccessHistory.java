@@ -4,12 +4,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.report.frontdoor.RequestPath.Trait;
 import org.bolabaden.outrider.report.frontdoor.FrontDoorResult.Kind;
+import org.bolabaden.outrider.report.frontdoor.RequestPath.Trait;
 
 /**
- * Remembers which requests of one route have worked, through any update of its containers. A bad answer is an outage only for such a request,
- * or if it is the proxy's own. Many healthy applications have no front page. Not thread-safe.
+ * Remembers which requests of one route have worked, through any update of its containers. A bad response is an outage
+ * only for such a request, or if it is the proxy's own. Many healthy applications have no front page. Not thread-safe.
  */
 final class ProbeSuccessHistory {
     private static final int NOT_FOUND = 404;
@@ -17,30 +17,30 @@ final class ProbeSuccessHistory {
     private static final Set<Integer> NO_OUTAGE = Set.of(401, 429);
 
     private final Set<String> pages = new HashSet<>();
-    // The pages whose last answer that counted was no error.
+    // The pages whose last response that counted was no error.
     private final Set<String> served = new HashSet<>();
     private Optional<FrontDoorProbe> atProxy = Optional.empty();
     private boolean atContainer;
     private boolean wasDown;
 
-    void add(FrontDoorProbe visit, FrontDoorResult answer) {
-        if (visit.isDirect()) {
+    void add(FrontDoorProbe probe, FrontDoorResult result) {
+        if (probe.isDirect()) {
             atContainer = true;
         } else {
-            atProxy = Optional.of(visit);
+            atProxy = Optional.of(probe);
         }
-        if (answer.status() != NOT_FOUND) {
-            pages.add(page(visit));
+        if (result.status() != NOT_FOUND) {
+            pages.add(page(probe));
         }
-        if (answer.status() < 400) {
-            served.add(page(visit));
+        if (result.status() < 400) {
+            served.add(page(probe));
         } else {
-            served.remove(page(visit));
+            served.remove(page(probe));
         }
     }
 
-    private static String page(FrontDoorProbe visit) {
-        return (visit.isDirect() ? "container " : "proxy ") + visit.path();
+    private static String page(FrontDoorProbe probe) {
+        return (probe.isDirect() ? "container " : "proxy ") + probe.path();
     }
 
     /** While the route was last known to be down, any server error continues that outage. */
@@ -68,70 +68,73 @@ final class ProbeSuccessHistory {
         return atContainer || atProxy.isPresent();
     }
 
-    /** An address at which the proxy has never answered may not be the proxy's, as in a container with a network of its own. */
-    boolean include(FrontDoorProbe visit) {
-        return visit.isDirect()
+    /**
+     * An address at which the proxy has never answered may not be the proxy's, as in a container with a network of its
+     * own.
+     */
+    boolean include(FrontDoorProbe probe) {
+        return probe.isDirect()
                 ? atContainer
-                : atProxy.filter(earlier -> earlier.address().equals(visit.address()))
+                : atProxy.filter(earlier -> earlier.address().equals(probe.address()))
                         .isPresent();
     }
 
-    /** Returns the answer as it counts. A page that was there does not go, and a login does not answer 404. */
-    FrontDoorResult weigh(RequestPath way, FrontDoorProbe visit, FrontDoorResult answer) {
-        if (visit.isDirect() && answer.hadNoConnection()) {
+    /** Returns the response as it counts. A page that was there does not go, and a login does not answer 404. */
+    FrontDoorResult weigh(RequestPath path, FrontDoorProbe probe, FrontDoorResult result) {
+        if (probe.isDirect() && result.hadNoConnection()) {
             // The checks of the container's port tell whether it is dead, sleeps, or is in a network of its own.
             return FrontDoorResult.without(
                     Kind.NOT_SENT, "is not sent, since Outrider cannot connect to the container");
         }
-        if (way.is(Trait.DIRECT) && !answer.isGood() && answer.kind() != Kind.REFUSED) {
-            return FrontDoorResult.without(Kind.NOT_SENT, answer.words());
+        if (path.is(Trait.DIRECT) && !result.isGood() && result.kind() != Kind.REFUSED) {
+            return FrontDoorResult.without(Kind.NOT_SENT, result.words());
         }
-        if (isNewRefusal(way, visit, answer)) {
-            return answer.doubted();
+        if (isNewRefusal(path, probe, result)) {
+            return result.doubted();
         }
-        return answer.status() == NOT_FOUND
-                        && (pages.contains(page(visit))
-                                || (!visit.terms().awake().isEmpty() && !atContainer))
-                ? answer.doubted()
-                : answer;
+        return result.status() == NOT_FOUND
+                        && (pages.contains(page(probe))
+                                || (!probe.terms().awake().isEmpty() && !atContainer))
+                ? result.doubted()
+                : result;
     }
 
     /** Only the container's node knows that a 403 is the application's own, and not that of a new allowlist. */
-    private boolean isNewRefusal(RequestPath way, FrontDoorProbe visit, FrontDoorResult answer) {
-        return answer.kind() == Kind.ANSWERED
-                && answer.status() >= 400
-                && !NO_OUTAGE.contains(answer.status())
-                && way.isProbedAtRest()
-                && way.reachesApplication(visit)
-                && served.contains(page(visit));
+    private boolean isNewRefusal(RequestPath path, FrontDoorProbe probe, FrontDoorResult result) {
+        return result.kind() == Kind.ANSWERED
+                && result.status() >= 400
+                && !NO_OUTAGE.contains(result.status())
+                && path.isProbedAtRest()
+                && path.reachesApplication(probe)
+                && served.contains(page(probe));
     }
 
-    /** Returns true if the answer is one that the route's visitors get too. */
-    boolean isFailure(RequestPath way, FrontDoorProbe visit, FrontDoorResult answer, ClientRequestCounts counted) {
-        boolean worked = include(visit) || (wasDown && answer.isServerError());
-        return switch (answer.kind()) {
+    /** Returns true if the response is one that the route's clients get too. */
+    boolean isFailure(RequestPath path, FrontDoorProbe probe, FrontDoorResult result, ClientRequestCounts counted) {
+        boolean worked = include(probe) || (wasDown && result.isServerError());
+        return switch (result.kind()) {
             case FAILED ->
                 worked
-                        || !(way.is(Trait.UNSURE)
-                                || visit.isDirect()
-                                || !answer.followed().isEmpty());
-            case REFUSED -> worked || way.is(Trait.DIRECT);
+                        || !(path.is(Trait.UNSURE)
+                                || probe.isDirect()
+                                || !result.followed().isEmpty());
+            case REFUSED -> worked || path.is(Trait.DIRECT);
             case SILENT, CLOSED, UNREACHABLE -> worked;
             case UNCLEAR ->
-                worked && (answer.status() != NOT_FOUND || !way.is(Trait.HAND_WRITTEN) || counted.served() == 0);
+                worked && (result.status() != NOT_FOUND || !path.is(Trait.HAND_WRITTEN) || counted.served() == 0);
             case ANSWERED, NOT_SENT -> false;
         };
     }
 
     /** Returns how to ask the route's containers. What a login has answered says nothing of them. */
-    ContainerProbeResult.Question question(RequestPath way) {
-        boolean open = !way.is(Trait.SHIELDED);
-        List<FrontDoorProbe> containers = way.application().containers();
+    ContainerProbeResult.Question request(RequestPath path) {
+        boolean open = !path.is(Trait.SHIELDED);
+        List<FrontDoorProbe> containers = path.application().containers();
         return new ContainerProbeResult.Question(
                 containers,
                 atContainer || (open && any()),
                 containers.stream()
-                        .anyMatch(visit ->
-                                pages.contains(page(visit)) || (open && pages.contains("proxy " + visit.path()))));
+                        .anyMatch(probe ->
+                                pages.contains(page(probe)) || (open && pages.contains("proxy " + probe.path()))));
     }
 }

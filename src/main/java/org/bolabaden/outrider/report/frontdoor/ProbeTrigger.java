@@ -6,7 +6,10 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.report.frontdoor.RequestPath.Trait;
 import org.bolabaden.outrider.support.names.Endpoint;
 
-/** The reasons to ask on a route, from the weakest to the strongest. Each has its requests, which are sent until one fails. Pure. */
+/**
+ * The reasons to ask on a route, from the weakest to the strongest. Each has its requests, which are sent until one
+ * fails. Pure.
+ */
 enum ProbeTrigger {
     /** The last probe is a minute old. */
     REST,
@@ -14,55 +17,56 @@ enum ProbeTrigger {
     EXPLAIN,
     /** The route is new, or something on it has changed. */
     CHANGE,
-    /** A bouncer or auth server refuses all visitors, or is not known to let the probe pass. */
+    /** A bouncer or auth server refuses all clients, or is not known to let the probe pass. */
     GUARD,
-    /** Visitors fail. */
+    /** Clients fail. */
     DOUBT,
-    /** Most visitors fail, so a health path that passes proves nothing. */
+    /** Most clients fail, so a health path that passes proves nothing. */
     SECOND_OPINION;
 
-    boolean isOfVisitors() {
+    boolean isOfClients() {
         return compareTo(DOUBT) >= 0;
     }
 
     /**
      * Returns the requests in their order.
      *
-     * @param throughLogin whether a login may see a request that visitors' failures have brought on
+     * @param throughLogin whether a login may see a request that clients' failures have brought on
      */
-    List<FrontDoorProbe> requests(RequestPath way, Optional<FrontDoorProbe> atProxy, boolean throughLogin) {
+    List<FrontDoorProbe> requests(RequestPath path, Optional<FrontDoorProbe> atProxy, boolean throughLogin) {
         return Stream.of(
-                        way.atContainer(),
-                        atProxy.flatMap(visit -> atProxy(way, visit, throughLogin)),
-                        way.application().frontPage().filter(_ -> this == SECOND_OPINION))
+                        path.atContainer(),
+                        atProxy.flatMap(probe -> atProxy(path, probe, throughLogin)),
+                        path.application().frontPage().filter(_ -> this == SECOND_OPINION))
                 .flatMap(Optional::stream)
                 .toList();
     }
 
-    private static Optional<FrontDoorProbe> withoutWaking(RequestPath way, FrontDoorProbe visit) {
-        if (!way.is(Trait.SHIELDED) || !visit.terms().awake().isEmpty()) {
-            return Optional.of(visit);
+    private static Optional<FrontDoorProbe> withoutWaking(RequestPath path, FrontDoorProbe probe) {
+        if (!path.is(Trait.SHIELDED) || !probe.terms().awake().isEmpty()) {
+            return Optional.of(probe);
         }
-        List<Endpoint> ports =
-                way.application().containers().stream().map(FrontDoorProbe::address).toList();
-        return ports.isEmpty() ? Optional.empty() : Optional.of(visit.ifOpen(ports));
+        List<Endpoint> ports = path.application().containers().stream()
+                .map(FrontDoorProbe::address)
+                .toList();
+        return ports.isEmpty() ? Optional.empty() : Optional.of(probe.ifOpen(ports));
     }
 
-    private Optional<FrontDoorProbe> atProxy(RequestPath way, FrontDoorProbe visit, boolean throughLogin) {
-        if (isOfVisitors() && throughLogin) {
-            return Optional.of(visit.ifOpen(List.of()));
+    private Optional<FrontDoorProbe> atProxy(RequestPath path, FrontDoorProbe probe, boolean throughLogin) {
+        if (isOfClients() && throughLogin) {
+            return Optional.of(probe.ifOpen(List.of()));
         }
         if (this == GUARD) {
-            return withoutWaking(way, visit);
+            return withoutWaking(path, probe);
         }
-        if (way.is(Trait.ONLY_IN_DOUBT)) {
+        if (path.is(Trait.ONLY_IN_DOUBT)) {
             return Optional.empty();
         }
-        if (this == CHANGE || !way.is(Trait.SHIELDED)) {
-            return Optional.of(visit);
+        if (this == CHANGE || !path.is(Trait.SHIELDED)) {
+            return Optional.of(probe);
         }
-        // A login server that is dead sees nothing either, and its site is gone.
-        List<Endpoint> logins = way.application().logins();
-        return logins.isEmpty() ? Optional.empty() : Optional.of(visit.ifOneIsDead(logins));
+        // An auth server that is dead sees nothing either, and its site is gone.
+        List<Endpoint> logins = path.application().logins();
+        return logins.isEmpty() ? Optional.empty() : Optional.of(probe.ifOneIsDead(logins));
     }
 }

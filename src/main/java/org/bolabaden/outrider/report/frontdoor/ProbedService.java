@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.HostPathRoute;
-import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.RegistrySection;
+import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.routes.AuthMiddlewarePresence;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
@@ -28,7 +28,10 @@ import org.bolabaden.outrider.support.names.Endpoint;
  */
 record ProbedService(Service service, List<Backend> serving, String path, Optional<String> scope) {
 
-    /** Chooses the page of the check, which the application is known to serve and to bear, unless another service could get it. */
+    /**
+     * Chooses the page of the check, which the application is known to serve and to bear, unless another service could
+     * get it.
+     */
     static ProbedService of(ServicePlan plan, Map<String, List<Service>> byHost) {
         Service service = plan.service();
         List<ServerPlan> serving = plan.servers().stream()
@@ -70,7 +73,7 @@ record ProbedService(Service service, List<Backend> serving, String path, Option
         return serving.stream()
                 .map(Backend::check)
                 .anyMatch(check ->
-                        pageOf(check).isPresent() && check.schedule().patience().isEmpty());
+                        pageOf(check).isPresent() && check.schedule().maxWait().isEmpty());
     }
 
     /** Returns true for a route that its checks spare too: it has an exact path, or its label forbids requests. */
@@ -107,13 +110,13 @@ record ProbedService(Service service, List<Backend> serving, String path, Option
                         .orElse("/");
         boolean tls =
                 backend.url().filter(url -> "https".equals(url.getScheme())).isPresent();
-        return backend.wire()
+        return backend.protocol()
                 .host()
                 .or(() -> backend.url().map(url -> Endpoint.of(url).host()))
                 .or(() -> service.hosts().stream().findFirst().map(host -> HostPattern.sample(host.text())))
-                .filter(_ -> !backend.wire().http2())
-                .map(host ->
-                        FrontDoorProbe.request(backend.address(), tls, host, page).direct(true));
+                .filter(_ -> !backend.protocol().http2())
+                .map(host -> FrontDoorProbe.request(backend.address(), tls, host, page)
+                        .direct(true));
     }
 
     private static Optional<String> pageOf(HealthCheckDefinition check) {
@@ -144,27 +147,30 @@ record ProbedService(Service service, List<Backend> serving, String path, Option
                 .filter(host -> service.site().changes().formerHosts().noneMatch(host::equalsIgnoreCase));
     }
 
-    /** Returns the way with its request. Where no check asks for a page, a healthy application may refuse that request. */
-    RequestPath asking(RequestPath way, FrontDoorProbe visit) {
+    /**
+     * Returns the way with its request. Where no check asks for a page, a healthy application may refuse that request.
+     */
+    RequestPath asking(RequestPath requestPath, FrontDoorProbe visit) {
         if (serving.isEmpty()) {
-            return way;
+            return requestPath;
         }
         Backend first = serving.getFirst();
         boolean http2 = service.wire().http2()
                 || service.route().filter(DiscoveredRoute::http2).isPresent();
-        FrontDoorProbe request = visit.following(hasWrittenPage() ? Optional.empty() : scope);
+        FrontDoorProbe probe = visit.following(hasWrittenPage() ? Optional.empty() : scope);
         Optional<FrontDoorProbe> frontPage = service.route()
                 .filter(route -> !route.path().equals(path) && route.guard() == AuthMiddlewarePresence.NONE)
                 .filter(route -> !Rule.readOrGuess(route.rule()).isExactPath(route.askedName(), route.path()))
                 .map(route -> visit.following(scope).at(route.path()));
-        return way.asking(request)
+        return requestPath
+                .asking(probe)
                 .endingAt(new PathApplication("", List.of(), List.of(), frontPage))
                 .servedBy(first)
                 .with(
                         RequestPath.Trait.UNSURE,
                         http2 || isPattern() || pageOf(first.check()).isEmpty())
 
-                // Visitors who come by a tunnel have the same address as this request, and so share its rate limit.
+                // Clients who come by a tunnel have the same address as this request, and so share its rate limit.
                 .with(
                         RequestPath.Trait.ONLY_IN_DOUBT,
                         service.site().access().rate().isPresent())

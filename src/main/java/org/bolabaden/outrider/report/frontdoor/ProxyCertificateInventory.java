@@ -33,7 +33,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Knows which certificates this node's edge presents, when they expire, and which DNS records the node cannot serve for
- * lack of one. {@link ProxyCertificateMonitor} updates it with the results of its handshakes, and any thread may read it.
+ * lack of one. {@link ProxyCertificateMonitor} updates it with the results of its handshakes, and any thread may read
+ * it.
  */
 public final class ProxyCertificateInventory {
     // The grace period before a DNS record is withdrawn. A new certificate reaches all proxies well within it.
@@ -63,8 +64,7 @@ public final class ProxyCertificateInventory {
         this.fleet = fleet;
         this.clock = clock;
         this.faults = new CertificateFaultTracker(events);
-        this.found = new Found(
-                new CertificateComparison(Map.of(), List.of(), List.of(), clock.instant()), Set.of());
+        this.found = new Found(new CertificateComparison(Map.of(), List.of(), List.of(), clock.instant()), Set.of());
     }
 
     /** Follows the configuration in force. The fleet's certificates must have been configured with it already. */
@@ -90,12 +90,12 @@ public final class ProxyCertificateInventory {
         return now == null ? List.of() : now.targets();
     }
 
-    /** Returns the names whose last answer is likely to change. */
+    /** Returns the names whose last response is likely to change. */
     List<Target> doubtful() {
         return doubtful;
     }
 
-    /** Returns true if an update every few seconds is enough, since no answer is awaited. */
+    /** Returns true if an update every few seconds is enough, since no response is awaited. */
     boolean isSettled() {
         return decided && doubtful.isEmpty();
     }
@@ -113,17 +113,16 @@ public final class ProxyCertificateInventory {
         if (!held.equals(found.view().held())) {
             handshakes.resetRetries();
         }
-        Map<String, TlsHandshakeResult> answers = new HashMap<>();
+        Map<String, TlsHandshakeResult> responses = new HashMap<>();
         targets.forEach(
-                target -> handshakes.of(target).ifPresent(result -> answers.put(target.host(), result.answer())));
-        CertificateComparison view =
-                new CertificateComparison(answers, held, offered(peers), clock.instant());
+                target -> handshakes.of(target).ifPresent(result -> responses.put(target.host(), result.response())));
+        CertificateComparison view = new CertificateComparison(responses, held, offered(peers), clock.instant());
         found = new Found(view, lasting(view.missing()));
         faults.set(ProxyCertificateFaults.of(view, found.missing()));
         doubtful = targets.stream().filter(target -> view.doubts(target.host())).toList();
         boolean heard = !held.isEmpty()
                 || peers.stream().noneMatch(peer -> peer.contact() == PeerCertificateStatus.Contact.UNKNOWN);
-        boolean asked = answers.size() == targets.size() || view.isProxyDown();
+        boolean asked = responses.size() == targets.size() || view.isProxyDown();
         if (heard && asked && found.missing().size() == graceEnds.size()) {
             decided = true;
         }
@@ -169,10 +168,10 @@ public final class ProxyCertificateInventory {
 
     /** Describes the certificate that the proxy last presented for each host. */
     public Map<String, String> described() {
-        Map<String, TlsHandshakeResult> answers = found.view().answers();
-        return descriptions.of(List.of(answers), () -> {
+        Map<String, TlsHandshakeResult> responses = found.view().responses();
+        return descriptions.of(List.of(responses), () -> {
             Map<String, String> all = new HashMap<>();
-            answers.forEach((host, answer) -> answer.shown()
+            responses.forEach((host, response) -> response.shown()
                     .ifPresent(shown -> all.put(
                             host,
                             "for " + shown.names() + ", until "
@@ -183,7 +182,7 @@ public final class ProxyCertificateInventory {
 
     /** Returns true if the proxy last answered for the host with a certificate for other names, or with none. */
     public boolean lacks(String host) {
-        return found.view().answers().get(HostPattern.sample(host)) instanceof TlsHandshakeResult.HasNone;
+        return found.view().responses().get(HostPattern.sample(host)) instanceof TlsHandshakeResult.HasNone;
     }
 
     public List<CertificateFault> faults() {

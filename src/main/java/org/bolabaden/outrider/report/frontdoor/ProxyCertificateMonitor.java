@@ -16,9 +16,10 @@ import org.bolabaden.outrider.support.cause.RequestPathStepFault;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
- * The one watcher of the certificates that proxies show. A handshake with this node's proxy is made once, and its result
- * serves three purposes: the faults that visitors meet, the expiry dates and DNS records of {@link ProxyCertificateInventory},
- * and the health checks of {@link HealthRecheckOnCertificateChange}. Only the thread of {@link FrontDoorStage} may use it.
+ * The one watcher of the certificates that proxies show. A handshake with this node's proxy is made once, and its
+ * result serves three purposes: the faults that clients meet, the expiry dates and DNS records of
+ * {@link ProxyCertificateInventory}, and the health checks of {@link HealthRecheckOnCertificateChange}. Only the thread
+ * of {@link FrontDoorStage} may use it.
  */
 final class ProxyCertificateMonitor {
     private final TlsHandshakeProber handshakes;
@@ -57,7 +58,7 @@ final class ProxyCertificateMonitor {
      * Makes the handshakes that are due, and returns the names whose certificates have a confirmed fault. Most calls
      * find nothing due, and return the last result. Blocks for some seconds at most.
      *
-     * @param authorities the files with the authorities that visitors trust beside the system's
+     * @param authorities the files with the authorities that clients trust beside the system's
      */
     Map<ServedHostName, RequestPathStepFault> look(List<HttpsName> names, List<Path> authorities) {
         boolean changed = follow(names, edge.targets());
@@ -74,7 +75,7 @@ final class ProxyCertificateMonitor {
         return faults;
     }
 
-    /** Returns true if no handshake waits, and no answer is expected to change. */
+    /** Returns true if no handshake waits, and no response is expected to change. */
     boolean isAtRest() {
         return !anyFault && !handshakes.isDue() && edge.isSettled();
     }

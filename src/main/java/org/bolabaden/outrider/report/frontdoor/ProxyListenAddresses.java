@@ -44,7 +44,10 @@ final class ProxyListenAddresses {
                 Integer.parseInt(bind.substring(colon + 1)));
     }
 
-    /** Returns, by the entry point's name, where Traefik takes HTTPS. An entry point without a known address is left out. */
+    /**
+     * Returns, by the entry point's name, where Traefik takes HTTPS. An entry point without a known address is left
+     * out.
+     */
     static Map<String, Endpoint> ofTraefik(Configuration running, Map<String, EntryPoint> entryPoints) {
         Map<String, Endpoint> addresses = new HashMap<>();
         entryPoints.forEach((name, entryPoint) ->
@@ -72,7 +75,7 @@ final class ProxyListenAddresses {
     }
 
     /** Returns where Traefik takes requests at an entry point, with or without TLS. */
-    static Optional<Endpoint> ofEntrance(Configuration running, EntryPoint entryPoint, boolean tls) {
+    static Optional<Endpoint> ofEntryPoint(Configuration running, EntryPoint entryPoint, boolean tls) {
         if (running.settings().discovery().isEmpty()) {
             return ofEntryPoint(running, entryPoint);
         }

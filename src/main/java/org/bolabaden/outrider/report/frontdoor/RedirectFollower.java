@@ -10,10 +10,13 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 
-/** Makes the request with which a browser would follow a redirect, as long as that stays with the same application. Pure. */
+/**
+ * Makes the request with which a browser would follow a redirect, as long as that stays with the same application.
+ * Pure.
+ */
 final class RedirectFollower {
     private static final String COOKIE = "Cookie";
-    private static final int LONGEST = 4_000;
+    private static final int MAX = 4_000;
 
     private RedirectFollower() {}
 
@@ -26,14 +29,14 @@ final class RedirectFollower {
 
     private static Optional<String> target(FrontDoorProbe from, String location) {
         try {
-            String start = from.visitorsScheme() + "://" + from.host();
+            String start = from.clientsScheme() + "://" + from.host();
             URI to = location.startsWith("?")
                     ? new URI(start + from.path().split("\\?", 2)[0] + location)
                     : new URI(start + from.path()).resolve(new URI(location)).normalize();
             String path = Objects.requireNonNullElse(to.getRawPath(), "");
             String page = (path.isEmpty() ? "/" : path) + (to.getRawQuery() == null ? "" : "?" + to.getRawQuery());
-            // An application that does not know of the proxy names http, from where the visitor is sent back.
-            boolean sameScheme = from.visitorsScheme().equalsIgnoreCase(to.getScheme())
+            // An application that does not know of the proxy names http, from where the client is sent back.
+            boolean sameScheme = from.clientsScheme().equalsIgnoreCase(to.getScheme())
                     || ("http".equalsIgnoreCase(to.getScheme()) && !page.equals(from.path()));
             boolean sameHost = String.valueOf(to.getRawAuthority())
                     .replaceFirst(":(80|443)$", "")
@@ -63,6 +66,6 @@ final class RedirectFollower {
     }
 
     private static boolean isSendable(String text) {
-        return text.length() <= LONGEST && text.matches("[ -~]+");
+        return text.length() <= MAX && text.matches("[ -~]+");
     }
 }

@@ -15,8 +15,8 @@ import org.bolabaden.outrider.support.cause.RequestPathStep;
  *
  * @param known the evidence without a request
  * @param visit empty if no request is to be sent
- * @param version all that lies on the route; when it changes, the last answer no longer counts
- * @param counters the names under which the proxy may count the visitors, the most exact first
+ * @param version all that lies on the route; when it changes, the last response no longer counts
+ * @param counters the names under which the proxy may count the clients, the most exact first
  * @param serving the backend that gets the requests, or one of them
  * @param router tells the routes of one host apart, where its paths are no services of their own
  */
@@ -32,17 +32,24 @@ record RequestPath(
         String router) {
 
     enum Trait {
-        /** The request may be unlike a visitor's, so its failure counts only if it has been answered before. */
+        /** The request may be unlike a client's, so its failure counts only if it has been answered before. */
         UNSURE,
         /** The user's rules in HAProxy may lead elsewhere, so the service's backend must have counted a request. */
         HAND_WRITTEN,
-        /** The request could wake an application or use up a rate limit, so it is sent only after visitors have failed. */
+        /**
+         * The request could wake an application or use up a rate limit, so it is sent only after clients have failed.
+         */
         ONLY_IN_DOUBT,
-        /** The connection goes to the server of a TCP router, because only its clients know what to say to the router. */
+        /**
+         * The connection goes to the server of a TCP router, because only its clients know what to say to the router.
+         */
         DIRECT,
-        /** A login, an allowlist or the demand for a certificate answers in the application's place, so the container itself is asked. */
+        /**
+         * A login, an allowlist or the demand for a certificate answers in the application's place, so the container
+         * itself is asked.
+         */
         SHIELDED,
-        /** No request may be sent to this node's container, so its visitors are all the evidence. */
+        /** No request may be sent to this node's container, so its clients are all the evidence. */
         NEVER_ASKED,
         /** The user has named the page, so it is probed even if it answers 401. */
         NAMED_PAGE,
@@ -73,9 +80,9 @@ record RequestPath(
         return of(proxy, name, host, Result.SPARED, "Outrider cannot probe this route", "");
     }
 
-    RequestPath asking(FrontDoorProbe request) {
+    RequestPath asking(FrontDoorProbe probe) {
         return new RequestPath(
-                proxy, known, Optional.of(request), traits, version, counters, serving, application, router);
+                proxy, known, Optional.of(probe), traits, version, counters, serving, application, router);
     }
 
     RequestPath with(Trait trait, boolean applies) {
@@ -134,16 +141,16 @@ record RequestPath(
         return application.containers().stream().findFirst().filter(_ -> is(Trait.SHIELDED) && !isIdle());
     }
 
-    boolean reachesApplication(FrontDoorProbe request) {
-        return request.isDirect() || !is(Trait.SHIELDED);
+    boolean reachesApplication(FrontDoorProbe probe) {
+        return probe.isDirect() || !is(Trait.SHIELDED);
     }
 
     boolean isProbedAtRest() {
         return !application.name().isEmpty();
     }
 
-    boolean isFrontPage(FrontDoorProbe request) {
-        return application.frontPage().equals(Optional.of(request));
+    boolean isFrontPage(FrontDoorProbe probe) {
+        return application.frontPage().equals(Optional.of(probe));
     }
 
     boolean is(Trait trait) {

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.haproxy.HaproxyFrontends;
-import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.RegistrySection;
+import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
@@ -15,9 +15,9 @@ import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.PlanToApply;
 import org.bolabaden.outrider.plan.ServicePlan;
+import org.bolabaden.outrider.report.overview.OverviewInput;
 import org.bolabaden.outrider.report.overview.PathObservation.Result;
 import org.bolabaden.outrider.report.overview.ServiceHostNameIndex;
-import org.bolabaden.outrider.report.overview.OverviewInput;
 import org.bolabaden.outrider.support.observe.KeyedMemoizer;
 
 /** Lists the routes of all wanted names through this node's proxies. Pure. */
@@ -43,12 +43,12 @@ final class RequestPathFinder {
         last.begin(List.of(settings, traefik.map(TraefikPathFinder::sharedInputs)));
         List<RequestPath> all = new ArrayList<>();
         for (ServicePlan planned : plan.services().values()) {
-            ProbedService visited = ProbedService.of(planned, byHost);
+            ProbedService probed = ProbedService.of(planned, byHost);
             List<?> inputs = List.of(
-                    visited,
-                    traefik.map(proxy -> proxy.fatesOf(visited)),
-                    haproxy.filter(_ -> visited.service().route().isEmpty()));
-            all.addAll(last.of(planned.service().name(), inputs, () -> ofService(visited, settings, traefik, haproxy)));
+                    probed,
+                    traefik.map(proxy -> proxy.fatesOf(probed)),
+                    haproxy.filter(_ -> probed.service().route().isEmpty()));
+            all.addAll(last.of(planned.service().name(), inputs, () -> ofService(probed, settings, traefik, haproxy)));
         }
         traefik.ifPresent(proxy ->
                 proxy.ofOtherNames(PlannedRouting.of(plan), byHost.keySet()).forEach(all::add));
@@ -58,29 +58,28 @@ final class RequestPathFinder {
     }
 
     private static List<RequestPath> ofService(
-            ProbedService visited,
+            ProbedService probed,
             NodeSettings settings,
             Optional<TraefikPathFinder> traefik,
             Optional<HaproxyFrontends.Reading> haproxy) {
-        Service service = visited.service();
+        Service service = probed.service();
         boolean forTraefik =
                 settings.templates().stream().anyMatch(template -> ProxyKind.of(template) == ProxyKind.TRAEFIK);
-        boolean byTraefik =
-                service.route().isPresent() || (forTraefik && service.section() == RegistrySection.HTTP);
+        boolean byTraefik = service.route().isPresent() || (forTraefik && service.section() == RegistrySection.HTTP);
         List<RequestPath> ways = new ArrayList<>();
         if (byTraefik) {
-            traefik.ifPresent(proxy -> proxy.of(visited).forEach(ways::add));
+            traefik.ifPresent(proxy -> proxy.of(probed).forEach(ways::add));
         }
         if (service.route().isEmpty()) {
             haproxy.ifPresent(
-                    read -> new HaproxyPathFinder(settings, read).of(visited).forEach(ways::add));
+                    read -> new HaproxyPathFinder(settings, read).of(probed).forEach(ways::add));
         }
         if (ways.isEmpty()) {
-            ways.add(unseen(visited.name(), byTraefik, settings, haproxy.isPresent()));
+            ways.add(unseen(probed.name(), byTraefik, settings, haproxy.isPresent()));
         }
         if (service.route().isEmpty()) {
-            PathApplication application = visited.written();
-            ways.replaceAll(way -> way.endingAt(way.application().withRequestsOf(application)));
+            PathApplication application = probed.written();
+            ways.replaceAll(path -> path.endingAt(path.application().withRequestsOf(application)));
         }
         return ways;
     }
@@ -108,9 +107,9 @@ final class RequestPathFinder {
                 : RequestPath.pending(OverviewInput.HAPROXY, name, "");
     }
 
-    private static RequestPath switchedOff(RequestPath way) {
+    private static RequestPath switchedOff(RequestPath path) {
         return unverified(
-                way.known().name(),
+                path.known().name(),
                 "this node does not probe its own proxies",
                 "Write 'health_checks: {front_door: on}' into watcher.yaml.");
     }

@@ -28,10 +28,10 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.health.outliers.SiteWideErrorRate;
 import org.bolabaden.outrider.health.ratelimit.TraefikProbeRateLimiter;
 import org.bolabaden.outrider.plan.PlanToApply;
-import org.bolabaden.outrider.report.traffic.HealthCheckCounter;
+import org.bolabaden.outrider.report.overview.OverviewInput;
 import org.bolabaden.outrider.report.overview.PathObservation;
 import org.bolabaden.outrider.report.overview.PathObservation.Result;
-import org.bolabaden.outrider.report.overview.OverviewInput;
+import org.bolabaden.outrider.report.traffic.HealthCheckCounter;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.bolabaden.outrider.support.cause.RequestPathStepFault;
 import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
@@ -40,7 +40,9 @@ import org.bolabaden.outrider.support.observe.MemoizedResult;
 import org.bolabaden.outrider.support.observe.RequestCounts;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps the evidence for every route through this node's proxies. Only the front door's thread may call {@link #look}. */
+/**
+ * Keeps the evidence for every route through this node's proxies. Only the front door's thread may call {@link #look}.
+ */
 public final class RequestPathMonitor {
 
     // What has worked is remembered for the names whose containers are away.
@@ -49,11 +51,11 @@ public final class RequestPathMonitor {
     private final Inputs inputs;
     private final FrontDoorQueue queue;
     private final ProbeRetryRateLimit pace = new ProbeRetryRateLimit();
-    private final Queue<FrontDoorQueue.Sent> answers = new ConcurrentLinkedQueue<>();
+    private final Queue<FrontDoorQueue.Sent> responses = new ConcurrentLinkedQueue<>();
     private final MemoizedResult<List<RequestPath>> made = new MemoizedResult<>();
     private final KeyedMemoizer<ServiceName, List<RequestPath>> byService = new KeyedMemoizer<>();
     private final MemoizedResult<Map<String, ClientRequestCounts>> traefikCounts = new MemoizedResult<>();
-    private final Queue<Question> questions = new ConcurrentLinkedQueue<>();
+    private final Queue<Question> requests = new ConcurrentLinkedQueue<>();
     private final List<Question> open = new ArrayList<>();
     private final Runnable wake;
     // The routes whose proxy is silent or whose container is away, the oldest first.
@@ -74,7 +76,7 @@ public final class RequestPathMonitor {
     /**
      * What the watch needs of the other stages.
      *
-     * @param counts learns of each request, which is no visitor's
+     * @param counts learns of each request, which is no client's
      * @param down supplies the names that the history has as down, which at first are those of the previous process
      * @param changed is run when the evidence has changed, and must not block
      * @param peers is run when {@link #failedContainers} has changed, and must not block
@@ -90,21 +92,20 @@ public final class RequestPathMonitor {
 
     private record Question(String name, CountDownLatch answered) {}
 
-    RequestPathMonitor(Inputs inputs, TraefikProbeRateLimiter budget, Runnable wake) {
+    RequestPathMonitor(Inputs inputs, TraefikProbeRateLimiter rateLimiter, Runnable wake) {
         this.wake = wake;
         this.inputs = inputs;
-        this.queue = new FrontDoorQueue(budget, this::answered, wake);
+        this.queue = new FrontDoorQueue(rateLimiter, this::answered, wake);
     }
 
-    /** Sends the requests that are due, and weighs the answers that have come. It waits for none. */
+    /** Sends the requests that are due, and weighs the responses that have come. It waits for none. */
     void look(
             PlanToApply update,
             Optional<TraefikConfig> traefik,
             Map<ServedHostName, TraefikRouterMatcher.Fate> fates,
             Map<String, Boolean> passed) {
         Instant now = Instant.EPOCH.plusNanos(System.nanoTime());
-        Optional<HaproxyFrontends.Reading> haproxy =
-                inputs.haproxy().flatMap(HaproxyFrontends::read);
+        Optional<HaproxyFrontends.Reading> haproxy = inputs.haproxy().flatMap(HaproxyFrontends::read);
         haproxyAnswers = haproxy.isPresent();
         List<Long> templates = update.running().settings().templates().stream()
                 .filter(template -> !template.isBuiltin())
@@ -122,44 +123,44 @@ public final class RequestPathMonitor {
         boolean answered = takeAnswers(now);
         boolean counted = count(changed, now);
         measure(now);
-        takeQuestions(now);
+        takeRequests(now);
         turns.repeat(now);
         if (changed || answered || counted || !atRest || !areAllAtRest(now)) {
             pace.admit(records.values(), now)
-                    .forEach(record -> record.next(now).ifPresent(visit -> queue.add(record.way(), visit)));
+                    .forEach(history -> history.next(now).ifPresent(probe -> queue.add(history.path(), probe)));
             queue.relieve();
             publish(now);
             atRest = areAllAtRest(now);
         }
-        closeQuestions(now);
+        closeRequests(now);
     }
 
     private boolean areAllAtRest(Instant now) {
-        return records.values().stream().allMatch(record -> record.isAtRest(now));
+        return records.values().stream().allMatch(history -> history.isAtRest(now));
     }
 
     private boolean takeAnswers(Instant now) {
         Map<List<String>, ClientRequestCounts> own = new HashMap<>();
         boolean any = false;
-        for (FrontDoorQueue.Sent sent = answers.poll(); sent != null; sent = answers.poll()) {
+        for (FrontDoorQueue.Sent sent = responses.poll(); sent != null; sent = responses.poll()) {
             any = true;
-            RequestPath way = sent.way();
-            PathProbeHistory record = recordOf(way);
-            if (record != null) {
-                record.take(sent.answer(), now);
+            RequestPath path = sent.path();
+            PathProbeHistory history = recordOf(path);
+            if (history != null) {
+                history.take(sent.result(), now);
             }
-            ClientRequestCounts counted = sent.visit().isDirect()
+            ClientRequestCounts counted = sent.probe().isDirect()
                     ? ClientRequestCounts.NONE
-                    : ClientRequestCounts.ofOwn(way.proxy(), sent.answer());
-            way.counters()
-                    .forEach(counter -> own.merge(List.of(way.proxy(), counter), counted, ClientRequestCounts::plus));
+                    : ClientRequestCounts.ofOwn(path.proxy(), sent.result());
+            path.counters()
+                    .forEach(counter -> own.merge(List.of(path.proxy(), counter), counted, ClientRequestCounts::plus));
         }
         if (any) {
             // Several routes may share one counter.
             records.values()
-                    .forEach(record -> counterOf(record.way())
-                            .map(counter -> own.get(List.of(record.way().proxy(), counter)))
-                            .ifPresent(counted -> record.visitors().discount(counted, now)));
+                    .forEach(history -> counterOf(history.path())
+                            .map(counter -> own.get(List.of(history.path().proxy(), counter)))
+                            .ifPresent(counted -> history.clients().discount(counted, now)));
         }
         return any;
     }
@@ -168,40 +169,43 @@ public final class RequestPathMonitor {
         Map<String, SiteWideErrorRate> errors = new HashMap<>();
         inputs.errors().get().forEach((service, measured) -> errors.put(service.value(), measured));
         records.values()
-                .forEach(record -> record.measure(
-                        Optional.ofNullable(errors.get(record.way().known().name())), now));
+                .forEach(history -> history.measure(
+                        Optional.ofNullable(errors.get(history.path().known().name())), now));
     }
 
-    /** Has the routes of a service or host asked at once, and waits that long for the evidence. Any thread may call this. */
-    void askNow(String name, Duration patience) throws InterruptedException {
-        Question question = new Question(name, new CountDownLatch(1));
-        questions.add(question);
+    /**
+     * Has the routes of a service or host asked at once, and waits that long for the evidence. Any thread may call
+     * this.
+     */
+    void askNow(String name, Duration timeout) throws InterruptedException {
+        Question request = new Question(name, new CountDownLatch(1));
+        requests.add(request);
         wake.run();
-        var _ = question.answered().await(patience.toNanos(), TimeUnit.NANOSECONDS);
-        questions.remove(question);
-        question.answered().countDown();
+        var _ = request.answered().await(timeout.toNanos(), TimeUnit.NANOSECONDS);
+        requests.remove(request);
+        request.answered().countDown();
     }
 
-    private void takeQuestions(Instant now) {
-        for (Question question = questions.poll(); question != null; question = questions.poll()) {
-            waysOf(question).forEach(record -> record.askNow(now));
-            open.add(question);
+    private void takeRequests(Instant now) {
+        for (Question request = requests.poll(); request != null; request = requests.poll()) {
+            waysOf(request).forEach(history -> history.askNow(now));
+            open.add(request);
         }
     }
 
-    private void closeQuestions(Instant now) {
+    private void closeRequests(Instant now) {
         open.stream()
-                .filter(question -> waysOf(question).noneMatch(record -> record.awaitsAnswer(now)))
-                .forEach(question -> question.answered().countDown());
-        open.removeIf(question -> question.answered().getCount() == 0);
+                .filter(request -> waysOf(request).noneMatch(history -> history.awaitsAnswer(now)))
+                .forEach(request -> request.answered().countDown());
+        open.removeIf(request -> request.answered().getCount() == 0);
     }
 
-    private Stream<PathProbeHistory> waysOf(Question question) {
+    private Stream<PathProbeHistory> waysOf(Question request) {
         return records.values().stream()
-                .filter(record -> record.way().known().name().equals(question.name()));
+                .filter(history -> history.path().known().name().equals(request.name()));
     }
 
-    /** Asks this node's containers of a service on the caller's thread. The answer is no evidence for the verdict. */
+    /** Asks this node's containers of a service on the caller's thread. The response is no evidence for the verdict. */
     ContainerProbeResult askOwnCopy(String service) {
         return ContainerProbeResult.ask(copies.getOrDefault(service, List.of()));
     }
@@ -211,8 +215,8 @@ public final class RequestPathMonitor {
         return haproxyAnswers
                 ? Set.of()
                 : followed.stream()
-                        .filter(way -> way.proxy().equals(OverviewInput.HAPROXY))
-                        .map(way -> way.known().name())
+                        .filter(path -> path.proxy().equals(OverviewInput.HAPROXY))
+                        .map(path -> path.known().name())
                         .collect(Collectors.toSet());
     }
 
@@ -228,18 +232,18 @@ public final class RequestPathMonitor {
             return false;
         }
         Map<String, PathProbeHistory> next = new LinkedHashMap<>();
-        for (RequestPath way : ways) {
-            PathProbeHistory record = Objects.requireNonNullElseGet(recordOf(way), () -> newRecord(way, now));
-            if (next.putIfAbsent(way.key(), record) == null) {
-                record.follow(way, now);
+        for (RequestPath path : ways) {
+            PathProbeHistory history = Objects.requireNonNullElseGet(recordOf(path), () -> newRecord(path, now));
+            if (next.putIfAbsent(path.key(), history) == null) {
+                history.follow(path, now);
             }
         }
 
-        records.forEach((key, record) -> {
+        records.forEach((key, history) -> {
             if (!next.containsKey(key)) {
-                PathObservation known = record.way().known();
-                record.follow(RequestPath.pending(record.way().proxy(), known.name(), known.host()), now);
-                dormant.put(key, record);
+                PathObservation known = history.path().known();
+                history.follow(RequestPath.pending(history.path().proxy(), known.name(), known.host()), now);
+                dormant.put(key, history);
             }
         });
         dormant.keySet().removeAll(next.keySet());
@@ -251,17 +255,17 @@ public final class RequestPathMonitor {
         return true;
     }
 
-    private PathProbeHistory newRecord(RequestPath way, Instant now) {
+    private PathProbeHistory newRecord(RequestPath path, Instant now) {
         if (inherited == null) {
             inherited = inputs.down().get();
         }
-        PathProbeHistory record = new PathProbeHistory(way, now);
-        record.worked().down(inherited.contains(way.known().name()));
-        return record;
+        PathProbeHistory history = new PathProbeHistory(path, now);
+        history.worked().down(inherited.contains(path.known().name()));
+        return history;
     }
 
-    private @Nullable PathProbeHistory recordOf(RequestPath way) {
-        return records.containsKey(way.key()) ? records.get(way.key()) : dormant.get(way.key());
+    private @Nullable PathProbeHistory recordOf(RequestPath path) {
+        return records.containsKey(path.key()) ? records.get(path.key()) : dormant.get(path.key());
     }
 
     private boolean count(boolean newWays, Instant now) {
@@ -276,62 +280,62 @@ public final class RequestPathMonitor {
         countedByTraefik = traefik;
         countedByHaproxy = haproxy;
         boolean changed = false;
-        for (PathProbeHistory record : records.values()) {
-            changed |= !record.way().counters().isEmpty() && record.count(countsOf(record.way()), now);
-            if (record.way().isPort() && !record.way().counters().isEmpty()) {
+        for (PathProbeHistory history : records.values()) {
+            changed |= !history.path().counters().isEmpty() && history.count(countsOf(history.path()), now);
+            if (history.path().isPort() && !history.path().counters().isEmpty()) {
                 inputs.haproxy()
-                        .ifPresent(proxy -> record.visitors()
-                                .carry(proxy.bytes(record.way().counters().getFirst()), now));
+                        .ifPresent(proxy -> history.clients()
+                                .carry(proxy.bytes(history.path().counters().getFirst()), now));
             }
         }
         return changed;
     }
 
-    private ClientRequestCounts countsOf(RequestPath way) {
-        return way.proxy().equals(OverviewInput.HAPROXY)
+    private ClientRequestCounts countsOf(RequestPath path) {
+        return path.proxy().equals(OverviewInput.HAPROXY)
                 ? ClientRequestCounts.of(
-                        countedByHaproxy.getOrDefault(way.counters().getFirst(), RequestCounts.NONE))
-                : counterOf(way).map(countedByTraefik::get).orElse(ClientRequestCounts.NONE);
+                        countedByHaproxy.getOrDefault(path.counters().getFirst(), RequestCounts.NONE))
+                : counterOf(path).map(countedByTraefik::get).orElse(ClientRequestCounts.NONE);
     }
 
-    private Optional<String> counterOf(RequestPath way) {
-        for (String counter : way.counters()) {
+    private Optional<String> counterOf(RequestPath path) {
+        for (String counter : path.counters()) {
             if (countedByTraefik.containsKey(counter)) {
                 return Optional.of(counter);
             }
         }
-        return way.counters().isEmpty()
+        return path.counters().isEmpty()
                 ? Optional.empty()
-                : Optional.of(way.counters().getFirst());
+                : Optional.of(path.counters().getFirst());
     }
 
     private void answered(FrontDoorQueue.Sent sent) {
-        answers.add(sent);
-        RequestPath way = sent.way();
-        FrontDoorResult answer = sent.answer();
-        boolean arrived =
-                answer.status() > 0 || (sent.visit().scheme() == FrontDoorProbe.Scheme.TCP && !answer.hadNoConnection());
-        if (way.is(RequestPath.Trait.DIRECT) || sent.visit().isDirect()) {
+        responses.add(sent);
+        RequestPath path = sent.path();
+        FrontDoorResult result = sent.result();
+        boolean arrived = result.status() > 0
+                || (sent.probe().scheme() == FrontDoorProbe.Scheme.TCP && !result.hadNoConnection());
+        if (path.is(RequestPath.Trait.DIRECT) || sent.probe().isDirect()) {
             return;
         }
-        Duration each = sent.took().dividedBy(answer.followed().size() + 1L);
+        Duration each = sent.took().dividedBy(result.followed().size() + 1L);
         Stream.concat(
-                        answer.followed().stream().map(_ -> HttpURLConnection.HTTP_MOVED_TEMP),
-                        arrived ? Stream.of(answer.status()) : Stream.empty())
-                .forEach(status -> way.serving()
+                        result.followed().stream().map(_ -> HttpURLConnection.HTTP_MOVED_TEMP),
+                        arrived ? Stream.of(result.status()) : Stream.empty())
+                .forEach(status -> path.serving()
                         .ifPresent(backend -> inputs.counts()
-                                .visited(backend, way.proxy().equals(OverviewInput.HAPROXY), status, each)));
+                                .visited(backend, path.proxy().equals(OverviewInput.HAPROXY), status, each)));
     }
 
     private void publish(Instant now) {
         List<PathObservation> all = new ArrayList<>();
         List<SiteRequestPathFault> failed = new ArrayList<>();
-        for (PathProbeHistory record : records.values()) {
-            PathObservation seen = record.evidence(now);
+        for (PathProbeHistory history : records.values()) {
+            PathObservation seen = history.evidence(now);
             all.add(seen);
             if (seen.result() == Result.FAILED
                     && seen.step() == RequestPathStep.CONTAINER
-                    && record.way().is(RequestPath.Trait.OWN_CONTAINER)) {
+                    && history.path().is(RequestPath.Trait.OWN_CONTAINER)) {
                 failed.add(new SiteRequestPathFault(
                         seen.host(),
                         Optional.of(seen.name()),
@@ -345,15 +349,15 @@ public final class RequestPathMonitor {
             }
         }
         copies = records.values().stream()
-                .filter(record -> !record.way().application().containers().isEmpty())
+                .filter(history -> !history.path().application().containers().isEmpty())
                 .collect(Collectors.groupingBy(
-                        record -> record.way().known().name(),
-                        Collectors.mapping(record -> record.worked().question(record.way()), Collectors.toList())));
+                        history -> history.path().known().name(),
+                        Collectors.mapping(history -> history.worked().request(history.path()), Collectors.toList())));
         if (!all.equals(evidence)) {
             evidence = List.copyOf(all);
             Iterator<PathObservation> seen = all.iterator();
             withoutTraefik = records.values().stream()
-                    .map(record -> withoutTraefik(record.way(), seen.next()))
+                    .map(history -> withoutTraefik(history.path(), seen.next()))
                     .toList();
             inputs.changed().run();
         }
@@ -363,8 +367,8 @@ public final class RequestPathMonitor {
         }
     }
 
-    private static PathObservation withoutTraefik(RequestPath way, PathObservation seen) {
-        return seen.result().passes() && way.proxy().equals(OverviewInput.TRAEFIK)
+    private static PathObservation withoutTraefik(RequestPath path, PathObservation seen) {
+        return seen.result().passes() && path.proxy().equals(OverviewInput.TRAEFIK)
                 ? seen.with(Result.PENDING, RequestPathStep.ROUTER, "Traefik does not answer now", "")
                 : seen;
     }

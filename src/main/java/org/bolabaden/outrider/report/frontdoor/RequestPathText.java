@@ -7,11 +7,14 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
 import org.bolabaden.outrider.support.observe.PrintableText;
 
-/** Words what lies on a route. Of an address it shows only the scheme, the host and the port, since the rest may be secret. Pure. */
+/**
+ * Words what lies on a route. Of an address it shows only the scheme, the host and the port, since the rest may be
+ * secret. Pure.
+ */
 final class RequestPathText {
 
     private static final int MAX_NAMED = 6;
-    private static final int LONGEST = 300;
+    private static final int MAX = 300;
 
     private RequestPathText() {}
 
@@ -23,7 +26,7 @@ final class RequestPathText {
         if (!servers.isEmpty()) {
             parts.add("to " + listed(servers.stream().map(RequestPathText::origin)));
         }
-        return parts.isEmpty() ? "" : PrintableText.line("Requests go " + String.join(" ", parts), LONGEST);
+        return parts.isEmpty() ? "" : PrintableText.line("Requests go " + String.join(" ", parts), MAX);
     }
 
     private static String listed(Stream<String> names) {

@@ -8,8 +8,8 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
 import org.bolabaden.outrider.fleet.traefik.model.NestedServiceServerFinder;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
-import org.bolabaden.outrider.fleet.traefik.model.RouterChainResolver;
 import org.bolabaden.outrider.fleet.traefik.model.RouterChain;
+import org.bolabaden.outrider.fleet.traefik.model.RouterChainResolver;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
@@ -27,12 +27,10 @@ record RouterMiddlewareChain(
         return new RouterMiddlewareChain(
                 router,
                 passages.stream()
-                        .flatMap(passage -> passage.middlewares().stream())
+                        .flatMap(chain -> chain.middlewares().stream())
                         .distinct()
                         .toList(),
-                passages.stream()
-                        .flatMap(passage -> passage.services().stream())
-                        .toList(),
+                passages.stream().flatMap(chain -> chain.services().stream()).toList(),
                 new NestedServiceServerFinder(traefik.http().services()).servers(router.service()));
     }
 
@@ -55,17 +53,20 @@ record RouterMiddlewareChain(
      * @param page the page to ask for; empty if the container must get no request
      * @param checked whether a check of the user's asks through the proxy all the time
      */
-    RequestPath addTo(RequestPath way, Optional<String> page, Optional<String> scope, boolean checked) {
+    RequestPath addTo(RequestPath requestPath, Optional<String> page, Optional<String> scope, boolean checked) {
         List<Endpoint> ports = servers.stream().map(Endpoint::of).toList();
         boolean callsOut = has("forwardauth");
         boolean shielded = middlewares.stream().anyMatch(Middleware::guards)
-                || (!way.isIdle() && !way.visit().map(FrontDoorProbe::path).equals(page));
-        List<FrontDoorProbe> containers =
-                page.map(path -> containers(way.known().host(), path, scope)).orElse(List.of());
-        return way.visit()
-                .map(visit -> way.asking(
-                        (shielded ? visit.following(Optional.empty()) : visit).ifOpen(callsOut ? ports : List.of())))
-                .orElse(way)
+                || (!requestPath.isIdle()
+                        && !requestPath.visit().map(FrontDoorProbe::path).equals(page));
+        List<FrontDoorProbe> containers = page.map(
+                        path -> containers(requestPath.known().host(), path, scope))
+                .orElse(List.of());
+        return requestPath
+                .visit()
+                .map(probe -> requestPath.asking(
+                        (shielded ? probe.following(Optional.empty()) : probe).ifOpen(callsOut ? ports : List.of())))
+                .orElse(requestPath)
                 .with(Trait.ONLY_IN_DOUBT, has("plugin") || (callsOut && ports.isEmpty()))
                 .with(Trait.SHIELDED, shielded)
                 .with(Trait.NEVER_ASKED, page.isEmpty())
@@ -74,7 +75,7 @@ record RouterMiddlewareChain(
                         servers.isEmpty() || (checked && !shielded) ? "" : router.service(),
                         containers,
                         logins(),
-                        way.application().frontPage(),
+                        requestPath.application().frontPage(),
                         PathAccessControl.of(middlewares)))
                 .dependingOn(
                         router.definition(),
@@ -94,7 +95,10 @@ record RouterMiddlewareChain(
         return middlewares.stream().anyMatch(one -> one.type().equals(type));
     }
 
-    /** A server that is given by its name is left out, since the name may lead elsewhere in Traefik's network. So are mirrors and spares. */
+    /**
+     * A server that is given by its name is left out, since the name may lead elsewhere in Traefik's network. So are
+     * mirrors and spares.
+     */
     private List<FrontDoorProbe> containers(String host, String page, Optional<String> scope) {
         if (services.size() != 1
                 || middlewares.stream()

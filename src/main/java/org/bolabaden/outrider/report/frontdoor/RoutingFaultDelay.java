@@ -11,17 +11,19 @@ import java.util.Set;
 import org.bolabaden.outrider.report.frontdoor.TraefikRouterMatcher.Fate;
 
 /**
- * Says when a name that Traefik does not route becomes a fault. Until then it is pending. Time is an argument. Not thread-safe.
+ * Says when a name that Traefik does not route becomes a fault. Until then it is pending. Time is an argument. Not
+ * thread-safe.
  *
- * <p>The router of a new name has yet to be rendered and loaded, and both take longer in a large fleet. So a new name waits from the latest
- * rewrite of Traefik's file. A name that has lost its router waits only for Traefik's usual delay.
+ * <p>The router of a new name has yet to be rendered and loaded, and both take longer in a large fleet. So a new name
+ * waits from the latest rewrite of Traefik's file. A name that has lost its router waits only for Traefik's usual
+ * delay.
  */
 final class RoutingFaultDelay {
     // Traefik loads a changed file after up to 2 s (providersThrottleDuration).
     static final Duration LOADING = Duration.ofSeconds(3);
     private static final Duration FOR_EACH_NAME = Duration.ofMillis(25);
     // A file that is rewritten all the time must not hide a router that never comes.
-    private static final Duration LONGEST = Duration.ofMinutes(1);
+    private static final Duration MAX = Duration.ofMinutes(1);
 
     private final Set<ServedHostName> everRouted = new HashSet<>();
     private Map<ServedHostName, Instant> unroutedSince = Map.of();
@@ -45,7 +47,7 @@ final class RoutingFaultDelay {
             Instant since = unroutedSince.getOrDefault(name, now);
             Instant end = fate instanceof Fate.Unknown && !everRouted.contains(name)
                     ? Collections.min(
-                            List.of(Collections.max(List.of(since, rewritten)).plus(forNewName), since.plus(LONGEST)))
+                            List.of(Collections.max(List.of(since, rewritten)).plus(forNewName), since.plus(MAX)))
                     : since.plus(LOADING);
             unrouted.put(name, since);
             if (faulty.contains(name) || !now.isBefore(end)) {

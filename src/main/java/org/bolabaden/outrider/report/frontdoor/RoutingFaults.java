@@ -20,7 +20,7 @@ import org.bolabaden.outrider.support.observe.PrintableText;
  * @param slow whether Traefik answers late, and so needs long to load a file
  */
 record RoutingFaults(Path file, Predicate<String> written, List<String> unreadable, boolean slow) {
-    private static final int LONGEST_ERROR = 200;
+    private static final int MAX_ERROR = 200;
 
     Optional<RequestPathStepFault> of(ServedHostName name, Fate fate) {
         return switch (fate) {
@@ -33,7 +33,7 @@ record RoutingFaults(Path file, Predicate<String> written, List<String> unreadab
 
     /** Describes the fault of a catch-all router. Its rule is not quoted, since it may hold a secret key. */
     private static RequestPathStepFault taken(Router by) {
-        String router = "the router " + PrintableText.line(by.shortName(), LONGEST_ERROR);
+        String router = "the router " + PrintableText.line(by.shortName(), MAX_ERROR);
         if (by.protocol() == Protocol.TCP) {
             return new RequestPathStepFault(
                     RequestPathStep.ROUTER,
@@ -68,7 +68,7 @@ record RoutingFaults(Path file, Predicate<String> written, List<String> unreadab
                 RequestPathStep.ROUTER,
                 "disabled",
                 "a router that Traefik has disabled",
-                "Traefik says: " + PrintableText.line(router.errors(), LONGEST_ERROR),
+                "Traefik says: " + PrintableText.line(router.errors(), MAX_ERROR),
                 "Fix the error that Traefik reports. Its log and its dashboard show the router.",
                 true);
     }

@@ -6,12 +6,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.RegistrySection;
+import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings;
-import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.FrontDoorSettings;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServerPlan;
@@ -22,7 +22,7 @@ import org.bolabaden.outrider.support.names.ClaimedHost;
  *
  * @param path a path that its service accepts
  * @param written false if the name comes from labels, so that only Traefik serves it
- * @param entryPoints the entry points for visitors; empty if they are unknown
+ * @param entryPoints the entry points for clients; empty if they are unknown
  * @param route what the labels claim; empty for a name of services.yaml
  */
 record ServedHostName(
@@ -45,17 +45,17 @@ record ServedHostName(
      * Returns the plan's host names. Wildcards cannot be asked for, and a service without a serving backend is down
      * anyway, so both are left out.
      */
-    static List<ServedHostName> of(Plan plan, NodeSettings.Traefik settings) {
+    static List<ServedHostName> of(Plan plan, NodeSettings.Traefik traefik) {
         return plan.services().values().stream()
                 .filter(planned -> planned.service().section() == RegistrySection.HTTP)
                 .filter(planned -> planned.servers().stream().anyMatch(ServerPlan::serving))
-                .flatMap(planned -> of(planned.service(), settings))
+                .flatMap(planned -> of(planned.service(), traefik))
                 .toList();
     }
 
     /**
-     * Returns the names whose DNS records are to be tested. Only a node with {@code certificates:} is known to have names that its own
-     * resolver should find. The records that {@code dns:} keeps are tested at their provider.
+     * Returns the names whose DNS records are to be tested. Only a node with {@code certificates:} is known to have
+     * names that its own resolver should find. The records that {@code dns:} keeps are tested at their provider.
      */
     static Set<String> toLookUp(Plan plan, NodeSettings settings) {
         if (settings.certificates().isEmpty()
@@ -72,12 +72,11 @@ record ServedHostName(
                 .filter(name -> name.shown().equals(name.host()))
                 .map(ServedHostName::host)
                 .filter(host -> CertificateNames.isName(host) && host.contains("."))
-                .filter(host ->
-                        kept.stream().noneMatch(record -> CertificateComparison.leadsHere(record, host)))
+                .filter(host -> kept.stream().noneMatch(record -> CertificateComparison.leadsHere(record, host)))
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    private static Stream<ServedHostName> of(Service service, NodeSettings.Traefik settings) {
+    private static Stream<ServedHostName> of(Service service, NodeSettings.Traefik traefik) {
         String name = service.name().value();
         if (service.route().isPresent()) {
             DiscoveredRoute route = service.route().get();
@@ -97,7 +96,7 @@ record ServedHostName(
                         host.text().toLowerCase(Locale.ROOT),
                         path,
                         true,
-                        both(settings.httpsEntryPoint(), settings.httpEntryPoint())));
+                        both(traefik.httpsEntryPoint(), traefik.httpEntryPoint())));
     }
 
     private static Set<String> both(Optional<String> one, Optional<String> other) {

@@ -28,16 +28,16 @@ final class TlsHandshakeProber {
     private static final Duration PACE = Duration.ofSeconds(5);
     // A name that shares its certificate seldom has a turn among many certificates. So no name waits longer than this
     // for each name at its address.
-    private static final Duration LONGEST_WAIT_PER_NAME = Duration.ofSeconds(10);
+    private static final Duration MAX_WAIT_PER_NAME = Duration.ofSeconds(10);
     // A result is confirmed after this time, since a proxy that is starting shows its default certificate for a moment.
     private static final Duration CONFIRMATION = Duration.ofSeconds(2);
     // One round starts handshakes only for this long. A thousand new names thus spread over about a minute, and a
     // silent proxy delays no round for long.
-    private static final Duration LONGEST_ROUND = Duration.ofMillis(100);
+    private static final Duration MAX_ROUND = Duration.ofMillis(100);
     private static final Backoff RETRIES = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(30));
 
     private final Function<Target, Optional<PresentedCertificateChain>> proxy;
-    private final TraefikProbeRateLimiter budget;
+    private final TraefikProbeRateLimiter rateLimiter;
     private final LongSupplier nanoTime;
     private final Map<Target, Result> results = new HashMap<>();
     private final Set<Target> urgent = new LinkedHashSet<>();
@@ -54,7 +54,7 @@ final class TlsHandshakeProber {
      * What the handshakes for one target have shown.
      *
      * @param shown the chain of the last handshake; empty if the proxy was silent
-     * @param answer the last answer other than silence, because a proxy that restarts has the same certificate
+     * @param response the last response other than silence, because a proxy that restarts has the same certificate
      *     afterwards
      * @param at when the last handshake ended
      * @param since when the proxy first showed this chain
@@ -63,7 +63,7 @@ final class TlsHandshakeProber {
      */
     record Result(
             Optional<PresentedCertificateChain> shown,
-            TlsHandshakeResult answer,
+            TlsHandshakeResult response,
             long at,
             long since,
             boolean confirmed,
@@ -79,14 +79,14 @@ final class TlsHandshakeProber {
             // Traefik makes its default certificate anew at each change, which must not end a fault and begin it again.
             boolean reissued = next.flatMap(PresentedCertificateChain::subject)
                     .equals(shown.flatMap(PresentedCertificateChain::subject));
-            TlsHandshakeResult nextAnswer = interpret(next, host).orElse(answer);
+            TlsHandshakeResult nextResponse = interpret(next, host).orElse(response);
             return new Result(
                     next,
-                    nextAnswer,
+                    nextResponse,
                     now,
                     same ? since : now,
                     (confirmed && reissued) || (same && now - since >= CONFIRMATION.toNanos()),
-                    nextAnswer.equals(answer) ? attempts + 1 : 1);
+                    nextResponse.equals(response) ? attempts + 1 : 1);
         }
 
         private static Optional<TlsHandshakeResult> interpret(Optional<PresentedCertificateChain> shown, String host) {
@@ -101,9 +101,9 @@ final class TlsHandshakeProber {
      */
     TlsHandshakeProber(
             Function<Target, Optional<PresentedCertificateChain>> proxy,
-            TraefikProbeRateLimiter budget,
+            TraefikProbeRateLimiter rateLimiter,
             LongSupplier nanoTime) {
-        this.budget = budget;
+        this.rateLimiter = rateLimiter;
         this.proxy = proxy;
         this.nanoTime = nanoTime;
         this.lastSample = nanoTime.getAsLong();
@@ -137,7 +137,7 @@ final class TlsHandshakeProber {
     Duration pause(Duration usual) {
         long left = nextTurn - nanoTime.getAsLong();
         return left > 0 && !(urgent.isEmpty() && waiting.isEmpty())
-                ? Duration.ofNanos(Math.clamp(left, LONGEST_ROUND.toNanos(), usual.toNanos()))
+                ? Duration.ofNanos(Math.clamp(left, MAX_ROUND.toNanos(), usual.toNanos()))
                 : usual;
     }
 
@@ -171,7 +171,7 @@ final class TlsHandshakeProber {
     /** Lets the pauses of {@link #retry} start again at the shortest, as after the proxies got new certificates. */
     void resetRetries() {
         results.replaceAll((_, known) ->
-                new Result(known.shown(), known.answer(), known.at(), known.since(), known.confirmed(), 1));
+                new Result(known.shown(), known.response(), known.at(), known.since(), known.confirmed(), 1));
     }
 
     /**
@@ -191,14 +191,14 @@ final class TlsHandshakeProber {
             Target next = (urgent.isEmpty() ? waiting : urgent).iterator().next();
             ask(next).ifPresent(chain -> changed.put(next, chain));
             nextTurn = nanoTime.getAsLong()
-                    + budget.spend(TraefikProbeRateLimiter.Cost.HANDSHAKE).toNanos();
+                    + rateLimiter.spend(TraefikProbeRateLimiter.Cost.HANDSHAKE).toNanos();
         }
         return changed;
     }
 
     private boolean mayAsk(long roundBegan) {
         long now = nanoTime.getAsLong();
-        return now - roundBegan < LONGEST_ROUND.toNanos() && now - nextTurn >= 0;
+        return now - roundBegan < MAX_ROUND.toNanos() && now - nextTurn >= 0;
     }
 
     private Optional<Target> nextInTurn() {
@@ -216,7 +216,7 @@ final class TlsHandshakeProber {
                 results.keySet().stream().collect(Collectors.groupingBy(Target::address, Collectors.counting()));
         return results.entrySet().stream()
                 .filter(one -> now - one.getValue().at()
-                        >= LONGEST_WAIT_PER_NAME.toNanos()
+                        >= MAX_WAIT_PER_NAME.toNanos()
                                 * (names.getOrDefault(one.getKey().address(), 0L) + 1))
                 .map(Map.Entry::getKey)
                 .toList();
@@ -254,7 +254,8 @@ final class TlsHandshakeProber {
     }
 
     private void askOthersAfterChange(Target changed, Result before, Result after) {
-        boolean renewed = before.answer().shown().isPresent() && !after.answer().equals(before.answer());
+        boolean renewed =
+                before.response().shown().isPresent() && !after.response().equals(before.response());
         results.forEach((other, known) -> {
             // A name that was asked since the last sample is left out. Otherwise a proxy that shows a new chain in each
             // handshake would be asked without end.

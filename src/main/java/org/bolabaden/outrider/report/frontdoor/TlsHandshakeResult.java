@@ -16,8 +16,8 @@ sealed interface TlsHandshakeResult {
     record Silent() implements TlsHandshakeResult {}
 
     /** Interprets the chain that the proxy presented for a name. */
-    static TlsHandshakeResult of(PresentedCertificateChain shown, String name) {
-        return shown.chain().stream()
+    static TlsHandshakeResult of(PresentedCertificateChain presented, String name) {
+        return presented.chain().stream()
                 .limit(1)
                 .flatMap(leaf -> CertificateNames.in(leaf).filter(names -> names.covers(name)).stream()
                         .<TlsHandshakeResult>map(names -> new Shows(new PresentedCertificate(

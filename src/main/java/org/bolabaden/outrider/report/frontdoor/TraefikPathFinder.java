@@ -27,8 +27,8 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikService;
 import org.bolabaden.outrider.report.frontdoor.RequestPath.Trait;
 import org.bolabaden.outrider.report.frontdoor.TraefikRouterMatcher.Fate;
-import org.bolabaden.outrider.report.overview.PathObservation.Result;
 import org.bolabaden.outrider.report.overview.OverviewInput;
+import org.bolabaden.outrider.report.overview.PathObservation.Result;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.observe.PrintableText;
@@ -38,7 +38,7 @@ final class TraefikPathFinder {
 
     private static final int HTTP = 80;
     private static final int HTTPS = 443;
-    private static final int LONGEST = 300;
+    private static final int MAX = 300;
 
     private final Configuration running;
     private final TraefikConfig traefik;
@@ -83,25 +83,25 @@ final class TraefikPathFinder {
                 running.registry().discovery());
     }
 
-    List<Optional<Fate>> fatesOf(ProbedService visited) {
-        return visited.hosts()
-                .map(host -> Optional.ofNullable(fates.get(List.of(visited.name(), host))))
+    List<Optional<Fate>> fatesOf(ProbedService probed) {
+        return probed.hosts()
+                .map(host -> Optional.ofNullable(fates.get(List.of(probed.name(), host))))
                 .toList();
     }
 
-    Stream<RequestPath> of(ProbedService visited) {
-        List<String> hosts = visited.hosts().toList();
+    Stream<RequestPath> of(ProbedService probed) {
+        List<String> hosts = probed.hosts().toList();
         return hosts.isEmpty()
-                ? Stream.of(RequestPath.spared(OverviewInput.TRAEFIK, visited.name(), ""))
-                : hosts.stream().map(host -> of(visited, host));
+                ? Stream.of(RequestPath.spared(OverviewInput.TRAEFIK, probed.name(), ""))
+                : hosts.stream().map(host -> of(probed, host));
     }
 
-    private RequestPath of(ProbedService visited, String host) {
-        RequestPath waiting = RequestPath.pending(OverviewInput.TRAEFIK, visited.name(), host);
-        Fate fate = fates.get(List.of(visited.name(), host));
-        if (fate == null || visited.serving().isEmpty()) {
-            return ownRouter(visited, host)
-                    .map(router -> through(waiting, router, visited))
+    private RequestPath of(ProbedService probed, String host) {
+        RequestPath waiting = RequestPath.pending(OverviewInput.TRAEFIK, probed.name(), host);
+        Fate fate = fates.get(List.of(probed.name(), host));
+        if (fate == null || probed.serving().isEmpty()) {
+            return ownRouter(probed, host)
+                    .map(router -> through(waiting, router, probed))
                     .orElse(waiting);
         }
         if (!(fate instanceof Fate.Routed routed)) {
@@ -115,22 +115,22 @@ final class TraefikPathFinder {
                                     + disabled.router().errors();
                         default -> "Traefik has no router for " + host;
                     };
-            return withoutRouter(visited.name(), host, why).with(Trait.UNSURE, !(fate instanceof Fate.Disabled));
+            return withoutRouter(probed.name(), host, why).with(Trait.UNSURE, !(fate instanceof Fate.Disabled));
         }
-        boolean matches = visited.service()
+        boolean matches = probed.service()
                 .route()
-                .map(route -> takes(Rule.readOrGuess(route.rule()), host, visited.path()))
+                .map(route -> takes(Rule.readOrGuess(route.rule()), host, probed.path()))
                 .orElse(true);
-        if (!matches || visited.isNeverAsked()) {
-            RequestPath spared = RequestPath.spared(OverviewInput.TRAEFIK, visited.name(), host);
-            return ownRouter(visited, host)
-                    .filter(_ -> visited.serving().getFirst().local())
-                    .map(router -> through(spared, router, visited).with(Trait.OWN_CONTAINER, true))
+        if (!matches || probed.isNeverAsked()) {
+            RequestPath spared = RequestPath.spared(OverviewInput.TRAEFIK, probed.name(), host);
+            return ownRouter(probed, host)
+                    .filter(_ -> probed.serving().getFirst().local())
+                    .map(router -> through(spared, router, probed).with(Trait.OWN_CONTAINER, true))
                     .orElse(spared);
         }
-        return request(routed.entrance(), host, visited.path())
-                .map(visit -> routed(visited.asking(waiting, visit), visited, routed))
-                .orElseGet(() -> RequestPath.spared(OverviewInput.TRAEFIK, visited.name(), host));
+        return request(routed.entryPoint(), host, probed.path())
+                .map(probe -> routed(probed.asking(waiting, probe), probed, routed))
+                .orElseGet(() -> RequestPath.spared(OverviewInput.TRAEFIK, probed.name(), host));
     }
 
     private static RequestPath withoutRouter(String name, String host, String why) {
@@ -139,7 +139,7 @@ final class TraefikPathFinder {
                 name,
                 host,
                 Result.FAILED,
-                PrintableText.line(why, LONGEST),
+                PrintableText.line(why, MAX),
                 "Correct the router or the file that Traefik's log names.");
     }
 
@@ -149,53 +149,54 @@ final class TraefikPathFinder {
 
     private Optional<FrontDoorProbe> request(TraefikRouterMatcher.Entrance entrance, String host, String path) {
         return Optional.ofNullable(traefik.entryPoints().get(entrance.entryPoint()))
-                .flatMap(entryPoint -> ProxyListenAddresses.ofEntrance(running, entryPoint, entrance.tls()))
+                .flatMap(entryPoint -> ProxyListenAddresses.ofEntryPoint(running, entryPoint, entrance.tls()))
                 .map(address -> FrontDoorProbe.request(address, entrance.tls(), host, path));
     }
 
-    private RequestPath routed(RequestPath asking, ProbedService visited, Fate.Routed routed) {
-        RequestPath way = asking.dependingOn(routed, traefik.entryPoints());
-        Optional<Router> own = ownRouter(visited, way.known().host());
-        if (own.isPresent() && visited.serving().getFirst().local()) {
-            return through(way, own.get(), visited).with(Trait.OWN_CONTAINER, true);
+    private RequestPath routed(RequestPath asking, ProbedService probed, Fate.Routed routed) {
+        RequestPath path = asking.dependingOn(routed, traefik.entryPoints());
+        Optional<Router> own = ownRouter(probed, path.known().host());
+        if (own.isPresent() && probed.serving().getFirst().local()) {
+            return through(path, own.get(), probed).with(Trait.OWN_CONTAINER, true);
         }
         List<Middleware> middlewares =
                 RouterChainResolver.flatten(Protocol.HTTP, traefik.http().middlewares(), routed.middlewares());
         // Only the container's node knows whether a guard starts the container, and that node reports its own request.
-        boolean guarded = visited.service()
+        boolean guarded = probed.service()
                 .route()
                 .filter(route -> route.guard() != AuthMiddlewarePresence.NONE)
                 .isPresent();
         // A drained copy is off this route, but redeploy has it asked.
         List<FrontDoorProbe> aside = own.map(
-                        router -> through(way, router, visited).application().containers())
-                .orElse(way.application().containers());
-        PathAccessControl guards = visited.service().route().isEmpty() ? PathAccessControl.of(middlewares) : PathAccessControl.NONE;
-        return way.endingAt(way.application().with(aside).behind(guards))
+                        router -> through(path, router, probed).application().containers())
+                .orElse(path.application().containers());
+        PathAccessControl guards =
+                probed.service().route().isEmpty() ? PathAccessControl.of(middlewares) : PathAccessControl.NONE;
+        return path.endingAt(path.application().with(aside).behind(guards))
                 .dependingOn(RouterMiddlewareChain.settingsOf(middlewares), templates)
                 .with(Trait.ONLY_IN_DOUBT, guarded)
-                .countedAs(ClientRequestCounts.ofService(visited.name()))
-                .passing(RequestPathText.of(middlewares, visited.addresses()));
+                .countedAs(ClientRequestCounts.ofService(probed.name()))
+                .passing(RequestPathText.of(middlewares, probed.addresses()));
     }
 
-    private Optional<Router> ownRouter(ProbedService visited, String host) {
-        if (!visited.service().hasLocal()) {
+    private Optional<Router> ownRouter(ProbedService probed, String host) {
+        if (!probed.service().hasLocal()) {
             return Optional.empty();
         }
-        return visited.service().route().stream()
+        return probed.service().route().stream()
                 .flatMap(route -> byShortName.getOrDefault(route.router(), List.of()).stream())
                 .filter(router -> router.protocol() == Protocol.HTTP
                         && router.rule().filter(rule -> rule.mayTake(host)).isPresent())
                 .findFirst();
     }
 
-    private RequestPath through(RequestPath way, Router router, ProbedService visited) {
-        Optional<String> page = visited.hasWrittenPage()
-                ? Optional.of(visited.path())
-                : page(router, way.known().host());
+    private RequestPath through(RequestPath path, Router router, ProbedService probed) {
+        Optional<String> page = probed.hasWrittenPage()
+                ? Optional.of(probed.path())
+                : page(router, path.known().host());
         return RouterMiddlewareChain.of(router, traefik, chains)
-                .addTo(way, page, visited.scope(), visited.hasWrittenPage())
-                .with(Trait.NAMED_PAGE, visited.hasWrittenPage() || hasNamedPage(router));
+                .addTo(path, page, probed.scope(), probed.hasWrittenPage())
+                .with(Trait.NAMED_PAGE, probed.hasWrittenPage() || hasNamedPage(router));
     }
 
     private boolean hasNamedPage(Router router) {
@@ -212,7 +213,10 @@ final class TraefikPathFinder {
                                 .filter(path -> takes(rule, host, path) && !rule.isExactPath(host, path))));
     }
 
-    /** Returns the routes of the passed names, and of the hosts that this node's routers ask for without their becoming a service. */
+    /**
+     * Returns the routes of the passthrough names, and of the hosts that this node's routers ask for without their
+     * becoming a service.
+     */
     Stream<RequestPath> ofOtherNames(PlannedRouting routing, Set<String> served) {
         Optional<NodeName> self =
                 Optional.of(running.registry().nameOf(running.settings().node()));
@@ -236,28 +240,31 @@ final class TraefikPathFinder {
                 .filter(router -> router.protocol() == protocol);
     }
 
-    private Stream<RequestPath> passed(PassthroughService passed, List<RequestedName> rows) {
-        String name = passed.service().name().value();
-        String host = passed.copies().name().host();
-        if (passed.isPassedOn()) {
+    private Stream<RequestPath> passed(PassthroughService passthrough, List<RequestedName> rows) {
+        String name = passthrough.service().name().value();
+        String host = passthrough.copies().name().host();
+        if (passthrough.isPassedOn()) {
             return Stream.of(Optional.ofNullable(
-                            passedOn.get(passed.copies().name().toString()))
+                            passedOn.get(passthrough.copies().name().toString()))
                     .map(loaded -> loaded
                             ? RequestPath.spared(OverviewInput.TRAEFIK, name, host)
                             : withoutRouter(name, host, "Traefik has no router for " + host + " (TLS passthrough)"))
                     .orElseGet(() -> RequestPath.pending(OverviewInput.TRAEFIK, name, host)));
         }
-        boolean here = passed.byBackend().entrySet().stream()
+        boolean here = passthrough.byBackend().entrySet().stream()
                 .anyMatch(copy -> copy.getKey().local() && copy.getValue().serves());
         List<RequestedName> served = rows.stream()
-                .filter(row -> here && row.port() == passed.copies().name().port())
+                .filter(row -> here && row.port() == passthrough.copies().name().port())
                 .toList();
         return ofRouters(name, host, served)
-                .map(way -> way.with(Trait.OWN_CONTAINER, here)
-                        .with(Trait.SHIELDED, !way.application().containers().isEmpty()));
+                .map(path -> path.with(Trait.OWN_CONTAINER, here)
+                        .with(Trait.SHIELDED, !path.application().containers().isEmpty()));
     }
 
-    /** Returns one route for each rule of the host's routers on this node. The rows are sorted by port, so HTTPS comes before HTTP. */
+    /**
+     * Returns one route for each rule of the host's routers on this node. The rows are sorted by port, so HTTPS comes
+     * before HTTP.
+     */
     private Stream<RequestPath> ofRouters(String name, String host, List<RequestedName> rows) {
         List<String> rules = rows.stream()
                 .flatMap(this::routers)
@@ -270,7 +277,8 @@ final class TraefikPathFinder {
                     .filter(Router::enabled)
                     .forEach(router -> direct(name, host, router)
                             .or(() -> ofRouter(name, row, router, rules))
-                            .ifPresent(way -> byRule.putIfAbsent(router.ruleText(), way.byRouter(router.shortName()))));
+                            .ifPresent(
+                                    path -> byRule.putIfAbsent(router.ruleText(), path.byRouter(router.shortName()))));
         }
         return byRule.isEmpty()
                 ? Stream.of(RequestPath.spared(OverviewInput.TRAEFIK, name, host))
@@ -290,7 +298,7 @@ final class TraefikPathFinder {
                         .asking(FrontDoorProbe.connection(server))
                         .with(Trait.DIRECT, true)
                         .passing(PrintableText.line(
-                                "The probed address is the server of the TCP router " + router.shortName(), LONGEST)));
+                                "The probed address is the server of the TCP router " + router.shortName(), MAX)));
     }
 
     private static Optional<Endpoint> address(String server) {
@@ -316,7 +324,10 @@ final class TraefikPathFinder {
         return ofRouters(host, host, rows);
     }
 
-    /** Only the entry points for visitors have a known address. At others, and behind client certificates, the container is asked. */
+    /**
+     * Only the entry points for clients have a known address. At others, and behind client certificates, the container
+     * is asked.
+     */
     private Optional<RequestPath> ofRouter(String name, RequestedName row, Router router, List<String> rules) {
         String host = row.host();
         if (router.protocol() != Protocol.HTTP
@@ -332,14 +343,14 @@ final class TraefikPathFinder {
                 && (tls || router.entryPoints().size() == 1);
         Optional<String> page = page(router, host);
         Optional<String> scope = page.map(path -> RouterMiddlewareChain.scope(rule.text(), rules.stream(), host, path));
-        RequestPath way = page.filter(path -> reachable && takes(rule, host, path))
+        RequestPath requestPath = page.filter(path -> reachable && takes(rule, host, path))
                 .flatMap(path -> request(
                         new TraefikRouterMatcher.Entrance(router.entryPoints().getFirst(), tls), host, path))
-                .map(visit ->
-                        RequestPath.pending(OverviewInput.TRAEFIK, name, host).asking(visit.following(scope)))
+                .map(probe ->
+                        RequestPath.pending(OverviewInput.TRAEFIK, name, host).asking(probe.following(scope)))
                 .orElseGet(() -> RequestPath.spared(OverviewInput.TRAEFIK, name, host));
         return Optional.of(RouterMiddlewareChain.of(router, traefik, chains)
-                .addTo(way, page, scope, false)
+                .addTo(requestPath, page, scope, false)
                 .with(Trait.NAMED_PAGE, hasNamedPage(router)));
     }
 }

@@ -19,7 +19,7 @@ import org.bolabaden.outrider.support.names.ClaimedHost;
 import org.bolabaden.outrider.support.observe.KeyedMemoizer;
 
 /**
- * The routers that a running Traefik has, Outrider's own included, and which of them gets a visitor's request. Pure.
+ * The routers that a running Traefik has, Outrider's own included, and which of them gets a client's request. Pure.
  */
 final class TraefikRouterMatcher {
     private static final String NO_SERVICE = "noop@internal";
@@ -29,7 +29,10 @@ final class TraefikRouterMatcher {
     private final List<Router> tcpCatchAlls;
     private final Kept kept;
 
-    /** A router with what the index needs of it. It is equal only to itself, and lasts as long as the router is unchanged. */
+    /**
+     * A router with what the index needs of it. It is equal only to itself, and lasts as long as the router is
+     * unchanged.
+     */
     private static final class Entry {
         final Router router;
         final Rule rule;
@@ -52,7 +55,10 @@ final class TraefikRouterMatcher {
         }
     }
 
-    /** The work of the last matcher, which spares the next one the routers and the names that have not changed. Not thread-safe. */
+    /**
+     * The work of the last matcher, which spares the next one the routers and the names that have not changed. Not
+     * thread-safe.
+     */
     static final class Kept {
         private final KeyedMemoizer<String, Entry> entries = new KeyedMemoizer<>();
         private final KeyedMemoizer<ServedHostName, Fate> fates = new KeyedMemoizer<>();
@@ -66,7 +72,7 @@ final class TraefikRouterMatcher {
         }
     }
 
-    /** What becomes of a visitor's request. */
+    /** What becomes of a client's request. */
     sealed interface Fate {
         /**
          * A router for the request's host gets the request.
@@ -74,12 +80,12 @@ final class TraefikRouterMatcher {
          * @param version changes with the definitions of the host's routers
          * @param middlewares those of the user's that the routers name
          */
-        record Routed(Entrance entrance, int version, List<String> middlewares) implements Fate {
+        record Routed(Entrance entryPoint, int version, List<String> middlewares) implements Fate {
 
-            private static Routed by(List<Router> routers, Entrance entrance) {
-                List<Router> there = routers.stream().filter(entrance::has).toList();
+            private static Routed by(List<Router> routers, Entrance entryPoint) {
+                List<Router> there = routers.stream().filter(entryPoint::has).toList();
                 return new Routed(
-                        entrance,
+                        entryPoint,
                         there.stream().map(Router::definition).toList().hashCode(),
                         there.stream()
                                 .flatMap(router -> router.middlewares().stream())
@@ -92,14 +98,17 @@ final class TraefikRouterMatcher {
         /** A router that does not name the request's host takes the request first. */
         record Taken(Router by) implements Fate {}
 
-        /** Traefik has disabled the host's router because of a mistake in it. */
+        /** Traefik has disabled the host's router because of an error in it. */
         record Disabled(Router router) implements Fate {}
 
         /** Traefik has no router for the host. */
         record Unknown() implements Fate {}
     }
 
-    /** Indexes the HTTP routers by host. The TCP routers are taken from the configuration. The last matcher of that memory must not be used again. */
+    /**
+     * Indexes the HTTP routers by host. The TCP routers are taken from the configuration. The last matcher of that
+     * memory must not be used again.
+     */
     TraefikRouterMatcher(Collection<Router> routers, TraefikConfig traefik, Kept kept) {
         this.kept = kept;
         this.tcpCatchAlls = traefik.tcp().routers().values().stream()
@@ -144,8 +153,8 @@ final class TraefikRouterMatcher {
                     own.stream().filter(router -> !router.enabled()).findFirst().orElseThrow());
         }
         List<Router> routers = serving.isEmpty() ? working : serving;
-        List<Fate> fates = entrances(routers, name).stream()
-                .map(entrance -> fateAt(entrance, routers, name))
+        List<Fate> fates = entryPoints(routers, name).stream()
+                .map(entryPoint -> fateAt(entryPoint, routers, name))
                 .toList();
         return fates.stream()
                 .filter(Fate.Routed.class::isInstance)
@@ -154,14 +163,15 @@ final class TraefikRouterMatcher {
                 .orElseGet(() -> byPattern(name));
     }
 
-    /** Returns true for a router that serves a discovered route by a pattern: the label's, or Outrider's in its place. */
+    /**
+     * Returns true for a router that serves a discovered route by a pattern: the label's, or Outrider's in its place.
+     */
     private static boolean hasByPattern(Entry entry, ServedHostName name) {
         return name.route()
                 .filter(route -> entry.own
                         ? route.host().isPattern()
                                 && entry.router.service().matches(Pattern.quote(name.service()) + "[:@].*")
-                        : entry.patterns.contains(
-                                        ClaimedHost.below(route.host().domain()))
+                        : entry.patterns.contains(ClaimedHost.below(route.host().domain()))
                                 && HostPatterns.restricted(entry.rule, route.host())
                                         .map(Rule::text)
                                         .equals(Optional.of(route.rule())))
@@ -170,9 +180,9 @@ final class TraefikRouterMatcher {
 
     /**
      * Returns the routers' entry points, with or without TLS, at which to check the host name. Entry points for
-     * visitors are preferred, and among them HTTPS.
+     * clients are preferred, and among them HTTPS.
      */
-    private static List<Entrance> entrances(List<Router> routers, ServedHostName name) {
+    private static List<Entrance> entryPoints(List<Router> routers, ServedHostName name) {
         List<Entrance> all = routers.stream()
                 .flatMap(router -> router.entryPoints().stream()
                         .map(entryPoint ->
@@ -180,34 +190,34 @@ final class TraefikRouterMatcher {
                 .distinct()
                 .toList();
         return preferring(
-                preferring(all, entrance -> name.entryPoints().contains(entrance.entryPoint())), Entrance::tls);
+                preferring(all, entryPoint -> name.entryPoints().contains(entryPoint.entryPoint())), Entrance::tls);
     }
 
     private static List<Entrance> preferring(List<Entrance> all, Predicate<Entrance> better) {
         return all.stream().anyMatch(better) ? all.stream().filter(better).toList() : all;
     }
 
-    private Fate fateAt(Entrance entrance, List<Router> routers, ServedHostName name) {
+    private Fate fateAt(Entrance entryPoint, List<Router> routers, ServedHostName name) {
         Router best = routers.stream()
-                .filter(entrance::has)
+                .filter(entryPoint::has)
                 .max(Comparator.comparingInt(Router::priority))
                 .orElseThrow();
-        return tcpCatchAll(entrance)
+        return tcpCatchAll(entryPoint)
                 .or(() -> wideOnes(name, best.priority())
-                        .filter(entrance::has)
+                        .filter(entryPoint::has)
                         .max(Comparator.comparingInt(Router::priority))
                         .filter(router -> (!router.isOwn() || passesOn(router)) && !leadsTo(router, routers, name)))
                 .<Fate>map(Fate.Taken::new)
-                .orElse(Fate.Routed.by(routers, entrance));
+                .orElse(Fate.Routed.by(routers, entryPoint));
     }
 
     /**
      * Returns the catch-all TCP router at an entry point without TLS, if any. Traefik gives it the connections before
      * any HTTP router sees them.
      */
-    private Optional<Router> tcpCatchAll(Entrance entrance) {
+    private Optional<Router> tcpCatchAll(Entrance entryPoint) {
         return tcpCatchAlls.stream()
-                .filter(router -> !entrance.tls() && entrance.has(router))
+                .filter(router -> !entryPoint.tls() && entryPoint.has(router))
                 .findFirst();
     }
 
@@ -219,8 +229,8 @@ final class TraefikRouterMatcher {
         List<Router> routers = wideOnes(name, Integer.MIN_VALUE)
                 .filter(router -> leadsTo(router, List.of(), name))
                 .toList();
-        return entrances(routers, name).stream()
-                .<Fate>map(entrance -> Fate.Routed.by(routers, entrance))
+        return entryPoints(routers, name).stream()
+                .<Fate>map(entryPoint -> Fate.Routed.by(routers, entryPoint))
                 .findFirst()
                 .orElse(new Fate.Unknown());
     }
@@ -237,7 +247,10 @@ final class TraefikRouterMatcher {
                 .map(entry -> entry.router);
     }
 
-    /** Returns true for Outrider's router that gives visitors to another node. Its conditions on headers hold for every visitor. */
+    /**
+     * Returns true for Outrider's router that gives clients to another node. Its conditions on headers hold for every
+     * client.
+     */
     private static boolean passesOn(Router router) {
         return router.middlewares().stream().anyMatch(name -> name.startsWith(":hop1:"));
     }

@@ -27,14 +27,14 @@ import org.jspecify.annotations.Nullable;
  * changed, while a name has a fault, and every five minutes. Not thread-safe.
  */
 final class TraefikRoutingMonitor {
-    private static final Duration SHORTEST_PAUSE = Duration.ofSeconds(1);
-    private static final Duration LONGEST_PAUSE = Duration.ofMinutes(5);
+    private static final Duration MIN_PAUSE = Duration.ofSeconds(1);
+    private static final Duration MAX_PAUSE = Duration.ofMinutes(5);
     // The pause is ten times as long as the last reading, since thousands of routers cost Traefik tenths of a second.
     private static final int SHARE = 10;
     private static final Duration BETWEEN_OLD_FAULTS = Duration.ofSeconds(3);
 
     private final LiveRouterQuery source;
-    private final TraefikProbeRateLimiter budget;
+    private final TraefikProbeRateLimiter rateLimiter;
     private final TraefikRouterMatcher.Kept matched = new TraefikRouterMatcher.Kept();
     private final RoutingFaultDelay delay = new RoutingFaultDelay();
     private List<ServedHostName> names = List.of();
@@ -52,8 +52,8 @@ final class TraefikRoutingMonitor {
     private Deadline fileLoaded = Deadline.now();
     private boolean readSinceFileLoaded;
 
-    TraefikRoutingMonitor(LiveRouterQuery source, TraefikProbeRateLimiter budget) {
-        this.budget = budget;
+    TraefikRoutingMonitor(LiveRouterQuery source, TraefikProbeRateLimiter rateLimiter) {
+        this.rateLimiter = rateLimiter;
         this.source = source;
     }
 
@@ -67,7 +67,7 @@ final class TraefikRoutingMonitor {
      */
     @SuppressWarnings("ReferenceEquality")
     Map<ServedHostName, RequestPathStepFault> look(
-            List<ServedHostName> wanted, Set<String> passedOn, TraefikConfig now, Path file)
+            List<ServedHostName> desired, Set<String> passedOn, TraefikConfig now, Path file)
             throws InterruptedException {
         long modified = file.toFile().lastModified();
         if (modified != fileModified) {
@@ -77,28 +77,28 @@ final class TraefikRoutingMonitor {
             readSinceFileLoaded = false;
         }
         boolean changed =
-                !passedOn.equals(toPass) || !wanted.equals(names) || traefik == null || now.http() != traefik.http();
+                !passedOn.equals(toPass) || !desired.equals(names) || traefik == null || now.http() != traefik.http();
         boolean due = changed || !readSinceFileLoaded || delay.isAnyPending() || latestReading.hasPassed();
         if (due && earliestReading.hasPassed()) {
             toPass = passedOn;
-            read(wanted, now, file);
+            read(desired, now, file);
         }
         return faults;
     }
 
-    private void read(List<ServedHostName> wanted, TraefikConfig now, Path file) throws InterruptedException {
-        boolean needless = wanted.isEmpty() && toPass.isEmpty();
+    private void read(List<ServedHostName> desired, TraefikConfig now, Path file) throws InterruptedException {
+        boolean needless = desired.isEmpty() && toPass.isEmpty();
         Optional<LiveRouterQuery.Reading> reading = needless ? Optional.empty() : source.read();
         readings++;
         readSinceFileLoaded = fileLoaded.hasPassed();
         Duration share = reading.map(one -> one.took().multipliedBy(SHARE)).orElse(Duration.ZERO);
         earliestReading = Deadline.after(
-                Collections.max(List.of(SHORTEST_PAUSE, share, budget.spend(TraefikProbeRateLimiter.Cost.LIGHT))));
-        names = wanted;
+                Collections.max(List.of(MIN_PAUSE, share, rateLimiter.spend(TraefikProbeRateLimiter.Cost.LIGHT))));
+        names = desired;
         traefik = reading.isPresent() || needless ? now : null;
         Map<ServedHostName, Fate> found = new LinkedHashMap<>();
         reading.map(one -> new TraefikRouterMatcher(one.routers(), now, matched))
-                .ifPresent(table -> wanted.forEach(name -> found.put(name, table.fate(name))));
+                .ifPresent(table -> desired.forEach(name -> found.put(name, table.fate(name))));
         fates = found;
         routed = found.entrySet().stream()
                 .filter(one -> one.getValue() instanceof Fate.Routed)
@@ -109,14 +109,17 @@ final class TraefikRoutingMonitor {
                 .orElse(Map.of());
         judge(now, file);
         latestReading =
-                Deadline.after(faults.isEmpty() && !passed.containsValue(false) ? LONGEST_PAUSE : BETWEEN_OLD_FAULTS);
+                Deadline.after(faults.isEmpty() && !passed.containsValue(false) ? MAX_PAUSE : BETWEEN_OLD_FAULTS);
     }
 
     private void judge(TraefikConfig now, Path file) {
         Set<ServedHostName> wrong = delay.faulty(fates, fileChangedAt, monotonicTime());
         String text = wrong.isEmpty() ? "" : HostToRegexpRewriter.withoutExceptions(text(file));
         RoutingFaults routingFaults = new RoutingFaults(
-                file, host -> HostToRegexpRewriter.hasRuleFor(host, text), now.unreadableFiles(), budget.answersLate());
+                file,
+                host -> HostToRegexpRewriter.hasRuleFor(host, text),
+                now.unreadableFiles(),
+                rateLimiter.answersLate());
         Map<ServedHostName, RequestPathStepFault> lasting = new LinkedHashMap<>();
         fates.forEach((name, fate) -> {
             if (wrong.contains(name)) {
@@ -148,7 +151,9 @@ final class TraefikRoutingMonitor {
         return readings;
     }
 
-    /** Returns the services whose requests Traefik gave to their routers at the last reading. Any thread may call this. */
+    /**
+     * Returns the services whose requests Traefik gave to their routers at the last reading. Any thread may call this.
+     */
     Set<String> routed() {
         return routed;
     }
@@ -156,8 +161,8 @@ final class TraefikRoutingMonitor {
     /** Returns the entry point at which Traefik serves the host name over HTTPS; empty if it does not. */
     Optional<String> secureEntryPoint(ServedHostName name) {
         return fates.get(name) instanceof Fate.Routed routed
-                        && routed.entrance().tls()
-                ? Optional.of(routed.entrance().entryPoint())
+                        && routed.entryPoint().tls()
+                ? Optional.of(routed.entryPoint().entryPoint())
                 : Optional.empty();
     }
 

@@ -12,8 +12,8 @@ import org.bolabaden.outrider.apply.haproxy.traffic.Observation.Finding;
 /**
  * One kind of change that Outrider would have made to one server, summed over a period. Pure.
  *
- * <p>A dry run moves no request, so it cannot measure either the gain or the risk. Both name what HAProxy counted meanwhile, as the most
- * that the change could have spared or moved.
+ * <p>A dry run moves no request, so it cannot measure either the gain or the risk. Both name what HAProxy counted
+ * meanwhile, as the most that the change could have spared or moved.
  *
  * @param server {@code backend/server}
  * @param change what Outrider would have done, how often and for how long

@@ -72,8 +72,8 @@ final class EventHistory {
                 .toList();
     }
 
-    private static <T> List<T> tail(List<T> all, int most) {
-        return all.subList(Math.max(0, all.size() - most), all.size());
+    private static <T> List<T> tail(List<T> all, int max) {
+        return all.subList(Math.max(0, all.size() - max), all.size());
     }
 
     /** Appends the events that are not in the journal yet. Only one thread may call this. */

@@ -39,8 +39,8 @@ import org.bolabaden.outrider.support.observe.TrackedFault;
 import org.bolabaden.outrider.support.observe.Traffic;
 
 /**
- * Samples the overview every few seconds, and keeps incidents, uptime, events and observations in {@code state_dir/history}. Readers
- * never wait for a write.
+ * Samples the overview every few seconds, and keeps incidents, uptime, events and observations in
+ * {@code state_dir/history}. Readers never wait for a write.
  */
 public final class HistoryRecordingStage implements Stage {
 
@@ -265,20 +265,22 @@ public final class HistoryRecordingStage implements Stage {
             recent = Stream.concat(open.lasting().stream(), unwritten.reversed().stream())
                     .toList();
         }
-        Predicate<Incident> wanted = one ->
+        Predicate<Incident> desired = one ->
                 about.isEmpty() || one.node().equals(about) || one.services().contains(about.get());
         List<Incident> kept = journal.newestFirst(about.orElse(""))
                 .flatMap(line -> JsonRecordCodec.readIfValid(line, Incident.class).stream())
-                .filter(wanted)
+                .filter(desired)
                 .limit(limit)
                 .toList();
-        return Incident.withoutCrashesOfLoops(Stream.concat(recent.stream().filter(wanted), kept.stream())
+        return Incident.withoutCrashesOfLoops(Stream.concat(recent.stream().filter(desired), kept.stream())
                 .distinct()
                 .limit(limit)
                 .toList());
     }
 
-    /** Returns the causes of the open incidents. Before the start, they are those that the previous process left open. */
+    /**
+     * Returns the causes of the open incidents. Before the start, they are those that the previous process left open.
+     */
     public synchronized List<Cause> openCauses() {
         return open.lasting().stream().map(Incident::asCause).toList();
     }

@@ -30,7 +30,7 @@ public record Incident(
         Optional<String> node,
         List<String> services)
         implements SkipIfInvalidRecord {
-    private static final int LONGEST_TEXT = 500;
+    private static final int MAX_TEXT = 500;
     private static final int MAX_SERVICES = 200;
 
     static Incident of(Cause cause) {
@@ -38,8 +38,8 @@ public record Incident(
                 cause.kind().word(),
                 cause.subject(),
                 cause.condition(),
-                PrintableText.line(cause.sentence(), LONGEST_TEXT),
-                PrintableText.line(cause.why(), LONGEST_TEXT),
+                PrintableText.line(cause.sentence(), MAX_TEXT),
+                PrintableText.line(cause.why(), MAX_TEXT),
                 cause.since().truncatedTo(ChronoUnit.MILLIS),
                 Optional.empty(),
                 cause.about().node(),

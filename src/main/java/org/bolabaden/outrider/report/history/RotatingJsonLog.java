@@ -25,22 +25,22 @@ final class RotatingJsonLog {
 
     private final Path file;
     private final Path older;
-    private final long largest;
+    private final long max;
 
     /**
-     * Creates the journal without touching the disk. Each file grows to {@code largest} bytes, plus one batch of lines.
+     * Creates the journal without touching the disk. Each file grows to {@code max} bytes, plus one batch of lines.
      */
-    RotatingJsonLog(Path file, long largest) {
+    RotatingJsonLog(Path file, long max) {
         this.file = file;
         this.older = file.resolveSibling(file.getFileName() + ".1");
-        this.largest = largest;
+        this.max = max;
     }
 
     synchronized void append(List<String> lines) throws IOException {
         if (lines.isEmpty()) {
             return;
         }
-        if (Files.exists(file) && Files.size(file) >= largest) {
+        if (Files.exists(file) && Files.size(file) >= max) {
             Files.move(file, older, StandardCopyOption.REPLACE_EXISTING);
         }
         if (!Files.exists(file)) {
@@ -63,7 +63,7 @@ final class RotatingJsonLog {
 
     private synchronized List<String> lines(Path one, String text) {
         try (InputStream in = Files.newInputStream(one)) {
-            in.skipNBytes(Math.max(0, Files.size(one) - 2 * largest));
+            in.skipNBytes(Math.max(0, Files.size(one) - 2 * max));
             return new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8))
                     .lines()
                     .filter(line -> line.contains(text))

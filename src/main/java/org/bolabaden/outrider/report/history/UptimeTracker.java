@@ -16,7 +16,7 @@ final class UptimeTracker {
 
     private static final long HOUR = 3_600;
     // A longer gap between samples is not counted: the process stood still, or the clock was set.
-    private static final long LONGEST_GAP = 60;
+    private static final long MAX_GAP = 60;
 
     private final UptimeFiles files;
     private final Map<String, LastDayUptime> hours = new HashMap<>();
@@ -45,7 +45,7 @@ final class UptimeTracker {
      *
      * @param micros how long a service's responses, or else its checks, take; 0 if that is not known
      */
-    void count(Overview verdict, ToIntFunction<String> micros, Instant now) {
+    void count(Overview overview, ToIntFunction<String> micros, Instant now) {
         long second = now.getEpochSecond();
         Map<String, LastDayUptime> kept = counted == 0 ? files.hours() : Map.of();
         if (isAnotherDay(now)) {
@@ -56,19 +56,21 @@ final class UptimeTracker {
         synchronized (hours) {
             hours.putAll(kept);
             hours.values().removeIf(one -> one.isOver(second / HOUR));
-            if (seconds > 0 && seconds <= LONGEST_GAP) {
-                verdict.services().forEach((name, is) -> {
+            if (seconds > 0 && seconds <= MAX_GAP) {
+                overview.services().forEach((name, is) -> {
                     if (hasBegun(SERVICE + name)
-                            || (is != Condition.DOWN && !verdict.pending().contains(name))) {
+                            || (is != Condition.DOWN && !overview.pending().contains(name))) {
                         add(SERVICE + name, is, (int) seconds, micros.applyAsInt(name));
                     }
                 });
-                verdict.nodes().forEach((name, is) -> add(NODE + name, is, (int) seconds, 0));
+                overview.nodes().forEach((name, is) -> add(NODE + name, is, (int) seconds, 0));
             }
         }
     }
 
-    /** A service's uptime begins when it is first served. The wait for its container or its certificate is no outage. */
+    /**
+     * A service's uptime begins when it is first served. The wait for its container or its certificate is no outage.
+     */
     private boolean hasBegun(String key) {
         return hours.containsKey(key) || past.containsKey(key);
     }

@@ -24,10 +24,10 @@ import org.bolabaden.outrider.support.observe.PrintableText;
  */
 public record Alert(AlertType type, String subject, Cause cause, Cause reported, boolean onlyHere) {
     // The backends of a dying node fall one after the other, and a container that is replaced is away for a moment.
-    static final Duration PATIENCE = Duration.ofSeconds(5);
+    static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final Duration FOR_A_RESTART = Duration.ofSeconds(20);
     private static final Duration FOR_AN_ORDER = Duration.ofSeconds(30);
-    private static final int LONGEST_TEXT = 600;
+    private static final int MAX_TEXT = 600;
 
     // A dead host without backends shows only by its silent Outrider.
     private static final Set<CauseKind> OF_A_NODE =
@@ -38,7 +38,7 @@ public record Alert(AlertType type, String subject, Cause cause, Cause reported,
         this(type, subject, cause, cause, onlyHere);
     }
 
-    /** Returns this alarm as the continuation of one that the receiver was told of. */
+    /** Returns this alert as the continuation of one that the receiver was told of. */
     Alert continuing(Alert told) {
         return new Alert(type, subject, cause, told.reported, onlyHere);
     }
@@ -79,7 +79,7 @@ public record Alert(AlertType type, String subject, Cause cause, Cause reported,
                 && cause.about().node().equals(Optional.of(node));
     }
 
-    /** Returns what all alarms of one incident have in common: the node that is down, or else the cause. */
+    /** Returns what all alerts of one incident have in common: the node that is down, or else the cause. */
     String root() {
         return downNode(cause).orElseGet(cause::key);
     }
@@ -89,7 +89,10 @@ public record Alert(AlertType type, String subject, Cause cause, Cause reported,
         return type == AlertType.FAULT && !cause.down().isEmpty();
     }
 
-    /** Returns its place in a message: causes come before the sites that they have taken down, and other faults come last. */
+    /**
+     * Returns its place in a message: causes come before the sites that they have taken down, and other faults come
+     * last.
+     */
     int rank() {
         return switch (type) {
             case NODE_DOWN -> 0;
@@ -99,21 +102,20 @@ public record Alert(AlertType type, String subject, Cause cause, Cause reported,
     }
 
     /** Returns how long the verdict must have had it before any receiver is told. */
-    Duration patience() {
+    Duration timeout() {
         if (cause.subject().startsWith(RequestPathStepFault.AWAITED)) {
             return FOR_AN_ORDER;
         }
-        return cause.kind() == CauseKind.SIDECAR ? FOR_A_RESTART : PATIENCE;
+        return cause.kind() == CauseKind.SIDECAR ? FOR_A_RESTART : TIMEOUT;
     }
 
     String title() {
         return PrintableText.line(
-                type == AlertType.SITE_DOWN ? AlertTitles.ofSites(this, List.of(subject)) : cause.title(),
-                LONGEST_TEXT);
+                type == AlertType.SITE_DOWN ? AlertTitles.ofSites(this, List.of(subject)) : cause.title(), MAX_TEXT);
     }
 
     String remedy() {
-        return PrintableText.line(cause.next(), LONGEST_TEXT);
+        return PrintableText.line(cause.next(), MAX_TEXT);
     }
 
     /** Returns it with the fields by which receivers select, and which a webhook gets. */

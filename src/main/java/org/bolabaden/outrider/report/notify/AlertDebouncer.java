@@ -16,7 +16,7 @@ import org.bolabaden.outrider.report.overview.Overview;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.Condition;
 
-/** Keeps each alarm from a receiver until it has lasted, and likewise its end. Not thread-safe. */
+/** Keeps each alert from a receiver until it has lasted, and likewise its end. Not thread-safe. */
 final class AlertDebouncer {
     // A new process needs this long to find a lasting fault again, such as a peer that does not answer.
     private static final Duration SETTLING = Duration.ofSeconds(30);
@@ -26,30 +26,33 @@ final class AlertDebouncer {
     private final Map<FaultDedupKey, DebouncedAlert> seen = new LinkedHashMap<>();
     private final Map<FaultDedupKey, Instant> endedAt = new HashMap<>();
 
-    /** Records the alarms that are wanted, and returns those whose cause has lasted long enough. */
-    List<DebouncedAlert> lasting(FiringAlerts alarms, Predicate<Alert> wanted, AlertDelay delay, Instant now) {
+    /** Records the alerts that are wanted, and returns those whose cause has lasted long enough. */
+    List<DebouncedAlert> lasting(FiringAlerts alerts, Predicate<Alert> desired, AlertDelay delay, Instant now) {
         seen.values().removeIf(one -> one.isOver(delay, now));
         seen.replaceAll((_, one) -> one.away(now));
-        alarms.raised().values().stream()
-                .filter(wanted)
-                .forEach(alarm -> seen.put(
-                        alarm.key(),
-                        seen.getOrDefault(alarm.key(), DebouncedAlert.begin(alarm, delay, now))
-                                .present(alarm, alarms.isCrash(alarm), now)));
+        alerts.raised().values().stream()
+                .filter(desired)
+                .forEach(alert -> seen.put(
+                        alert.key(),
+                        seen.getOrDefault(alert.key(), DebouncedAlert.begin(alert, delay, now))
+                                .present(alert, alerts.isCrash(alert), now)));
         seen.values().removeIf(one -> one.isOver(delay, now));
         // What falls a moment later by the same cause belongs into the same message.
         Set<String> causes = present()
-                .filter(one -> !one.ready(alarms, delay).isAfter(now))
-                .map(one -> one.alarm().root())
+                .filter(one -> !one.ready(alerts, delay).isAfter(now))
+                .map(one -> one.alert().root())
                 .collect(Collectors.toSet());
-        return present().filter(one -> causes.contains(one.alarm().root())).toList();
+        return present().filter(one -> causes.contains(one.alert().root())).toList();
     }
 
     private Stream<DebouncedAlert> present() {
         return seen.values().stream().filter(one -> one.awaySince().isEmpty());
     }
 
-    /** Takes the ends that the verdict shows now, and returns those that have held, each with the time at which it began. */
+    /**
+     * Takes the ends that the verdict shows now, and returns those that have held, each with the time at which it
+     * began.
+     */
     Map<FaultDedupKey, FaultNotificationState.End> lastingEnds(
             Map<FaultDedupKey, FaultNotificationState.End> ends, AlertDelay delay, Instant now) {
         endedAt.keySet().retainAll(ends.keySet());
@@ -71,22 +74,22 @@ final class AlertDebouncer {
         settled = now.plus(SETTLING);
     }
 
-    /** Returns each alarm of the previous process that this one has not found again, once. */
+    /** Returns each alert of the previous process that this one has not found again, once. */
     List<Alert> notFoundAgain(Predicate<FaultDedupKey> told, Instant now) {
         inherited.keySet().removeIf(told);
         List<Alert> gone = now.isBefore(settled)
                 ? List.of()
                 : inherited.values().stream()
-                        .filter(alarm -> !seen.containsKey(alarm.key()))
+                        .filter(alert -> !seen.containsKey(alert.key()))
                         .toList();
-        gone.forEach(alarm -> inherited.remove(alarm.key()));
+        gone.forEach(alert -> inherited.remove(alert.key()));
         return gone;
     }
 
-    /** Returns when an alarm's wait ends next. */
-    Optional<Instant> nextReady(FiringAlerts alarms, AlertDelay delay, Instant now) {
+    /** Returns when an alert's wait ends next. */
+    Optional<Instant> nextReady(FiringAlerts alerts, AlertDelay delay, Instant now) {
         return Stream.of(
-                        present().map(one -> one.ready(alarms, delay)),
+                        present().map(one -> one.ready(alerts, delay)),
                         endedAt.values().stream().map(at -> at.plus(delay.untilRecovery())),
                         Stream.of(settled))
                 .flatMap(Function.identity())

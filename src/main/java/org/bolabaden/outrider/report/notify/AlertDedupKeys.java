@@ -8,21 +8,24 @@ import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.files.Sha256;
 import org.bolabaden.outrider.support.observe.Event;
 
-/** Names a problem so that all nodes that see it use the same name. A fault in one node's own files or parts has that node in its name. */
+/**
+ * Names a problem so that all nodes that see it use the same name. A fault in one node's own files or parts has that
+ * node in its name.
+ */
 record AlertDedupKeys(String node) {
     private static final int HASH_BYTES = 8;
 
-    String of(FaultDedupKey key, FaultNotificationState notice) {
-        return hash(key, notice.alarm().map(this::place).orElseGet(() -> place(key, notice.event())));
+    String of(FaultDedupKey key, FaultNotificationState notification) {
+        return hash(key, notification.alert().map(this::place).orElseGet(() -> place(key, notification.event())));
     }
 
     /** Two one-off events are the same only if they report the same change. */
-    String ofNews(FaultDedupKey key, FaultNotificationState notice) {
+    String ofNews(FaultDedupKey key, FaultNotificationState notification) {
         return hash(
                 "news",
-                of(key, notice),
-                notice.event().from().orElse(""),
-                notice.event().to().orElse(""));
+                of(key, notification),
+                notification.event().from().orElse(""),
+                notification.event().to().orElse(""));
     }
 
     /** Returns the name under which the peers report that this node is down. */
@@ -31,19 +34,19 @@ record AlertDedupKeys(String node) {
     }
 
     /** The problems that one message reports of one cause are one incident. */
-    String ofIncident(FaultDedupKey key, FaultNotificationState notice, Instant sent) {
+    String ofIncident(FaultDedupKey key, FaultNotificationState notification, Instant sent) {
         return hash(
-                node, sent.toString(), notice.alarm().map(Alert::root).orElseGet(() -> of(key, notice)));
+                node, sent.toString(), notification.alert().map(Alert::root).orElseGet(() -> of(key, notification)));
     }
 
-    private String place(Alert alarm) {
-        Cause cause = alarm.cause();
-        if (alarm.isOutage()
+    private String place(Alert alert) {
+        Cause cause = alert.cause();
+        if (alert.isOutage()
                 || !cause.about().equals(Cause.About.CONFIGURATION)
                 || !cause.down().isEmpty()) {
             return "";
         }
-        // The nodes share services.yaml, so the same mistake in it is one problem.
+        // The nodes share services.yaml, so the same error in it is one problem.
         return cause.kind() == CauseKind.REGISTRY ? cause.why() : node;
     }
 

@@ -5,8 +5,8 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * The times that follow from a receiver's {@code alert_after}. The delay takes no account of why a site is away, so an update, a backup
- * and a reboot are all alike. Pure.
+ * The times that follow from a receiver's {@code alert_after}. The delay takes no account of why a site is away, so an
+ * update, a backup and a reboot are all alike. Pure.
  */
 record AlertDelay(Duration length) {
     /** Docker restarts a container within this time, if it does at all. */

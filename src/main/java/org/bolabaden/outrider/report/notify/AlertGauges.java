@@ -24,15 +24,15 @@ public final class AlertGauges {
                 () -> verdict.get().map(AlertGauges::causes).orElse(Map.of()));
     }
 
-    private static Map<Tags, Integer> down(Overview verdict) {
-        FiringAlerts alarms = new FiringAlerts(verdict, _ -> false);
-        return alarms.raised().values().stream()
-                .filter(alarm -> alarm.type() == AlertType.SITE_DOWN)
-                .collect(Collectors.toMap(alarm -> Tags.of("service", alarm.subject()), _ -> 1));
+    private static Map<Tags, Integer> down(Overview overview) {
+        FiringAlerts alerts = new FiringAlerts(overview, _ -> false);
+        return alerts.raised().values().stream()
+                .filter(alert -> alert.type() == AlertType.SITE_DOWN)
+                .collect(Collectors.toMap(alert -> Tags.of("service", alert.subject()), _ -> 1));
     }
 
-    private static Map<Tags, Long> causes(Overview verdict) {
-        return verdict.causes().stream()
+    private static Map<Tags, Long> causes(Overview overview) {
+        return overview.causes().stream()
                 .filter(cause -> cause.condition().isBad())
                 .collect(Collectors.groupingBy(AlertGauges::labels, Collectors.counting()));
     }

@@ -18,8 +18,8 @@ final class AlertTitles {
     private AlertTitles() {}
 
     /** Says that these sites or nodes are down. Those that fail alike share a clause. */
-    static String ofOutages(List<Alert> alarms) {
-        return clauses(alarms, AlertTitles::kindOfOutage, alike -> {
+    static String ofOutages(List<Alert> alerts) {
+        return clauses(alerts, AlertTitles::kindOfOutage, alike -> {
             Alert first = alike.getFirst();
             if (alike.size() == 1) {
                 return first.title();
@@ -30,39 +30,39 @@ final class AlertTitles {
         });
     }
 
-    private static String kindOfOutage(Alert alarm) {
-        if (alarm.type() == AlertType.SITE_DOWN) {
-            return ofSites(alarm, List.of(""));
+    private static String kindOfOutage(Alert alert) {
+        if (alert.type() == AlertType.SITE_DOWN) {
+            return ofSites(alert, List.of(""));
         }
-        return isOfHost(alarm.cause()) ? "" : alarm.title();
+        return isOfHost(alert.cause()) ? "" : alert.title();
     }
 
-    /** Says that these sites fail as the alarm's does. */
-    static String ofSites(Alert alarm, List<String> sites) {
+    /** Says that these sites fail as the alert's does. */
+    static String ofSites(Alert alert, List<String> sites) {
         boolean one = sites.size() == 1;
-        if (alarm.onlyHere()) {
+        if (alert.onlyHere()) {
             return NameListFormatter.of(sites) + (one ? " fails" : " fail") + " only for the clients of "
-                    + alarm.cause().about().node().orElse("this node");
+                    + alert.cause().about().node().orElse("this node");
         }
         return NameListFormatter.are(sites)
-                + (alarm.cause().kind() == CauseKind.UPDATING
+                + (alert.cause().kind() == CauseKind.UPDATING
                         ? " still down after " + (one ? "its" : "their") + " update"
                         : " down");
     }
 
     /** Says that these outages are over, each in the terms in which it was reported. */
-    static String ofRecoveries(List<Alert> alarms) {
+    static String ofRecoveries(List<Alert> alerts) {
         return clauses(
-                alarms,
-                alarm -> ofPart(alarm).orElse(""),
+                alerts,
+                alert -> ofPart(alert).orElse(""),
                 alike -> ofPart(alike.getFirst()).orElseGet(() -> NameListFormatter.are(subjects(alike)) + " back"));
     }
 
     /** Returns the recovery of the part of a node that had failed; empty if a whole host or a site had. */
-    private static Optional<String> ofPart(Alert alarm) {
-        String title = alarm.reported().title();
+    private static Optional<String> ofPart(Alert alert) {
+        String title = alert.reported().title();
         String back = title.replaceFirst(" (is|are) down$", " $1 back").replaceFirst(SILENT + "$", " answers again");
-        return alarm.type() == AlertType.SITE_DOWN || isOfHost(alarm.reported()) || back.equals(title)
+        return alert.type() == AlertType.SITE_DOWN || isOfHost(alert.reported()) || back.equals(title)
                 ? Optional.empty()
                 : Optional.of(oneLine(back));
     }
@@ -72,10 +72,8 @@ final class AlertTitles {
     }
 
     private static String clauses(
-            List<Alert> alarms,
-            Function<Alert, String> kind,
-            Function<List<Alert>, String> words) {
-        return alarms.stream()
+            List<Alert> alerts, Function<Alert, String> kind, Function<List<Alert>, String> words) {
+        return alerts.stream()
                 .collect(Collectors.groupingBy(kind, LinkedHashMap::new, Collectors.toList()))
                 .values()
                 .stream()
@@ -83,8 +81,8 @@ final class AlertTitles {
                 .collect(Collectors.joining("; "));
     }
 
-    static List<String> subjects(List<Alert> alarms) {
-        return alarms.stream().map(alarm -> oneLine(alarm.subject())).toList();
+    static List<String> subjects(List<Alert> alerts) {
+        return alerts.stream().map(alert -> oneLine(alert.subject())).toList();
     }
 
     private static String oneLine(String text) {

@@ -16,7 +16,7 @@ import org.bolabaden.outrider.support.observe.PrintableText;
  * fires for five minutes.
  */
 public final class AlertmanagerBody {
-    private static final int LONGEST_LABEL = 600;
+    private static final int MAX_LABEL = 600;
     private static final Duration NEWS = Duration.ofMinutes(5);
     private static final Duration FOR_GOOD = Duration.ofDays(365);
     // An alert expires after this many missed repeats, as in Prometheus.
@@ -97,13 +97,11 @@ public final class AlertmanagerBody {
                         });
         key.service().ifPresent(service -> labels.put("service", service));
         key.backend().ifPresent(backend -> labels.put("backend", backend));
-        line.alarm().ifPresent(alarm -> labels.put("subject", PrintableText.line(alarm.subject(), LONGEST_LABEL)));
+        line.alert().ifPresent(alarm -> labels.put("subject", PrintableText.line(alarm.subject(), MAX_LABEL)));
         alert.putObject("annotations")
                 .put(
                         "summary",
-                        line.alarm()
-                                .map(Alert::title)
-                                .orElse(line.event().replace('_', ' ')))
+                        line.alert().map(Alert::title).orElse(line.event().replace('_', ' ')))
                 .put("description", line.reason());
     }
 }

@@ -13,14 +13,11 @@ import org.bolabaden.outrider.support.cause.CauseKind;
  * @param firstCrash when its container was first seen to have crashed
  * @param awaySince empty while the verdict has it
  */
-record DebouncedAlert(Alert alarm, Instant since, Optional<Instant> firstCrash, Optional<Instant> awaySince) {
-    static DebouncedAlert begin(Alert alarm, AlertDelay delay, Instant now) {
-        boolean probed = delay.isSet() && alarm.cause().kind() == CauseKind.VISIT;
+record DebouncedAlert(Alert alert, Instant since, Optional<Instant> firstCrash, Optional<Instant> awaySince) {
+    static DebouncedAlert begin(Alert alert, AlertDelay delay, Instant now) {
+        boolean probed = delay.isSet() && alert.cause().kind() == CauseKind.VISIT;
         return new DebouncedAlert(
-                alarm,
-                probed ? now.minus(PathObservation.CONFIRMATION) : now,
-                Optional.empty(),
-                Optional.empty());
+                alert, probed ? now.minus(PathObservation.CONFIRMATION) : now, Optional.empty(), Optional.empty());
     }
 
     DebouncedAlert present(Alert latest, boolean crashed, Instant now) {
@@ -29,7 +26,7 @@ record DebouncedAlert(Alert alarm, Instant since, Optional<Instant> firstCrash, 
     }
 
     DebouncedAlert away(Instant now) {
-        return new DebouncedAlert(alarm, since, firstCrash, Optional.of(awaySince.orElse(now)));
+        return new DebouncedAlert(alert, since, firstCrash, Optional.of(awaySince.orElse(now)));
     }
 
     /** Returns true if the problem has stayed away, or the clock was put back. */
@@ -41,13 +38,13 @@ record DebouncedAlert(Alert alarm, Instant since, Optional<Instant> firstCrash, 
     }
 
     /** Returns when it has lasted long enough. */
-    Instant ready(FiringAlerts alarms, AlertDelay delay) {
+    Instant ready(FiringAlerts alerts, AlertDelay delay) {
         if (!delay.isSet()) {
-            return since.plus(alarms.patience(alarm));
+            return since.plus(alerts.timeout(alert));
         }
-        Instant usual = since.plus(Collections.max(List.of(delay.untilAlert(), alarm.patience())));
+        Instant usual = since.plus(Collections.max(List.of(delay.untilAlert(), alert.timeout())));
         return firstCrash
-                .filter(_ -> alarms.isCrash(alarm))
+                .filter(_ -> alerts.isCrash(alert))
                 .map(crash -> crash.plus(AlertDelay.AFTER_CRASH))
                 .filter(usual::isAfter)
                 .orElse(usual);

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * resolved problems and remarks.
  */
 public final class DiscordBody {
-    private static final int LONGEST_CONTENT = 2_000;
+    private static final int MAX_CONTENT = 2_000;
     private static final int BAD_ROOM = 3_600;
     private static final int OVER_ROOM = 1_600;
     private static final int REMARKS_ROOM = 400;
@@ -32,7 +32,7 @@ public final class DiscordBody {
                 .put(
                         "content",
                         NotificationTextFormatter.shortened(
-                                "**" + escaped(NotificationTextFormatter.title(message)) + "**", LONGEST_CONTENT));
+                                "**" + escaped(NotificationTextFormatter.title(message)) + "**", MAX_CONTENT));
         body.putObject("allowed_mentions").putArray("parse");
         ArrayNode embeds = body.putArray("embeds");
         List<String> lines = NotificationTextFormatter.lines(message);

@@ -11,8 +11,9 @@ import org.bolabaden.outrider.report.overview.RedeployAlertSuppression;
 import org.bolabaden.outrider.support.observe.Event;
 
 /**
- * Keeps from a receiver the events that open a problem, until that has outlasted the {@link AlertDelay}. One that ends sooner leaves no
- * trace. Without a delay only the events of containers wait: for the {@link RedeployAlertSuppression}, or else as long as an alarm does. Not thread-safe.
+ * Keeps from a receiver the events that open a problem, until that has outlasted the {@link AlertDelay}. One that ends
+ * sooner leaves no trace. Without a delay only the events of containers wait: for the {@link RedeployAlertSuppression},
+ * or else as long as an alert does. Not thread-safe.
  */
 final class EventDebouncer {
     private static final Set<String> OF_AN_UPDATE = Set.of(
@@ -66,19 +67,20 @@ final class EventDebouncer {
     List<FaultNotificationState> lasting(RedeployAlertSuppression present, AlertDelay delay, Instant now) {
         grace = present;
         List<FaultNotificationState> due = waiting.values().stream()
-                .filter(notice ->
-                        !ready(notice, delay).isAfter(now) || notice.since().isAfter(now))
+                .filter(notification -> !ready(notification, delay).isAfter(now)
+                        || notification.since().isAfter(now))
                 .toList();
-        due.forEach(notice -> waiting.remove(FaultDedupKey.of(notice.event())));
+        due.forEach(notification -> waiting.remove(FaultDedupKey.of(notification.event())));
         return due;
     }
 
-    private Instant ready(FaultNotificationState notice, AlertDelay delay) {
+    private Instant ready(FaultNotificationState notification, AlertDelay delay) {
         if (delay.isSet()) {
-            return notice.since().plus(delay.untilAlert());
+            return notification.since().plus(delay.untilAlert());
         }
-        return notice.since()
-                .plus(isUpdating(notice.event()) ? RedeployAlertSuppression.LONGEST : Alert.PATIENCE);
+        return notification
+                .since()
+                .plus(isUpdating(notification.event()) ? RedeployAlertSuppression.MAX : Alert.TIMEOUT);
     }
 
     private boolean isUpdating(Event event) {
@@ -87,6 +89,6 @@ final class EventDebouncer {
 
     /** Returns when each wait ends. */
     Stream<Instant> ends(AlertDelay delay) {
-        return waiting.values().stream().map(notice -> ready(notice, delay));
+        return waiting.values().stream().map(notification -> ready(notification, delay));
     }
 }

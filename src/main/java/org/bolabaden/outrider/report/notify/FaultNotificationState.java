@@ -13,15 +13,10 @@ import org.bolabaden.outrider.support.observe.Event;
  * @param told when the receiver was last notified of it; empty if not yet
  * @param end how and when it ended; empty while it continues
  * @param worse whether it has got worse since the receiver was notified
- * @param alarm the part of the verdict that it is; empty if events begin and end it
+ * @param alert the part of the verdict that it is; empty if events begin and end it
  */
 record FaultNotificationState(
-        Event event,
-        Instant since,
-        Optional<Instant> told,
-        Optional<End> end,
-        boolean worse,
-        Optional<Alert> alarm) {
+        Event event, Instant since, Optional<Instant> told, Optional<End> end, boolean worse, Optional<Alert> alert) {
     /** How a fault ended. */
     record End(Instant at, Optional<String> reason, boolean forgotten) {}
 
@@ -31,15 +26,14 @@ record FaultNotificationState(
 
     /** Returns the fault as that part of the verdict. */
     FaultNotificationState of(Alert latest) {
-        Alert next =
-                alarm.filter(_ -> told.isPresent()).map(latest::continuing).orElse(latest);
+        Alert next = alert.filter(_ -> told.isPresent()).map(latest::continuing).orElse(latest);
         return new FaultNotificationState(event, since, told, end, worse, Optional.of(next));
     }
 
     /** Returns true for a site or node that is down, or for the cause of that, if the receiver does not know of it. */
     boolean isNewOutage() {
         return told.isEmpty()
-                && alarm.filter(one -> one.isOutage() || one.isRootFault()).isPresent();
+                && alert.filter(one -> one.isOutage() || one.isRootFault()).isPresent();
     }
 
     /** Returns the fault after a further event about it. A fault that had ended is open again. */
@@ -47,16 +41,16 @@ record FaultNotificationState(
         boolean worsened = more.level().compareTo(event.level()) > 0;
         Event now = more.level().compareTo(event.level()) >= 0 ? more : event;
         return new FaultNotificationState(
-                now, since, told, Optional.empty(), worse || (worsened && told.isPresent()), alarm);
+                now, since, told, Optional.empty(), worse || (worsened && told.isPresent()), alert);
     }
 
     FaultNotificationState over(Instant at, Optional<String> reason) {
-        return new FaultNotificationState(event, since, told, Optional.of(new End(at, reason, false)), worse, alarm);
+        return new FaultNotificationState(event, since, told, Optional.of(new End(at, reason, false)), worse, alert);
     }
 
     /** Returns the fault after its service was removed or forgotten. */
     FaultNotificationState forgotten(Instant at, Optional<String> reason) {
-        return new FaultNotificationState(event, since, told, Optional.of(new End(at, reason, true)), worse, alarm);
+        return new FaultNotificationState(event, since, told, Optional.of(new End(at, reason, true)), worse, alert);
     }
 
     boolean isForgotten() {
@@ -65,11 +59,11 @@ record FaultNotificationState(
 
     /** Returns the fault as one of which the receiver does not know. */
     FaultNotificationState untold() {
-        return new FaultNotificationState(event, since, Optional.empty(), end, false, alarm);
+        return new FaultNotificationState(event, since, Optional.empty(), end, false, alert);
     }
 
     FaultNotificationState toldAt(Instant at) {
-        return new FaultNotificationState(event, since, Optional.of(at), end, false, alarm);
+        return new FaultNotificationState(event, since, Optional.of(at), end, false, alert);
     }
 
     boolean isOver() {
@@ -92,6 +86,6 @@ record FaultNotificationState(
                 since,
                 end.map(last -> Duration.between(since, last.at())),
                 times,
-                alarm);
+                alert);
     }
 }

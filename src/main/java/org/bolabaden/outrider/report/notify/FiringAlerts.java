@@ -11,20 +11,21 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import org.bolabaden.outrider.report.overview.RedeployAlertSuppression;
 import org.bolabaden.outrider.report.overview.NotReadyDiagnostics;
 import org.bolabaden.outrider.report.overview.Overview;
+import org.bolabaden.outrider.report.overview.RedeployAlertSuppression;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.observe.AlertType;
 
 /**
- * The verdict as receivers get it: one {@link Alert} for each service that is down, each node that is down, and each other cause. An
- * outage belongs to its service or node, so it stays one problem while its cause changes. Immutable and pure.
+ * The verdict as receivers get it: one {@link Alert} for each service that is down, each node that is down, and each
+ * other cause. An outage belongs to its service or node, so it stays one problem while its cause changes. Immutable and
+ * pure.
  */
 public final class FiringAlerts {
-    private final Overview verdict;
+    private final Overview overview;
     private final Predicate<String> muted;
     private final Set<String> crashed;
     private final Map<FaultDedupKey, Alert> raised = new LinkedHashMap<>();
@@ -35,25 +36,24 @@ public final class FiringAlerts {
     // Otherwise an unknown service passes its checks, and only its proxy cannot be read.
     private final boolean blind;
 
-    FiringAlerts(Overview verdict, Predicate<String> muted) {
-        this(verdict, muted, Set.of());
+    FiringAlerts(Overview overview, Predicate<String> muted) {
+        this(overview, muted, Set.of());
     }
 
     /**
-     * Finds the alarms of a verdict.
+     * Finds the alerts of a verdict.
      *
      * @param muted tells whether a drain, a maintenance window or a dependency mutes a service
      * @param crashed the services of which a container has crashed, and does not run now
      */
-    public FiringAlerts(Overview verdict, Predicate<String> muted, Set<String> crashed) {
-        this.verdict = verdict;
+    public FiringAlerts(Overview overview, Predicate<String> muted, Set<String> crashed) {
+        this.overview = overview;
         this.muted = muted;
         this.crashed = crashed;
-        this.blind = verdict.causes().stream()
+        this.blind = overview.causes().stream()
                 .anyMatch(cause -> cause.kind() == CauseKind.ISOLATION
-                        || (NotReadyDiagnostics.includes(cause)
-                                && cause.condition() == Condition.UNKNOWN));
-        List<Cause> bad = verdict.causes().stream()
+                        || (NotReadyDiagnostics.includes(cause) && cause.condition() == Condition.UNKNOWN));
+        List<Cause> bad = overview.causes().stream()
                 .filter(cause -> cause.condition().isBad())
                 .toList();
         for (Cause cause : bad) {
@@ -63,16 +63,16 @@ public final class FiringAlerts {
                 raiseSite(cause.subject(), cause);
             }
         }
-        verdict.services().forEach((service, condition) -> {
+        overview.services().forEach((service, condition) -> {
             if (condition == Condition.DOWN && !downServices.contains(service)) {
                 raiseSite(service, unexplained(service));
             }
         });
-        // A dead proxy is why the backends behind it fail, so it gives its node's alarm the words.
+        // A dead proxy is why the backends behind it fail, so it gives its node's alert the words.
         bad.stream()
                 .sorted(Comparator.comparing(cause -> cause.kind() != CauseKind.PROXY))
                 .forEach(this::raiseOwn);
-        raised.values().removeIf(alarm -> alarm.service().filter(muted).isPresent());
+        raised.values().removeIf(alert -> alert.service().filter(muted).isPresent());
     }
 
     private static Cause unexplained(String service) {
@@ -89,11 +89,11 @@ public final class FiringAlerts {
     private void raiseSite(String service, Cause cause) {
         downServices.add(service);
         boolean onlyHere =
-                cause.kind() == CauseKind.PROXY && verdict.servedElsewhere().contains(service);
+                cause.kind() == CauseKind.PROXY && overview.servedElsewhere().contains(service);
         raise(new Alert(AlertType.SITE_DOWN, service, cause, onlyHere));
     }
 
-    /** Raises the cause's own alarm, unless it concerns one service whose outage is reported. */
+    /** Raises the cause's own alert, unless it concerns one service whose outage is reported. */
     private void raiseOwn(Cause cause) {
         Optional<String> node = Alert.downNode(cause);
         if (node.isPresent()) {
@@ -104,67 +104,70 @@ public final class FiringAlerts {
         }
     }
 
-    private void raise(Alert alarm) {
-        raised.putIfAbsent(alarm.key(), alarm);
+    private void raise(Alert alert) {
+        raised.putIfAbsent(alert.key(), alert);
     }
 
-    /** Returns the alarms for a receiver with a delay, to which a site that is updating is down like any other. */
+    /** Returns the alerts for a receiver with a delay, to which a site that is updating is down like any other. */
     FiringAlerts withUpdates() {
         return new FiringAlerts(
-                verdict.with(cause -> cause.kind() == CauseKind.UPDATING
+                overview.with(cause -> cause.kind() == CauseKind.UPDATING
                         ? cause.as(Condition.DOWN, List.of(cause.subject()))
                         : cause),
                 muted,
                 crashed);
     }
 
-    boolean isCrash(Alert alarm) {
-        CauseKind kind = alarm.cause().kind();
+    boolean isCrash(Alert alert) {
+        CauseKind kind = alert.cause().kind();
         return (kind == CauseKind.GONE || kind == CauseKind.CRASHED)
-                && crashed.contains(alarm.cause().subject());
+                && crashed.contains(alert.cause().subject());
     }
 
     boolean isDrained(String node) {
-        return verdict.nodes().get(node) == Condition.PLANNED;
+        return overview.nodes().get(node) == Condition.PLANNED;
     }
 
     boolean isPlanned(String service) {
-        return verdict.services().get(service) == Condition.PLANNED;
+        return overview.services().get(service) == Condition.PLANNED;
     }
 
     RedeployAlertSuppression grace() {
-        return verdict.grace();
+        return overview.grace();
     }
 
-    /** Returns how long the verdict must have had the alarm before a receiver without a delay is told. */
-    Duration patience(Alert alarm) {
-        return grace().covers(alarm.cause()) ? RedeployAlertSuppression.LONGEST : alarm.patience();
+    /** Returns how long the verdict must have had the alert before a receiver without a delay is told. */
+    Duration timeout(Alert alert) {
+        return grace().covers(alert.cause()) ? RedeployAlertSuppression.MAX : alert.timeout();
     }
 
     Map<FaultDedupKey, Alert> raised() {
         return Collections.unmodifiableMap(raised);
     }
 
-    /** Returns how an alarm that is no longer raised has ended. It is empty if something worse hides it, or if this node cannot tell. */
-    Optional<FaultNotificationState.End> endOf(Alert alarm, Instant now) {
-        Optional<String> node = alarm.type() == AlertType.SITE_DOWN
+    /**
+     * Returns how an alert that is no longer raised has ended. It is empty if something worse hides it, or if this node
+     * cannot tell.
+     */
+    Optional<FaultNotificationState.End> endOf(Alert alert, Instant now) {
+        Optional<String> node = alert.type() == AlertType.SITE_DOWN
                 ? Optional.empty()
-                : alarm.cause().about().node();
-        if (alarm.service().filter(downServices::contains).isPresent()
+                : alert.cause().about().node();
+        if (alert.service().filter(downServices::contains).isPresent()
                 || node.filter(downNodes::contains).isPresent()) {
             return Optional.empty();
         }
         Optional<FaultNotificationState.End> recovered =
                 Optional.of(new FaultNotificationState.End(now, Optional.of(""), false));
-        if (!alarm.isOutage()) {
-            return causes.contains(alarm.subject()) ? Optional.empty() : recovered;
+        if (!alert.isOutage()) {
+            return causes.contains(alert.subject()) ? Optional.empty() : recovered;
         }
         Condition condition =
-                (alarm.type() == AlertType.SITE_DOWN ? verdict.services() : verdict.nodes()).get(alarm.subject());
+                (alert.type() == AlertType.SITE_DOWN ? overview.services() : overview.nodes()).get(alert.subject());
         if (condition == null) {
             return Optional.of(new FaultNotificationState.End(now, Optional.of(""), true));
         }
-        if (lacksEvidence(alarm)) {
+        if (lacksEvidence(alert)) {
             return Optional.empty();
         }
         return switch (condition) {
@@ -178,8 +181,8 @@ public final class FiringAlerts {
 
     /** The checks passed while the site's requests failed, so they do not show the end of that outage. */
     private boolean lacksEvidence(Alert outage) {
-        return verdict.pending().contains(outage.subject())
+        return overview.pending().contains(outage.subject())
                 || (outage.cause().kind() == CauseKind.VISIT
-                        && verdict.unverified().contains(outage.subject()));
+                        && overview.unverified().contains(outage.subject()));
     }
 }

@@ -24,8 +24,10 @@ import org.bolabaden.outrider.support.observe.Event;
  * What the whole fleet has delivered to one receiver, as far as this node knows. Not thread-safe.
  *
  * <ul>
- *   <li>A problem that a peer has delivered counts as told here too. So any node can send its repetition or its all-clear.
- *   <li>The all-clear waits until no peer that answers still sees the problem, and for a while for the rest of its incident.
+ *   <li>A problem that a peer has delivered counts as told here too. So any node can send its repetition or its
+ *       all-clear.
+ *   <li>The all-clear waits until no peer that answers still sees the problem, and for a while for the rest of its
+ *       incident.
  *   <li>A problem that outlasts a peer's all-clear is told again.
  * </ul>
  *
@@ -37,7 +39,7 @@ final class FleetNotificationDeduplicator {
     // The nodes see one event within this time. Later it is another one.
     private static final Duration SAME_EVENT = Duration.ofSeconds(30);
     // The containers of a host that is back need a while to start.
-    private static final Duration FOR_THE_REST = RedeployAlertSuppression.LONGEST;
+    private static final Duration FOR_THE_REST = RedeployAlertSuppression.MAX;
 
     private final AlertDedupKeys names;
     private final Map<FaultDedupKey, Delivered> known = new LinkedHashMap<>();
@@ -57,32 +59,34 @@ final class FleetNotificationDeduplicator {
     }
 
     /** Returns the notice with what the peers have delivered of it, or empty if nothing of it is left to tell. */
-    Optional<FaultNotificationState> compared(FaultDedupKey key, FaultNotificationState notice, Instant now) {
+    Optional<FaultNotificationState> compared(FaultDedupKey key, FaultNotificationState notification, Instant now) {
         if (heard.isEmpty()) {
-            return Optional.of(notice);
+            return Optional.of(notification);
         }
         Delivered own = known.get(key);
         if (own != null && isCleared(own)) {
             clear(key, now);
-            return notice.isOver() ? Optional.empty() : Optional.of(notice.untold());
+            return notification.isOver() ? Optional.empty() : Optional.of(notification.untold());
         }
-        String problem = own == null ? names.of(key, notice) : own.problem();
+        String problem = own == null ? names.of(key, notification) : own.problem();
         Optional<Delivered> theirs = uncleared(problem).reduce(FleetNotificationDeduplicator::merged);
         if (theirs.isPresent()) {
-            return Optional.of(adopt(key, notice, theirs.get(), now));
+            return Optional.of(adopt(key, notification, theirs.get(), now));
         }
-        boolean clearedDuringRestart = own == null && notice.isOver() && heard.containsKey(problem);
-        return clearedDuringRestart ? Optional.empty() : Optional.of(notice);
+        boolean clearedDuringRestart = own == null && notification.isOver() && heard.containsKey(problem);
+        return clearedDuringRestart ? Optional.empty() : Optional.of(notification);
     }
 
     private FaultNotificationState adopt(
-            FaultDedupKey key, FaultNotificationState notice, Delivered theirs, Instant now) {
-        if (theirs.level().compareTo(notice.event().level()) < 0) {
-            return notice;
+            FaultDedupKey key, FaultNotificationState notification, Delivered theirs, Instant now) {
+        if (theirs.level().compareTo(notification.event().level()) < 0) {
+            return notification;
         }
         Delivered own = known.get(key);
         known.merge(key, theirs, FleetNotificationDeduplicator::merged);
-        return own == null || notice.worse() || theirs.messages() > own.messages() ? notice.toldAt(now) : notice;
+        return own == null || notification.worse() || theirs.messages() > own.messages()
+                ? notification.toldAt(now)
+                : notification;
     }
 
     /** Nodes that each sent in doubt agree on the smaller incident, so that one all-clear ends it. */
@@ -114,11 +118,14 @@ final class FleetNotificationDeduplicator {
         return new Delivered(problem, incident, Phase.CLEARED, Event.Level.INFO, 1);
     }
 
-    /** Returns true if a peer has delivered this one-off event. An unclean stop is known if a peer has reported this node as down. */
-    boolean hasNews(FaultDedupKey key, FaultNotificationState notice) {
+    /**
+     * Returns true if a peer has delivered this one-off event. An unclean stop is known if a peer has reported this
+     * node as down.
+     */
+    boolean hasNews(FaultDedupKey key, FaultNotificationState notification) {
         return key.kind().equals(AlertType.UNCLEAN_STOP.word())
                 ? uncleared(names.ofOwnOutage()).findAny().isPresent()
-                : heard.containsKey(names.ofNews(key, notice));
+                : heard.containsKey(names.ofNews(key, notification));
     }
 
     /** Returns the problems that are over here, and whose all-clear has to wait. */
@@ -129,7 +136,7 @@ final class FleetNotificationDeduplicator {
                 .map(Delivered::incident)
                 .collect(Collectors.toSet());
         Set<FaultDedupKey> waiting = new HashSet<>();
-        notices.forEach((key, notice) -> notice.end().ifPresent(end -> {
+        notices.forEach((key, notification) -> notification.end().ifPresent(end -> {
             Delivered own = known.get(key);
             if (own != null
                     && (uncleared(own.problem()).anyMatch(one -> one.phase() == Phase.OPEN)
@@ -146,21 +153,26 @@ final class FleetNotificationDeduplicator {
     }
 
     /** Records that this node has delivered the problem, its repetition or its end. */
-    void sent(FaultDedupKey key, FaultNotificationState notice, Instant now) {
+    void sent(FaultDedupKey key, FaultNotificationState notification, Instant now) {
         Delivered before = known.get(key);
-        Event.Level level = notice.event().level();
+        Event.Level level = notification.event().level();
         known.put(
                 key,
                 before == null
-                        ? new Delivered(names.of(key, notice), names.ofIncident(key, notice, now), Phase.OPEN, level, 1)
+                        ? new Delivered(
+                                names.of(key, notification),
+                                names.ofIncident(key, notification, now),
+                                Phase.OPEN,
+                                level,
+                                1)
                         : new Delivered(before.problem(), before.incident(), Phase.OPEN, level, before.messages() + 1));
-        if (notice.isOver()) {
+        if (notification.isOver()) {
             clear(key, now);
         }
     }
 
-    void sentNews(FaultDedupKey key, FaultNotificationState notice, Instant now) {
-        clearedUntil.put(cleared(names.ofNews(key, notice), ""), now.plus(SAME_EVENT));
+    void sentNews(FaultDedupKey key, FaultNotificationState notification, Instant now) {
+        clearedUntil.put(cleared(names.ofNews(key, notification), ""), now.plus(SAME_EVENT));
     }
 
     private void clear(FaultDedupKey key, Instant now) {
@@ -171,10 +183,10 @@ final class FleetNotificationDeduplicator {
     /** Returns what the peers are told. */
     List<Delivered> report(Map<FaultDedupKey, FaultNotificationState> notices, Instant now) {
         List<Delivered> all = new ArrayList<>();
-        notices.forEach((key, notice) -> {
+        notices.forEach((key, notification) -> {
             Delivered own = known.get(key);
-            if (own != null && !couldHideAnOutage(notice, now)) {
-                all.add(own.in(notice.isOver() ? Phase.ENDED : Phase.OPEN));
+            if (own != null && !couldHideAnOutage(notification, now)) {
+                all.add(own.in(notification.isOver() ? Phase.ENDED : Phase.OPEN));
             }
         });
         return Stream.concat(all.stream(), clearedUntil.keySet().stream())
@@ -182,11 +194,14 @@ final class FleetNotificationDeduplicator {
                 .toList();
     }
 
-    /** A dead proxy takes all sites from this node's visitors. If a peer loses one of them later, that is another outage. */
-    private boolean couldHideAnOutage(FaultNotificationState notice, Instant now) {
-        return notice.alarm()
-                        .filter(alarm -> alarm.isSiteBehindProxyOf(names.node()))
+    /**
+     * A dead proxy takes all sites from this node's clients. If a peer loses one of them later, that is another outage.
+     */
+    private boolean couldHideAnOutage(FaultNotificationState notification, Instant now) {
+        return notification
+                        .alert()
+                        .filter(alert -> alert.isSiteBehindProxyOf(names.node()))
                         .isPresent()
-                && !isWithin(SAME_EVENT, notice.since(), now);
+                && !isWithin(SAME_EVENT, notification.since(), now);
     }
 }

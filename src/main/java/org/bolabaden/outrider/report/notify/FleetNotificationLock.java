@@ -9,9 +9,10 @@ import org.bolabaden.outrider.fleet.peers.AlertDeliveryReport;
 /**
  * Keeps the nodes that share a receiver from sending at the same moment. Not thread-safe.
  *
- * <p>A node announces each message {@link #LEAD} before it sends, which is normally within {@code group_for}. It draws a ticket above all
- * that it sees, as in Lamport's bakery. The lowest ticket goes first, and among equal ones the earlier name. So whichever node sends second
- * has heard what the first has delivered. The wait for a peer is bounded, and a node without such peers never waits.
+ * <p>A node announces each message {@link #LEAD} before it sends, which is normally within {@code group_for}. It draws
+ * a ticket above all that it sees, as in Lamport's bakery. The lowest ticket goes first, and among equal ones the
+ * earlier name. So whichever node sends second has heard what the first has delivered. The wait for a peer is bounded,
+ * and a node without such peers never waits.
  */
 public final class FleetNotificationLock {
     // Two polls of 2 s, one for the announcement and one for the result, and a second for the delivery.

@@ -10,8 +10,8 @@ import java.util.stream.Stream;
  * @param body plain text; carriage returns are added when it is encoded
  */
 public record MailText(String subject, String body) {
-    private static final int LONGEST_SUBJECT = 200;
-    private static final int LONGEST_BODY = 100_000;
+    private static final int MAX_SUBJECT = 200;
+    private static final int MAX_BODY = 100_000;
 
     /** Formats a message as an email. */
     public static MailText of(NotificationMessage message) {
@@ -21,8 +21,7 @@ public record MailText(String subject, String body) {
                 .toList();
         return new MailText(
                 "[outrider] "
-                        + NotificationTextFormatter.shortened(
-                                NotificationTextFormatter.title(message), LONGEST_SUBJECT),
-                NotificationTextFormatter.fitting(lines, LONGEST_BODY) + "\n");
+                        + NotificationTextFormatter.shortened(NotificationTextFormatter.title(message), MAX_SUBJECT),
+                NotificationTextFormatter.fitting(lines, MAX_BODY) + "\n");
     }
 }

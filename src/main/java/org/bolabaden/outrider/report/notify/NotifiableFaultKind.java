@@ -10,8 +10,8 @@ import org.bolabaden.outrider.support.observe.Event;
  * A kind of fault, which begins with one event and ends with its counterpart. {@link #ALL} is the only table of them;
  * docs/reference/events.md shows it. An event that is in no row has no end, and is sent as a one-off event.
  *
- * <p>Receivers select these events by name, and webhooks and Alertmanager get them as details. What is down is decided by the verdict
- * alone ({@link FiringAlerts}), so a new cause needs no row here.
+ * <p>Receivers select these events by name, and webhooks and Alertmanager get them as details. What is down is decided
+ * by the verdict alone ({@link FiringAlerts}), so a new cause needs no row here.
  *
  * @param name the kind's unique name
  * @param scope what tells two faults of the kind apart

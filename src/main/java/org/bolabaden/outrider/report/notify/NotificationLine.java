@@ -16,7 +16,7 @@ import org.bolabaden.outrider.support.observe.Event;
  * @param since when it began
  * @param lasted how long it took; empty: it continues, or is a one-off event
  * @param times how often it came; 1 or more
- * @param alarm the part of the verdict that it reports; empty for an event
+ * @param alert the part of the verdict that it reports; empty for an event
  */
 public record NotificationLine(
         Kind kind,
@@ -28,7 +28,7 @@ public record NotificationLine(
         Instant since,
         Optional<Duration> lasted,
         int times,
-        Optional<Alert> alarm) {
+        Optional<Alert> alert) {
 
     /** Creates the line for an event. */
     public NotificationLine(
@@ -45,7 +45,7 @@ public record NotificationLine(
     }
 
     boolean is(AlertType type) {
-        return alarm.filter(one -> one.type() == type).isPresent();
+        return alert.filter(one -> one.type() == type).isPresent();
     }
 
     /** The kinds of line, in the order in which a message lists them. */

@@ -28,10 +28,10 @@ public record NotificationMessage(
         boolean test) {
     private static final Comparator<NotificationLine> ORDER = Comparator.comparing(NotificationLine::kind)
             .thenComparing(NotificationLine::level, Comparator.reverseOrder())
-            .thenComparingInt(item -> item.alarm().map(Alert::rank).orElse(Integer.MAX_VALUE))
+            .thenComparingInt(line -> line.alert().map(Alert::rank).orElse(Integer.MAX_VALUE))
             .thenComparing(NotificationLine::since)
-            .thenComparing(item -> item.service().orElse(""))
-            .thenComparing(item -> item.backend().orElse(""));
+            .thenComparing(line -> line.service().orElse(""))
+            .thenComparing(line -> line.backend().orElse(""));
 
     public NotificationMessage {
         items = items.stream().sorted(ORDER).toList();
@@ -45,7 +45,7 @@ public record NotificationMessage(
     /** Returns the notification's severity: the highest among its open problems and one-off events, or else info. */
     public Event.Level level() {
         return items.stream()
-                .filter(item -> isTrouble(item.kind()))
+                .filter(line -> isTrouble(line.kind()))
                 .map(NotificationLine::level)
                 .max(Comparator.naturalOrder())
                 .orElse(Event.Level.INFO);

@@ -15,7 +15,7 @@ import org.bolabaden.outrider.support.observe.PrintableText;
 
 /** Formats a message as text: a title, and one line for each item. */
 final class NotificationTextFormatter {
-    private static final int LONGEST_REASON = 300;
+    private static final int MAX_REASON = 300;
 
     private NotificationTextFormatter() {}
 
@@ -29,25 +29,28 @@ final class NotificationTextFormatter {
             return message.node() + ": the alert queue overflowed";
         }
         NotificationLine first = items.stream()
-                .filter(item -> item.level() != Event.Level.INFO)
+                .filter(line -> line.level() != Event.Level.INFO)
                 .findFirst()
                 .orElse(items.getFirst());
         List<NotificationLine> leading =
-                items.stream().filter(item -> item.kind() == first.kind()).toList();
+                items.stream().filter(line -> line.kind() == first.kind()).toList();
         return message.node() + ": " + outages(leading).orElseGet(() -> others(leading));
     }
 
-    /** Names the root cause and then the sites that are down or back; empty if the items, which are of one kind, have no outage. */
+    /**
+     * Names the root cause and then the sites that are down or back; empty if the items, which are of one kind, have no
+     * outage.
+     */
     private static Optional<String> outages(List<NotificationLine> items) {
         return Stream.of(
-                        items.stream().filter(item -> item.is(AlertType.NODE_DOWN)),
+                        items.stream().filter(line -> line.is(AlertType.NODE_DOWN)),
                         items.stream()
-                                .filter(item -> NotificationMessage.isTrouble(item.kind())
-                                        && item.alarm()
+                                .filter(line -> NotificationMessage.isTrouble(line.kind())
+                                        && line.alert()
                                                 .filter(Alert::isRootFault)
                                                 .isPresent())
                                 .limit(1),
-                        items.stream().filter(item -> item.is(AlertType.SITE_DOWN)))
+                        items.stream().filter(line -> line.is(AlertType.SITE_DOWN)))
                 .map(Stream::toList)
                 .filter(alike -> !alike.isEmpty())
                 .map(NotificationTextFormatter::sentence)
@@ -58,8 +61,8 @@ final class NotificationTextFormatter {
     private static String others(List<NotificationLine> items) {
         NotificationLine first = items.getFirst();
         List<String> services = items.stream()
-                .filter(item -> !item.service().equals(first.service()))
-                .flatMap(item -> item.service().stream())
+                .filter(line -> !line.service().equals(first.service()))
+                .flatMap(line -> line.service().stream())
                 .distinct()
                 .map(NotificationTextFormatter::oneLine)
                 .toList();
@@ -70,44 +73,47 @@ final class NotificationTextFormatter {
     /** Says what has happened to one item, or to several sites or nodes alike. */
     private static String sentence(List<NotificationLine> alike) {
         NotificationLine first = alike.getFirst();
-        if (first.alarm().isEmpty()) {
+        if (first.alert().isEmpty()) {
             return subject(first) + summary(first);
         }
-        Alert alarm = first.alarm().get();
-        List<Alert> alarms =
-                alike.stream().flatMap(item -> item.alarm().stream()).toList();
-        List<String> names = AlertTitles.subjects(alarms);
-        String what = AlertTitles.ofOutages(alarms);
+        Alert alert = first.alert().get();
+        List<Alert> alerts =
+                alike.stream().flatMap(line -> line.alert().stream()).toList();
+        List<String> names = AlertTitles.subjects(alerts);
+        String what = AlertTitles.ofOutages(alerts);
         String lasted = first.lasted().map(NotificationTextFormatter::duration).orElse("");
         return switch (first.kind()) {
             case BAD, NEWS -> what;
             case STILL -> "still: " + what;
             case OVER ->
-                alarm.isOutage()
-                        ? AlertTitles.ofRecoveries(alarms) + ", after " + lasted
+                alert.isOutage()
+                        ? AlertTitles.ofRecoveries(alerts) + ", after " + lasted
                         : "resolved after " + lasted + ": " + what;
             case FORGOTTEN ->
-                alarm.isOutage()
+                alert.isOutage()
                         ? NameListFormatter.are(names)
                                 + " removed or in maintenance (not recovered); alert closed after " + lasted
                         : "alert closed without recovery after " + lasted + ": " + what;
             case BRIEF ->
-                AlertTitles.ofRecoveries(alarms) + " from a short outage"
+                AlertTitles.ofRecoveries(alerts) + " from a short outage"
                         + (first.times() > 1 ? " (" + first.times() + " times)" : "");
         };
     }
 
-    /** Returns the items that get a line. An event gets none if it is a detail of what the verdict says about its service or backend. */
+    /**
+     * Returns the items that get a line. An event gets none if it is a detail of what the verdict says about its
+     * service or backend.
+     */
     static List<NotificationLine> shown(NotificationMessage message) {
         Set<Concern> said = message.items().stream()
-                .filter(item -> item.is(AlertType.SITE_DOWN)
-                        || (item.is(AlertType.FAULT) && item.backend().isPresent()))
-                .map(item -> new Concern(item.kind(), item.service(), item.backend()))
+                .filter(line -> line.is(AlertType.SITE_DOWN)
+                        || (line.is(AlertType.FAULT) && line.backend().isPresent()))
+                .map(line -> new Concern(line.kind(), line.service(), line.backend()))
                 .collect(Collectors.toSet());
         return message.items().stream()
-                .filter(item -> item.alarm().isPresent()
-                        || !(said.contains(new Concern(item.kind(), item.service(), item.backend()))
-                                || said.contains(new Concern(item.kind(), item.service(), Optional.empty()))))
+                .filter(line -> line.alert().isPresent()
+                        || !(said.contains(new Concern(line.kind(), line.service(), line.backend()))
+                                || said.contains(new Concern(line.kind(), line.service(), Optional.empty()))))
                 .toList();
     }
 
@@ -120,24 +126,24 @@ final class NotificationTextFormatter {
         }
         List<NotificationLine> shown = shown(message);
         Set<String> roots = shown.stream()
-                .filter(item -> NotificationMessage.isTrouble(item.kind()) && !item.is(AlertType.SITE_DOWN))
-                .flatMap(item -> item.alarm().stream())
-                .map(alarm -> alarm.cause().key())
+                .filter(line -> NotificationMessage.isTrouble(line.kind()) && !line.is(AlertType.SITE_DOWN))
+                .flatMap(line -> line.alert().stream())
+                .map(alert -> alert.cause().key())
                 .collect(Collectors.toSet());
-        return shown.stream().map(item -> line(item, roots)).toList();
+        return shown.stream().map(line -> line(line, roots)).toList();
     }
 
     /** Returns as many lines as fit into that many UTF-16 units, and after them all remarks. */
-    static String body(NotificationMessage message, int most) {
+    static String body(NotificationMessage message, int max) {
         String remarks = remarks(message).stream().map(remark -> "\n" + remark).collect(Collectors.joining());
-        return (fitting(lines(message), most - remarks.length()) + remarks).stripLeading();
+        return (fitting(lines(message), max - remarks.length()) + remarks).stripLeading();
     }
 
     /** Returns the additional remarks: other open problems, a delay, and dropped events. */
     static List<String> remarks(NotificationMessage message) {
         List<String> remarks = new ArrayList<>();
         long said = message.items().stream()
-                .filter(item -> item.kind() == NotificationLine.Kind.BAD || item.kind() == NotificationLine.Kind.STILL)
+                .filter(line -> line.kind() == NotificationLine.Kind.BAD || line.kind() == NotificationLine.Kind.STILL)
                 .count();
         if (message.open() > said) {
             remarks.add(message.open() - said + " more from earlier alerts "
@@ -153,23 +159,23 @@ final class NotificationTextFormatter {
     }
 
     /** @param roots the keys of the causes that have a line of their own, which has the reason and the remedy once */
-    private static String line(NotificationLine item, Set<String> roots) {
-        if (item.is(AlertType.SITE_DOWN)
-                && item.alarm()
-                        .filter(alarm -> roots.contains(alarm.cause().key()))
+    private static String line(NotificationLine line, Set<String> roots) {
+        if (line.is(AlertType.SITE_DOWN)
+                && line.alert()
+                        .filter(alert -> roots.contains(alert.cause().key()))
                         .isPresent()) {
-            return symbol(item) + " " + sentence(List.of(item));
+            return symbol(line) + " " + sentence(List.of(line));
         }
-        String remedy = item.alarm()
-                .filter(alarm -> NotificationMessage.isTrouble(item.kind())
-                        && alarm.service().equals(alarm.cause().about().service()))
+        String remedy = line.alert()
+                .filter(alert -> NotificationMessage.isTrouble(line.kind())
+                        && alert.service().equals(alert.cause().about().service()))
                 .map(Alert::remedy)
                 .orElse("");
-        return symbol(item) + " " + sentence(List.of(item)) + reason(item) + (remedy.isEmpty() ? "" : " → " + remedy);
+        return symbol(line) + " " + sentence(List.of(line)) + reason(line) + (remedy.isEmpty() ? "" : " → " + remedy);
     }
 
-    private static String symbol(NotificationLine item) {
-        return switch (item.kind()) {
+    private static String symbol(NotificationLine line) {
+        return switch (line.kind()) {
             case BAD, STILL -> "✖";
             case NEWS -> "•";
             case OVER -> "✔";
@@ -178,29 +184,29 @@ final class NotificationTextFormatter {
         };
     }
 
-    private static String subject(NotificationLine item) {
-        String who = Stream.concat(item.service().stream(), item.backend().stream())
+    private static String subject(NotificationLine line) {
+        String who = Stream.concat(line.service().stream(), line.backend().stream())
                 .map(NotificationTextFormatter::oneLine)
                 .collect(Collectors.joining(" "));
         return who.isEmpty() ? "" : who + ": ";
     }
 
-    private static String summary(NotificationLine item) {
-        String what = item.event().replace('_', ' ');
-        String lasted = item.lasted().map(NotificationTextFormatter::duration).orElse("");
+    private static String summary(NotificationLine line) {
+        String what = line.event().replace('_', ' ');
+        String lasted = line.lasted().map(NotificationTextFormatter::duration).orElse("");
         String said =
-                switch (item.kind()) {
+                switch (line.kind()) {
                     case BAD, NEWS -> what;
                     case STILL -> "still " + what;
                     case OVER -> what + " is resolved after " + lasted;
                     case FORGOTTEN -> what + " alert closed without recovery after " + lasted;
                     case BRIEF -> what + " for " + lasted + ", resolved before the alert was sent";
                 };
-        return item.times() > 1 ? said + " (" + item.times() + " times)" : said;
+        return line.times() > 1 ? said + " (" + line.times() + " times)" : said;
     }
 
-    private static String reason(NotificationLine item) {
-        String reason = shortened(oneLine(item.reason()), LONGEST_REASON);
+    private static String reason(NotificationLine line) {
+        String reason = shortened(oneLine(line.reason()), MAX_REASON);
         return reason.isEmpty() ? "" : ": " + reason;
     }
 
@@ -209,8 +215,8 @@ final class NotificationTextFormatter {
     }
 
     /** Shortens the text to at most the given number of UTF-16 units, with an ellipsis if it is cut. */
-    static String shortened(String text, int most) {
-        return text.length() <= most ? text : PrintableText.beginning(text, most - 1) + "…";
+    static String shortened(String text, int max) {
+        return text.length() <= max ? text : PrintableText.beginning(text, max - 1) + "…";
     }
 
     static String duration(Duration duration) {
@@ -228,13 +234,13 @@ final class NotificationTextFormatter {
     }
 
     /** Joins as many lines as fit into the given number of UTF-16 units, and adds a count of those left out. */
-    static String fitting(List<String> lines, int most) {
+    static String fitting(List<String> lines, int max) {
         StringBuilder text = new StringBuilder();
         for (int i = 0; i < lines.size(); i++) {
             String more = "… and " + (lines.size() - i) + " more";
-            String line = shortened(lines.get(i), Math.max(1, most / 2));
+            String line = shortened(lines.get(i), Math.max(1, max / 2));
             boolean last = i == lines.size() - 1;
-            int room = most - text.length() - (last ? 0 : more.length() + 1);
+            int room = max - text.length() - (last ? 0 : more.length() + 1);
             if (line.length() > room) {
                 return text.append(more).toString();
             }

@@ -31,8 +31,8 @@ import org.bolabaden.outrider.support.observe.Event;
  *       no message, only a line in the next one within an hour. The third time, it does cause a message.
  *   <li>A reported fault that ends and returns before its end was reported counts as unchanged.
  *   <li>An open fault is reported again after {@code repeat_after}.
- *   <li>A message beyond the {@link NotificationRateLimit} waits, and then sums up what has happened. A site or node that is
- *       down does not wait. Its end does, so that one which comes and goes cannot flood the receiver.
+ *   <li>A message beyond the {@link NotificationRateLimit} waits, and then sums up what has happened. A site or node
+ *       that is down does not wait. Its end does, so that one which comes and goes cannot flood the receiver.
  *   <li>While a site is down, no event reports that a fault of it is over.
  *   <li>What a peer has delivered to the same people counts as told: see {@link FleetNotificationDeduplicator}.
  * </ul>
@@ -61,7 +61,7 @@ public final class NotificationTracker {
         this.node = node;
         this.rules = rules;
         this.deliveries = new FleetNotificationDeduplicator(node);
-        this.allowance = NotificationRateLimit.full(rules.pace().mostPerHour(), now);
+        this.allowance = NotificationRateLimit.full(rules.pace().maxPerHour(), now);
     }
 
     /** Applies changed rules for the receiver. What it has been told is still remembered. */
@@ -99,75 +99,77 @@ public final class NotificationTracker {
      */
     public Optional<Instant> judged(FiringAlerts verdict, Instant now) {
         AlertDelay delay = rules.delay();
-        FiringAlerts alarms = delay.isSet() ? verdict.withUpdates() : verdict;
-        waiting.lasting(alarms, alarm -> !rules.isOwnFailure(alarm) && !isKnownSymptom(alarm), delay, now)
+        FiringAlerts alerts = delay.isSet() ? verdict.withUpdates() : verdict;
+        waiting.lasting(alerts, alert -> !rules.isOwnFailure(alert) && !isKnownSymptom(alert), delay, now)
                 .forEach(seen -> raise(seen, now));
-        waitingEvents.lasting(alarms.grace(), delay, now).stream()
-                .filter(notice ->
-                        notice.event().service().filter(alarms::isPlanned).isEmpty())
-                .forEach(notice -> opens(notice.event(), notice.since()));
-        if (alarms.isDrained(node) && rules.selection().events().isEmpty()) {
-            dropUntold(notice -> OF_A_REBOOT.contains(notice.event().name()));
+        waitingEvents.lasting(alerts.grace(), delay, now).stream()
+                .filter(notification ->
+                        notification.event().service().filter(alerts::isPlanned).isEmpty())
+                .forEach(notification -> opens(notification.event(), notification.since()));
+        if (alerts.isDrained(node) && rules.selection().events().isEmpty()) {
+            dropUntold(notification -> OF_A_REBOOT.contains(notification.event().name()));
         }
         waiting.notFoundAgain(this::wasTold, now).stream()
-                .filter(alarm -> rules.isTold(alarm.asEvent()) && !rules.isOwnFailure(alarm))
-                .forEach(alarm -> notices.put(
-                        alarm.key(),
+                .filter(alert -> rules.isTold(alert.asEvent()) && !rules.isOwnFailure(alert))
+                .forEach(alert -> notices.put(
+                        alert.key(),
                         FaultNotificationState.open(
-                                        alarm.asEvent(), alarm.cause().since())
-                                .of(alarm)
+                                        alert.asEvent(), alert.cause().since())
+                                .of(alert)
                                 .toldAt(now)));
-        followEnds(alarms, now);
+        followEnds(alerts, now);
         waitFrom(now);
-        return Stream.concat(waiting.nextReady(alarms, delay, now).stream(), waitingEvents.ends(delay))
+        return Stream.concat(waiting.nextReady(alerts, delay, now).stream(), waitingEvents.ends(delay))
                 .min(Instant::compareTo);
     }
 
-    private void followEnds(FiringAlerts alarms, Instant now) {
+    private void followEnds(FiringAlerts alerts, Instant now) {
         Map<FaultDedupKey, FaultNotificationState.End> shown = new HashMap<>();
-        notices.forEach((key, notice) -> notice.alarm()
-                .filter(_ -> !alarms.raised().containsKey(key))
-                .flatMap(alarm -> alarms.endOf(alarm, now))
+        notices.forEach((key, notification) -> notification
+                .alert()
+                .filter(_ -> !alerts.raised().containsKey(key))
+                .flatMap(alert -> alerts.endOf(alert, now))
                 .ifPresent(end -> shown.put(key, end)));
         Map<FaultDedupKey, FaultNotificationState.End> held = waiting.lastingEnds(shown, rules.delay(), now);
-        for (FaultNotificationState notice : List.copyOf(notices.values())) {
-            notice.alarm().ifPresent(alarm -> {
-                Optional<FaultNotificationState.End> end = Optional.ofNullable(held.get(alarm.key()));
+        for (FaultNotificationState notification : List.copyOf(notices.values())) {
+            notification.alert().ifPresent(alert -> {
+                Optional<FaultNotificationState.End> end = Optional.ofNullable(held.get(alert.key()));
                 boolean goesOn =
-                        rules.delay().isSet() ? end.isEmpty() : alarms.raised().containsKey(alarm.key());
+                        rules.delay().isSet() ? end.isEmpty() : alerts.raised().containsKey(alert.key());
                 if (!goesOn) {
-                    ends(alarm, notice, end);
-                } else if (notice.isOver()) {
-                    notices.put(alarm.key(), notice.goesOn(notice.event()));
+                    ends(alert, notification, end);
+                } else if (notification.isOver()) {
+                    notices.put(alert.key(), notification.goesOn(notification.event()));
                 }
             });
         }
     }
 
-    /** The message that this node's proxy is down has said that its visitors get nothing. */
-    private boolean isKnownSymptom(Alert alarm) {
-        return rules.skipsSymptoms() && alarm.isSiteBehindProxyOf(node) && wasTold(FaultDedupKey.ofNodeOutage(node));
+    /** The message that this node's proxy is down has said that its clients get nothing. */
+    private boolean isKnownSymptom(Alert alert) {
+        return rules.skipsSymptoms() && alert.isSiteBehindProxyOf(node) && wasTold(FaultDedupKey.ofNodeOutage(node));
     }
 
     private boolean wasTold(FaultDedupKey key) {
-        FaultNotificationState notice = notices.get(key);
-        return notice != null && notice.told().isPresent();
+        FaultNotificationState notification = notices.get(key);
+        return notification != null && notification.told().isPresent();
     }
 
     private void dropUntold(Predicate<FaultNotificationState> needless) {
-        notices.values().removeIf(notice -> notice.told().isEmpty() && needless.test(notice));
-        past.drop((_, notice) -> needless.test(notice));
+        notices.values().removeIf(notification -> notification.told().isEmpty() && needless.test(notification));
+        past.drop((_, notification) -> needless.test(notification));
     }
 
     /** Compares the faults with what the peers that answer say about the same receiver. Call it before {@link #due}. */
     public void compare(Collection<AlertDeliveryReport> peers, Instant now) {
         deliveries.hear(peers, now);
         Map.copyOf(notices)
-                .forEach((key, notice) -> deliveries
-                        .compared(key, notice, now)
+                .forEach((key, notification) -> deliveries
+                        .compared(key, notification, now)
                         .ifPresentOrElse(next -> notices.put(key, next), () -> notices.remove(key)));
         past.drop(deliveries::hasNews);
-        dropUntold(notice -> notice.alarm().filter(this::isKnownSymptom).isPresent());
+        dropUntold(notification ->
+                notification.alert().filter(this::isKnownSymptom).isPresent());
         unfinished = rules.readByPeople() ? deliveries.unfinished(notices, rules.delay(), now) : Set.of();
         waitFrom(now);
     }
@@ -208,43 +210,46 @@ public final class NotificationTracker {
     }
 
     private void raise(DebouncedAlert seen, Instant now) {
-        Alert alarm = seen.alarm();
-        FaultNotificationState known = notices.get(alarm.key());
-        Event event = alarm.asEvent();
+        Alert alert = seen.alert();
+        FaultNotificationState known = notices.get(alert.key());
+        Event event = alert.asEvent();
         if (known != null) {
-            notices.put(alarm.key(), known.goesOn(event).of(alarm));
+            notices.put(alert.key(), known.goesOn(event).of(alert));
         } else if (rules.isTold(event)) {
             notices.put(
-                    alarm.key(),
-                    FaultNotificationState.open(event, seen.since()).of(alarm));
-            // The alarm's own wait counts as grouping, but not as a delay of the message.
-            Instant since = later(seen.since(), now.minus(alarm.patience()));
+                    alert.key(),
+                    FaultNotificationState.open(event, seen.since()).of(alert));
+            // The alert's own wait counts as grouping, but not as a delay of the message.
+            Instant since = later(seen.since(), now.minus(alert.timeout()));
             waitingSince = waitingSince.filter(since::isAfter).or(() -> Optional.of(since));
         }
     }
 
-    private void ends(Alert alarm, FaultNotificationState notice, Optional<FaultNotificationState.End> end) {
-        if (notice.told().isEmpty()) {
-            notices.remove(alarm.key());
-            end.filter(how -> alarm.isOutage() && !how.forgotten())
-                    .ifPresent(how -> brief(alarm.key(), notice.over(how.at(), Optional.empty()), how.at()));
+    private void ends(Alert alert, FaultNotificationState notification, Optional<FaultNotificationState.End> end) {
+        if (notification.told().isEmpty()) {
+            notices.remove(alert.key());
+            end.filter(how -> alert.isOutage() && !how.forgotten())
+                    .ifPresent(how -> brief(alert.key(), notification.over(how.at(), Optional.empty()), how.at()));
         } else if (end.isPresent()
-                && (!notice.isOver() || notice.isForgotten() != end.get().forgotten())) {
+                && (!notification.isOver()
+                        || notification.isForgotten() != end.get().forgotten())) {
             FaultNotificationState.End how = end.get();
             notices.put(
-                    alarm.key(),
-                    how.forgotten() ? notice.forgotten(how.at(), how.reason()) : notice.over(how.at(), how.reason()));
+                    alert.key(),
+                    how.forgotten()
+                            ? notification.forgotten(how.at(), how.reason())
+                            : notification.over(how.at(), how.reason()));
         }
     }
 
     /** Returns true if the key's service is down, as the receiver knows or is about to learn. */
-    private boolean isDown(FaultDedupKey subject) {
-        FaultNotificationState outage = notices.get(FaultDedupKey.ofOutage(subject.service()));
-        return outage != null && (!outage.isOver() || unfinished.contains(FaultDedupKey.ofOutage(subject.service())));
+    private boolean isDown(FaultDedupKey key) {
+        FaultNotificationState outage = notices.get(FaultDedupKey.ofOutage(key.service()));
+        return outage != null && (!outage.isOver() || unfinished.contains(FaultDedupKey.ofOutage(key.service())));
     }
 
-    private boolean endsLater(FaultDedupKey subject, FaultNotificationState notice) {
-        return notice.isOver() && (isDown(subject) || unfinished.contains(subject));
+    private boolean endsLater(FaultDedupKey key, FaultNotificationState notification) {
+        return notification.isOver() && (isDown(key) || unfinished.contains(key));
     }
 
     /** Returns true if a site or node is down, and the receiver has not been told. */
@@ -253,7 +258,7 @@ public final class NotificationTracker {
     }
 
     private boolean takesOnlyOutages(Instant now) {
-        return hasNewOutage() && allowance.next(now, rules.pace().mostPerHour()).isAfter(now);
+        return hasNewOutage() && allowance.next(now, rules.pace().maxPerHour()).isAfter(now);
     }
 
     /** Records that a number of events were dropped before they reached the tracker. */
@@ -269,14 +274,14 @@ public final class NotificationTracker {
      */
     public void retain(Predicate<Listed> listed, Instant at) {
         Predicate<FaultDedupKey> unlisted =
-                subject -> subject.isListed() && !listed.test(new Listed(subject.service(), subject.backend()));
+                key -> key.isListed() && !listed.test(new Listed(key.service(), key.backend()));
         waitingEvents.drop(unlisted);
         List<FaultDedupKey> gone = notices.entrySet().stream()
-                .filter(one -> one.getValue().alarm().isEmpty())
+                .filter(one -> one.getValue().alert().isEmpty())
                 .map(Map.Entry::getKey)
                 .filter(unlisted)
                 .toList();
-        gone.forEach(subject -> closes(subject, at, Optional.of("the service or backend was removed")));
+        gone.forEach(key -> closes(key, at, Optional.of("the service or backend was removed")));
         waitFrom(at);
     }
 
@@ -287,47 +292,47 @@ public final class NotificationTracker {
     public record Listed(Optional<String> service, Optional<String> backend) {}
 
     private void opens(Event event, Instant at) {
-        FaultDedupKey subject = FaultDedupKey.of(event);
-        FaultNotificationState known = notices.get(subject);
+        FaultDedupKey key = FaultDedupKey.of(event);
+        FaultNotificationState known = notices.get(key);
         if (known != null) {
-            notices.put(subject, known.goesOn(event));
+            notices.put(key, known.goesOn(event));
         } else if (notices.size() < MAX_PROBLEMS) {
-            notices.put(subject, FaultNotificationState.open(event, at));
+            notices.put(key, FaultNotificationState.open(event, at));
         } else {
             past.miss(1);
         }
     }
 
     /** Ends a fault. Returns whether there was one that the receiver was told of, or would have been. */
-    private boolean closes(FaultDedupKey subject, Instant at, Optional<String> reason) {
-        FaultNotificationState known = notices.get(subject);
+    private boolean closes(FaultDedupKey key, Instant at, Optional<String> reason) {
+        FaultNotificationState known = notices.get(key);
         if (known == null) {
             return false;
         }
         FaultNotificationState over = known.isOver() ? known : known.over(at, reason);
         if (over.told().isPresent()) {
-            notices.put(subject, over);
+            notices.put(key, over);
         } else {
-            notices.remove(subject);
-            brief(subject, over, at);
+            notices.remove(key);
+            brief(key, over, at);
         }
         return true;
     }
 
     /** Ends all faults of the event's service. One that the receiver was not told of leaves no trace. */
     private void forgets(Event event, Instant at) {
-        Predicate<FaultDedupKey> ofService = subject -> subject.service().equals(event.service());
+        Predicate<FaultDedupKey> ofService = key -> key.service().equals(event.service());
         past.dropBriefs(ofService);
         notices.entrySet()
                 .removeIf(one ->
                         ofService.test(one.getKey()) && one.getValue().told().isEmpty());
         notices.replaceAll(
-                (subject, notice) -> ofService.test(subject) ? notice.forgotten(at, event.reason()) : notice);
+                (key, notification) -> ofService.test(key) ? notification.forgotten(at, event.reason()) : notification);
     }
 
-    private void brief(FaultDedupKey subject, FaultNotificationState over, Instant at) {
-        if (!isDown(subject)) {
-            past.addBrief(subject, over, at);
+    private void brief(FaultDedupKey key, FaultNotificationState over, Instant at) {
+        if (!isDown(key)) {
+            past.addBrief(key, over, at);
         }
     }
 
@@ -352,7 +357,7 @@ public final class NotificationTracker {
                 .map(at -> at.isBefore(now) ? now : at)
                 .map(at -> hasNewOutage()
                         ? at
-                        : later(at, allowance.next(now, rules.pace().mostPerHour())));
+                        : later(at, allowance.next(now, rules.pace().maxPerHour())));
     }
 
     /** Returns when the grouping wait ends. If the clock was put back since it began, it ends at once. */
@@ -365,8 +370,8 @@ public final class NotificationTracker {
         return after.isZero()
                 ? Optional.empty()
                 : notices.values().stream()
-                        .filter(notice -> !notice.isOver())
-                        .flatMap(notice -> notice.told().stream())
+                        .filter(notification -> !notification.isOver())
+                        .flatMap(notification -> notification.told().stream())
                         .min(Instant::compareTo)
                         .map(told -> told.plus(after));
     }
@@ -377,37 +382,39 @@ public final class NotificationTracker {
 
     /** Returns the message to send now. It counts as delivered only once {@link #told} is called. */
     public NotificationMessage message(Instant now) {
-        int open = (int)
-                notices.values().stream().filter(notice -> !notice.isOver()).count();
+        int open = (int) notices.values().stream()
+                .filter(notification -> !notification.isOver())
+                .count();
         if (takesOnlyOutages(now)) {
             List<NotificationLine> outages = notices.values().stream()
                     .filter(FaultNotificationState::isNewOutage)
-                    .map(notice -> notice.item(NotificationLine.Kind.BAD, 1))
+                    .map(notification -> notification.item(NotificationLine.Kind.BAD, 1))
                     .toList();
             return new NotificationMessage(node, now, outages, open, 0, Optional.empty(), false);
         }
         List<NotificationLine> items = new ArrayList<>();
-        notices.forEach((subject, notice) -> {
-            if (!endsLater(subject, notice)) {
-                item(notice, now).ifPresent(items::add);
+        notices.forEach((key, notification) -> {
+            if (!endsLater(key, notification)) {
+                item(notification, now).ifPresent(items::add);
             }
         });
         items.addAll(past.items(now));
         return new NotificationMessage(node, now, items, open, past.missed(), heldBack(now), false);
     }
 
-    private Optional<NotificationLine> item(FaultNotificationState notice, Instant now) {
-        if (notice.isOver()) {
-            return Optional.of(notice.item(
-                    notice.isForgotten() ? NotificationLine.Kind.FORGOTTEN : NotificationLine.Kind.OVER, 1));
+    private Optional<NotificationLine> item(FaultNotificationState notification, Instant now) {
+        if (notification.isOver()) {
+            return Optional.of(notification.item(
+                    notification.isForgotten() ? NotificationLine.Kind.FORGOTTEN : NotificationLine.Kind.OVER, 1));
         }
-        if (notice.isUntold()) {
-            return Optional.of(notice.item(NotificationLine.Kind.BAD, 1));
+        if (notification.isUntold()) {
+            return Optional.of(notification.item(NotificationLine.Kind.BAD, 1));
         }
         Duration after = rules.pace().repeatAfter();
-        return notice.told()
+        return notification
+                .told()
                 .filter(told -> !after.isZero() && !now.isBefore(told.plus(after)))
-                .map(told -> notice.item(NotificationLine.Kind.STILL, 1));
+                .map(told -> notification.item(NotificationLine.Kind.STILL, 1));
     }
 
     private Optional<Duration> heldBack(Instant now) {
@@ -421,20 +428,23 @@ public final class NotificationTracker {
     public void told(NotificationMessage message) {
         Instant now = message.at();
         if (takesOnlyOutages(now)) {
-            notices.replaceAll((subject, notice) -> notice.isNewOutage() ? sent(subject, notice, now) : notice);
+            notices.replaceAll(
+                    (key, notification) -> notification.isNewOutage() ? sent(key, notification, now) : notification);
             waitFrom(now);
             return;
         }
-        notices.replaceAll((subject, notice) ->
-                !endsLater(subject, notice) && item(notice, now).isPresent() ? sent(subject, notice, now) : notice);
+        notices.replaceAll((key, notification) ->
+                !endsLater(key, notification) && item(notification, now).isPresent()
+                        ? sent(key, notification, now)
+                        : notification);
         notices.entrySet().removeIf(one -> one.getValue().isOver() && !endsLater(one.getKey(), one.getValue()));
-        past.told((subject, notice) -> deliveries.sentNews(subject, notice, now));
+        past.told((key, notification) -> deliveries.sentNews(key, notification, now));
         waitingSince = Optional.empty();
-        allowance = allowance.spent(now, rules.pace().mostPerHour());
+        allowance = allowance.spent(now, rules.pace().maxPerHour());
     }
 
-    private FaultNotificationState sent(FaultDedupKey subject, FaultNotificationState notice, Instant now) {
-        deliveries.sent(subject, notice, now);
-        return notice.toldAt(now);
+    private FaultNotificationState sent(FaultDedupKey key, FaultNotificationState notification, Instant now) {
+        deliveries.sent(key, notification, now);
+        return notification.toldAt(now);
     }
 }

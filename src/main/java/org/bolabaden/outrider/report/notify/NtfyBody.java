@@ -13,7 +13,7 @@ import org.bolabaden.outrider.support.observe.Event;
  */
 public final class NtfyBody {
     private static final int MAX_BYTES = 4_096;
-    private static final int LONGEST_TITLE = 250;
+    private static final int MAX_TITLE = 250;
     private static final int USUAL = 3;
     private static final int HIGH = 4;
     private static final int HIGHEST = 5;
@@ -29,9 +29,7 @@ public final class NtfyBody {
         ObjectNode body = JsonNodeFactory.instance
                 .objectNode()
                 .put("topic", topic)
-                .put(
-                        "title",
-                        NotificationTextFormatter.shortened(NotificationTextFormatter.title(message), LONGEST_TITLE))
+                .put("title", NotificationTextFormatter.shortened(NotificationTextFormatter.title(message), MAX_TITLE))
                 .put("message", text(message))
                 .put("priority", priority(message, how));
         ArrayNode tags = body.putArray("tags");
@@ -59,11 +57,11 @@ public final class NtfyBody {
     /** Shortens the text until it fits ntfy's limit, which counts bytes; a character takes up to four. */
     private static String text(NotificationMessage message) {
 
-        int most = MAX_BYTES;
-        String text = NotificationTextFormatter.body(message, most);
+        int max = MAX_BYTES;
+        String text = NotificationTextFormatter.body(message, max);
         while (text.getBytes(StandardCharsets.UTF_8).length > MAX_BYTES) {
-            most = most * 9 / 10;
-            text = NotificationTextFormatter.body(message, most);
+            max = max * 9 / 10;
+            text = NotificationTextFormatter.body(message, max);
         }
         return text;
     }

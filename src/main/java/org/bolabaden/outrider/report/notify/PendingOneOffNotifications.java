@@ -11,7 +11,10 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.support.observe.Event;
 
-/** What a receiver is yet to learn of things that are over: one-off events, and faults that ended before they were told. Not thread-safe. */
+/**
+ * What a receiver is yet to learn of things that are over: one-off events, and faults that ended before they were told.
+ * Not thread-safe.
+ */
 final class PendingOneOffNotifications {
     private static final int BRIEF_TIMES_TO_TELL = 3;
     private static final Duration BRIEF_KEPT = Duration.ofHours(1);
@@ -25,35 +28,35 @@ final class PendingOneOffNotifications {
     /**
      * An event or brief fault with the number of times that it occurred.
      *
-     * @param notice the last occurrence
+     * @param notification the last occurrence
      */
-    private record Counted(FaultNotificationState notice, int times) {
+    private record Counted(FaultNotificationState notification, int times) {
         static Counted again(Counted before, Counted one) {
-            return new Counted(one.notice(), before.times() + 1);
+            return new Counted(one.notification(), before.times() + 1);
         }
 
         boolean isForgotten(Instant now) {
-            return times < BRIEF_TIMES_TO_TELL && !notice.since().isAfter(now.minus(BRIEF_KEPT));
+            return times < BRIEF_TIMES_TO_TELL && !notification.since().isAfter(now.minus(BRIEF_KEPT));
         }
 
         NotificationLine item(NotificationLine.Kind kind) {
-            return notice.item(kind, times);
+            return notification.item(kind, times);
         }
     }
 
     void addNews(Event event, Instant at) {
-        FaultDedupKey subject = FaultDedupKey.of(event);
-        if (news.containsKey(subject) || news.size() < MAX) {
-            news.merge(subject, new Counted(FaultNotificationState.open(event, at), 1), Counted::again);
+        FaultDedupKey key = FaultDedupKey.of(event);
+        if (news.containsKey(key) || news.size() < MAX) {
+            news.merge(key, new Counted(FaultNotificationState.open(event, at), 1), Counted::again);
         } else {
             missed++;
         }
     }
 
-    void addBrief(FaultDedupKey subject, FaultNotificationState over, Instant at) {
+    void addBrief(FaultDedupKey key, FaultNotificationState over, Instant at) {
         briefs.values().removeIf(brief -> brief.isForgotten(at));
-        if (briefs.containsKey(subject) || briefs.size() < MAX) {
-            briefs.merge(subject, new Counted(over, 1), Counted::again);
+        if (briefs.containsKey(key) || briefs.size() < MAX) {
+            briefs.merge(key, new Counted(over, 1), Counted::again);
         }
     }
 
@@ -69,7 +72,7 @@ final class PendingOneOffNotifications {
         List.of(news, briefs)
                 .forEach(all -> all.entrySet()
                         .removeIf(one ->
-                                needless.test(one.getKey(), one.getValue().notice())));
+                                needless.test(one.getKey(), one.getValue().notification())));
     }
 
     void dropBriefs(Predicate<FaultDedupKey> needless) {
@@ -93,7 +96,7 @@ final class PendingOneOffNotifications {
 
     /** Hands each to the consumer, and forgets them all. */
     void told(BiConsumer<FaultDedupKey, FaultNotificationState> sent) {
-        List.of(news, briefs).forEach(all -> all.forEach((subject, one) -> sent.accept(subject, one.notice())));
+        List.of(news, briefs).forEach(all -> all.forEach((key, one) -> sent.accept(key, one.notification())));
         news.clear();
         briefs.clear();
         missed = 0;

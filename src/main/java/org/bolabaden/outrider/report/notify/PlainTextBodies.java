@@ -12,7 +12,7 @@ public final class PlainTextBodies {
     // The text limit. Telegram takes 4,096 characters, as Mattermost once did. In bytes this is also below the 28 KB of
     // Teams and the 64 KB of Matrix.
     private static final int ROOM = 3_600;
-    private static final int LONGEST_TITLE = 250;
+    private static final int MAX_TITLE = 250;
 
     private PlainTextBodies() {}
 
@@ -96,7 +96,7 @@ public final class PlainTextBodies {
     }
 
     private static String title(NotificationMessage message) {
-        return NotificationTextFormatter.shortened(NotificationTextFormatter.title(message), LONGEST_TITLE);
+        return NotificationTextFormatter.shortened(NotificationTextFormatter.title(message), MAX_TITLE);
     }
 
     private static String text(NotificationMessage message) {

@@ -46,7 +46,10 @@ public record ReceiverEventFilter(
                 receiver.target().isReadByPeople());
     }
 
-    /** Returns true if the receiver is spared the symptoms of a cause. One that selects by names might not get the cause. */
+    /**
+     * Returns true if the receiver is spared the symptoms of a cause. One that selects by names might not get the
+     * cause.
+     */
     boolean skipsSymptoms() {
         return readByPeople
                 && selection.events().isEmpty()
@@ -57,9 +60,9 @@ public record ReceiverEventFilter(
         return new AlertDelay(pace.alertAfter());
     }
 
-    boolean isOwnFailure(Alert alarm) {
-        return alarm.cause().kind() == CauseKind.RECEIVER
-                && alarm.cause().subject().equals(receiver);
+    boolean isOwnFailure(Alert alert) {
+        return alert.cause().kind() == CauseKind.RECEIVER
+                && alert.cause().subject().equals(receiver);
     }
 
     /**
@@ -90,8 +93,8 @@ public record ReceiverEventFilter(
     }
 
     private boolean concernsThisReceiver(Event event) {
-        FaultDedupKey subject = FaultDedupKey.of(event);
-        return subject.isOf(NotifiableFaultKind.RECEIVER)
-                && subject.backend().filter(receiver::equals).isPresent();
+        FaultDedupKey key = FaultDedupKey.of(event);
+        return key.isOf(NotifiableFaultKind.RECEIVER)
+                && key.backend().filter(receiver::equals).isPresent();
     }
 }

@@ -12,8 +12,8 @@ import java.util.stream.Stream;
  * sections of 3,000. Outrider sends a header and at most {@value #MAX_SECTIONS} sections.
  */
 public final class SlackBody {
-    private static final int LONGEST_HEADER = 150;
-    private static final int LONGEST_SECTION = 3_000;
+    private static final int MAX_HEADER = 150;
+    private static final int MAX_SECTION = 3_000;
     private static final int MAX_SECTIONS = 5;
 
     private SlackBody() {}
@@ -27,11 +27,11 @@ public final class SlackBody {
                 .put("type", "header")
                 .putObject("text")
                 .put("type", "plain_text")
-                .put("text", NotificationTextFormatter.shortened(title, LONGEST_HEADER));
+                .put("text", NotificationTextFormatter.shortened(title, MAX_HEADER));
         List<String> lines = Stream.concat(
                         NotificationTextFormatter.lines(message).stream(),
                         NotificationTextFormatter.remarks(message).stream())
-                .map(line -> NotificationTextFormatter.shortened(escaped(line), LONGEST_SECTION / 2))
+                .map(line -> NotificationTextFormatter.shortened(escaped(line), MAX_SECTION / 2))
                 .toList();
         sections(lines)
                 .forEach(text -> blocks.addObject()
@@ -48,7 +48,7 @@ public final class SlackBody {
         List<String> left = lines;
         while (!left.isEmpty()) {
             if (sections.size() == MAX_SECTIONS - 1) {
-                sections.add(NotificationTextFormatter.fitting(left, LONGEST_SECTION));
+                sections.add(NotificationTextFormatter.fitting(left, MAX_SECTION));
                 return sections;
             }
             int taken = fit(left);
@@ -62,7 +62,7 @@ public final class SlackBody {
         int used = 0;
         for (int i = 0; i < lines.size(); i++) {
             used += lines.get(i).length() + 1;
-            if (used > LONGEST_SECTION) {
+            if (used > MAX_SECTION) {
                 return i;
             }
         }

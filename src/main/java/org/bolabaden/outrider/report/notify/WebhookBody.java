@@ -34,22 +34,22 @@ public final class WebhookBody {
         ArrayNode items = body.putArray("items");
         List<NotificationLine> shown =
                 message.items().subList(0, Math.min(MAX_ITEMS, message.items().size()));
-        shown.forEach(item -> write(items.addObject(), item));
+        shown.forEach(line -> write(items.addObject(), line));
         return body.toString();
     }
 
-    private static void write(ObjectNode out, NotificationLine item) {
-        out.put("kind", item.kind().word()).put("level", item.level().word()).put("event", item.event());
-        item.service().ifPresent(service -> out.put("service", service));
-        item.backend().ifPresent(backend -> out.put("backend", backend));
-        out.put("reason", item.reason()).put("since", item.since().toString());
-        item.lasted().ifPresent(lasted -> out.put("lasted_s", lasted.toMillis() / 1e3));
-        out.put("times", item.times());
-        item.alarm().ifPresent(alarm -> {
-            out.put("title", alarm.title())
-                    .put("cause", alarm.cause().kind().word())
-                    .put("remedy", alarm.remedy());
-            alarm.cause().about().node().ifPresent(node -> out.put("node", node));
+    private static void write(ObjectNode out, NotificationLine line) {
+        out.put("kind", line.kind().word()).put("level", line.level().word()).put("event", line.event());
+        line.service().ifPresent(service -> out.put("service", service));
+        line.backend().ifPresent(backend -> out.put("backend", backend));
+        out.put("reason", line.reason()).put("since", line.since().toString());
+        line.lasted().ifPresent(lasted -> out.put("lasted_s", lasted.toMillis() / 1e3));
+        out.put("times", line.times());
+        line.alert().ifPresent(alert -> {
+            out.put("title", alert.title())
+                    .put("cause", alert.cause().kind().word())
+                    .put("remedy", alert.remedy());
+            alert.cause().about().node().ifPresent(node -> out.put("node", node));
         });
     }
 

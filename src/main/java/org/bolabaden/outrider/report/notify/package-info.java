@@ -1,6 +1,7 @@
 /**
  * Decides which receivers are notified when a problem begins and ends. From the verdict, the log's events and the
- * receivers' rules, it makes {@link org.bolabaden.outrider.report.notify.NotificationMessage}s in each receiver's format.
+ * receivers' rules, it makes {@link org.bolabaden.outrider.report.notify.NotificationMessage}s in each receiver's
+ * format.
  *
  * <p>This package is pure: it has no clock and no I/O. {@code notify.send} reads the secrets, speaks HTTP and SMTP, and
  * waits.

@@ -168,9 +168,9 @@ public final class BackgroundOtlpExporter implements AutoCloseable {
                 .build();
     }
 
-    private static List<MetricData> collect(MetricBatchMetadata frame, Series series) {
-        List<MetricData> all = new ArrayList<>(new MeterToOtlpConverter(series.meters()).all(frame));
-        OtlpMetricsCollector families = new OtlpMetricsCollector(frame);
+    private static List<MetricData> collect(MetricBatchMetadata batch, Series series) {
+        List<MetricData> all = new ArrayList<>(new MeterToOtlpConverter(series.meters()).all(batch));
+        OtlpMetricsCollector families = new OtlpMetricsCollector(batch);
         series.sources().get().forEach(source -> source.write(families));
         all.addAll(families.all());
         return all;

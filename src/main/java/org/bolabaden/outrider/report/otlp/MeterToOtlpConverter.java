@@ -23,12 +23,12 @@ import org.bolabaden.outrider.support.observe.MetricsWriter.MetricType;
 record MeterToOtlpConverter(CollectorRegistry registry) {
     private static final String BOUND = "le";
 
-    List<MetricData> all(MetricBatchMetadata frame) {
-        OtlpMetricsCollector plain = new OtlpMetricsCollector(frame);
+    List<MetricData> all(MetricBatchMetadata batch) {
+        OtlpMetricsCollector plain = new OtlpMetricsCollector(batch);
         List<MetricData> all = new ArrayList<>();
         for (MetricFamilySamples family : Collections.list(registry.metricFamilySamples())) {
             if (family.type == Collector.Type.HISTOGRAM) {
-                all.add(histogram(frame, family));
+                all.add(histogram(batch, family));
             } else {
                 write(plain, family);
             }
@@ -72,9 +72,9 @@ record MeterToOtlpConverter(CollectorRegistry registry) {
             }
         }
 
-        HistogramPointData point(MetricBatchMetadata frame, Attributes labels) {
+        HistogramPointData point(MetricBatchMetadata batch, Attributes labels) {
             return HistogramPointData.create(
-                    frame.began(), frame.now(), labels, sum, false, 0, false, 0, bounds, counts);
+                    batch.began(), batch.now(), labels, sum, false, 0, false, 0, bounds, counts);
         }
 
         private static double bound(Sample sample) {
@@ -83,15 +83,15 @@ record MeterToOtlpConverter(CollectorRegistry registry) {
         }
     }
 
-    private static MetricData histogram(MetricBatchMetadata frame, MetricFamilySamples family) {
+    private static MetricData histogram(MetricBatchMetadata batch, MetricFamilySamples family) {
         Map<Attributes, Series> series = new LinkedHashMap<>();
         for (Sample sample : family.samples) {
             series.computeIfAbsent(labels(sample), labels -> new Series()).add(family, sample);
         }
         List<HistogramPointData> points = new ArrayList<>();
-        series.forEach((labels, one) -> points.add(one.point(frame, labels)));
+        series.forEach((labels, one) -> points.add(one.point(batch, labels)));
         return OtlpMetricData.of(
-                frame,
+                batch,
                 family.name,
                 family.help,
                 MetricDataType.HISTOGRAM,

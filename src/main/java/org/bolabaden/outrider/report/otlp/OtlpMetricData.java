@@ -23,9 +23,9 @@ record OtlpMetricData(
         implements MetricData {
     private static final String COUNTED = "_total";
 
-    static OtlpMetricData of(MetricBatchMetadata frame, String family, String help, MetricDataType type, Data<?> data) {
+    static OtlpMetricData of(MetricBatchMetadata batch, String family, String help, MetricDataType type, Data<?> data) {
         String name = family.endsWith(COUNTED) ? family.substring(0, family.length() - COUNTED.length()) : family;
         String unit = name.contains("_seconds") ? "s" : "";
-        return new OtlpMetricData(frame.resource(), frame.scope(), name, help, unit, type, data);
+        return new OtlpMetricData(batch.resource(), batch.scope(), name, help, unit, type, data);
     }
 }

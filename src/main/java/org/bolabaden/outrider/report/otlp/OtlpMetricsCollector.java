@@ -22,7 +22,7 @@ import org.bolabaden.outrider.support.observe.PrometheusLabelSet;
 
 /** Collects the metric families that a source writes, as OTLP data. */
 final class OtlpMetricsCollector implements MetricsWriter {
-    private final MetricBatchMetadata frame;
+    private final MetricBatchMetadata batch;
     private final List<MetricData> done = new ArrayList<>();
     private final Map<String, List<DoublePointData>> points = new LinkedHashMap<>();
     private String name = "";
@@ -31,8 +31,8 @@ final class OtlpMetricsCollector implements MetricsWriter {
     private MetricType type = MetricType.GAUGE;
     private AttributesBuilder labels = Attributes.builder();
 
-    OtlpMetricsCollector(MetricBatchMetadata frame) {
-        this.frame = frame;
+    OtlpMetricsCollector(MetricBatchMetadata batch) {
+        this.batch = batch;
     }
 
     /** Returns all families that were written and have at least one sample. */
@@ -81,7 +81,7 @@ final class OtlpMetricsCollector implements MetricsWriter {
     @Override
     public void is(double value) {
         points.computeIfAbsent(name + ending, series -> new ArrayList<>())
-                .add(DoublePointData.create(frame.began(), frame.now(), labels.build(), value, List.of()));
+                .add(DoublePointData.create(batch.began(), batch.now(), labels.build(), value, List.of()));
     }
 
     private void finish() {
@@ -90,19 +90,19 @@ final class OtlpMetricsCollector implements MetricsWriter {
                     switch (type) {
                         case COUNTER ->
                             OtlpMetricData.of(
-                                    frame,
+                                    batch,
                                     name,
                                     help,
                                     MetricDataType.DOUBLE_SUM,
                                     SumData.createDoubleSumData(true, AggregationTemporality.CUMULATIVE, endingIn("")));
                         case GAUGE ->
                             OtlpMetricData.of(
-                                    frame,
+                                    batch,
                                     name,
                                     help,
                                     MetricDataType.DOUBLE_GAUGE,
                                     GaugeData.createDoubleGaugeData(endingIn("")));
-                        case SUMMARY -> OtlpMetricData.of(frame, name, help, MetricDataType.SUMMARY, summary());
+                        case SUMMARY -> OtlpMetricData.of(batch, name, help, MetricDataType.SUMMARY, summary());
                     });
         }
         points.clear();
@@ -121,8 +121,8 @@ final class OtlpMetricsCollector implements MetricsWriter {
         endingIn("_sum").forEach(sum -> sums.put(sum.getAttributes(), sum.getValue()));
         return SummaryData.create(endingIn("_count").stream()
                 .map(count -> SummaryPointData.create(
-                        frame.began(),
-                        frame.now(),
+                        batch.began(),
+                        batch.now(),
                         count.getAttributes(),
                         (long) count.getValue(),
                         sums.getOrDefault(count.getAttributes(), 0.0),

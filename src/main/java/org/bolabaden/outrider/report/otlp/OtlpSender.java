@@ -26,13 +26,13 @@ import org.bolabaden.outrider.support.tls.SystemTrustManager;
  * SDK waits for each export of a signal before it begins the next, which bounds the threads.
  */
 final class OtlpSender implements HttpSender {
-    private static final int LONGEST_ANSWER = 64 * 1024;
+    private static final int MAX_RESPONSE = 64 * 1024;
 
     // OTLP/HTTP has a client repeat a request after these statuses.
     private static final Set<Integer> REPEATED = Set.of(429, 502, 503, 504);
 
     private final Backoff pauses = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(2));
-    private final BlockingHttpClient caller = new BlockingHttpClient(SystemTrustManager::sockets, LONGEST_ANSWER);
+    private final BlockingHttpClient caller = new BlockingHttpClient(SystemTrustManager::sockets, MAX_RESPONSE);
     private final HttpSenderConfig config;
 
     private OtlpSender(HttpSenderConfig config) {
@@ -44,8 +44,8 @@ final class OtlpSender implements HttpSender {
         HttpSenderProvider provider = OtlpSender::new;
         return new ComponentLoader() {
             @Override
-            public <T> Iterable<T> load(Class<T> wanted) {
-                return wanted.isInstance(provider) ? List.of(wanted.cast(provider)) : List.of();
+            public <T> Iterable<T> load(Class<T> desired) {
+                return desired.isInstance(provider) ? List.of(desired.cast(provider)) : List.of();
             }
         };
     }
@@ -85,16 +85,17 @@ final class OtlpSender implements HttpSender {
     private BlockingHttpClient.Response deliver(byte[] body) throws IOException, InterruptedException {
         Map<String, String> headers = new HashMap<>(Map.of("Content-Type", config.getContentType()));
         config.getHeadersSupplier().get().forEach((name, values) -> headers.put(name, String.join(", ", values)));
-        Deadline end = Deadline.after(config.getTimeout());
+        Deadline deadline = Deadline.after(config.getTimeout());
         for (int failures = 1; ; failures++) {
             Duration pause = pauses.after(failures);
             try {
-                BlockingHttpClient.Response response = caller.call("POST", config.getEndpoint(), headers, body, end);
-                if (!REPEATED.contains(response.status()) || !hasTimeAfter(pause, end)) {
+                BlockingHttpClient.Response response =
+                        caller.call("POST", config.getEndpoint(), headers, body, deadline);
+                if (!REPEATED.contains(response.status()) || !hasTimeAfter(pause, deadline)) {
                     return response;
                 }
             } catch (IOException failure) {
-                if (failure instanceof SSLException || !hasTimeAfter(pause, end)) {
+                if (failure instanceof SSLException || !hasTimeAfter(pause, deadline)) {
                     throw failure;
                 }
             }
@@ -102,8 +103,8 @@ final class OtlpSender implements HttpSender {
         }
     }
 
-    private static boolean hasTimeAfter(Duration pause, Deadline end) {
-        return end.remaining().compareTo(pause) > 0;
+    private static boolean hasTimeAfter(Duration pause, Deadline deadline) {
+        return deadline.remaining().compareTo(pause) > 0;
     }
 
     @Override

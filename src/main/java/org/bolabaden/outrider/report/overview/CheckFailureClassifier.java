@@ -21,14 +21,16 @@ public final class CheckFailureClassifier {
      * @param node whether the backend's host is a node; any other host may be a container, whose name goes when it
      *     stops
      */
-    public static Optional<NonBackendCheckFailure> of(FailureReason why, boolean node) {
-        if (why.isOfOwnFile()) {
+    public static Optional<NonBackendCheckFailure> of(FailureReason reason, boolean node) {
+        if (reason.isOfOwnFile()) {
             return Optional.of(NonBackendCheckFailure.UNREADABLE_FILE);
         }
-        if (why.kind().equals(FailureReason.Kind.DNS)) {
-            return node && !why.isForbidden() ? Optional.of(NonBackendCheckFailure.UNRESOLVED_NAME) : Optional.empty();
+        if (reason.kind().equals(FailureReason.Kind.DNS)) {
+            return node && !reason.isForbidden()
+                    ? Optional.of(NonBackendCheckFailure.UNRESOLVED_NAME)
+                    : Optional.empty();
         }
-        return switch (why.kind().equals(FailureReason.Kind.TLS) ? why.detail() : "") {
+        return switch (reason.kind().equals(FailureReason.Kind.TLS) ? reason.detail() : "") {
             case "untrusted" -> Optional.of(NonBackendCheckFailure.UNTRUSTED_CERTIFICATE);
             case "expired", "expires_soon", "not_yet_valid" -> Optional.of(NonBackendCheckFailure.OUTDATED_CERTIFICATE);
             case "name_mismatch" -> Optional.of(NonBackendCheckFailure.OTHER_NAME_IN_CERTIFICATE);
@@ -37,10 +39,10 @@ public final class CheckFailureClassifier {
     }
 
     /** Returns the fault of a Traefik that explains why a check through it has timed out; empty if it does not. */
-    public static Optional<NonBackendCheckFailure> ofEdge(FailureReason why, TraefikProbeRateLimiter edge) {
+    public static Optional<NonBackendCheckFailure> ofEdge(FailureReason reason, TraefikProbeRateLimiter edge) {
         boolean inHandshake =
-                why.kind().equals(FailureReason.Kind.TLS) && why.detail().equals("timeout");
-        if (!inHandshake && !why.kind().equals(FailureReason.Kind.RESPONSE_TIMEOUT)) {
+                reason.kind().equals(FailureReason.Kind.TLS) && reason.detail().equals("timeout");
+        if (!inHandshake && !reason.kind().equals(FailureReason.Kind.RESPONSE_TIMEOUT)) {
             return Optional.empty();
         }
         TraefikResponsiveness speed = edge.speed();

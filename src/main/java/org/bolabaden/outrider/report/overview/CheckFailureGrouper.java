@@ -24,13 +24,16 @@ final class CheckFailureGrouper {
     private CheckFailureGrouper() {}
 
     static List<Cause> of(
-            OverviewInput facts, OverviewPhrases words, ServiceFaultDiagnoser judged, RequestPathDiagnostics names) {
+            OverviewInput input,
+            OverviewPhrases phrases,
+            ServiceFaultDiagnoser diagnoser,
+            RequestPathDiagnostics names) {
         Map<Place, Victims> found = new LinkedHashMap<>();
-        for (OfService service : facts.services()) {
-            boolean down = judged.conditions().get(service.name()) == Condition.DOWN
+        for (OfService service : input.services()) {
+            boolean down = diagnoser.conditions().get(service.name()) == Condition.DOWN
                     && service.deadProxy().isEmpty();
             for (OfBackend backend : service.backends()) {
-                if (names.leavesCheckFault(backend) && !facts.isOutOfSight(backend.node())) {
+                if (names.leavesCheckFault(backend) && !input.isOutOfSight(backend.node())) {
                     Victims victims = found.computeIfAbsent(
                             new Place(backend.node(), backend.fault().orElseThrow()),
                             any -> new Victims(new ArrayList<>(), new LinkedHashSet<>()));
@@ -43,10 +46,10 @@ final class CheckFailureGrouper {
         }
         return found.entrySet().stream()
                 .map(one -> cause(
-                        words,
+                        phrases,
                         one.getKey(),
                         one.getValue().backends(),
-                        judged.withDependents(one.getValue().down())))
+                        diagnoser.withDependents(one.getValue().down())))
                 .toList();
     }
 
@@ -54,13 +57,13 @@ final class CheckFailureGrouper {
         return node + "/" + fault.name().toLowerCase(Locale.ROOT);
     }
 
-    private static Cause cause(OverviewPhrases words, Place place, List<OfBackend> backends, List<String> down) {
+    private static Cause cause(OverviewPhrases phrases, Place place, List<OfBackend> backends, List<String> down) {
         return new Cause(
                 CauseKind.CHECK,
                 subject(place.node(), place.fault()),
                 down.isEmpty() ? Condition.TROUBLE : Condition.DOWN,
-                place.fault().title(words.node(place.node())),
-                words.outage(down),
+                place.fault().title(phrases.node(place.node())),
+                phrases.outage(down),
                 backends.getFirst().name() + ": " + backends.getFirst().why(),
                 place.fault().next(),
                 backends.stream()

@@ -17,8 +17,9 @@ import org.bolabaden.outrider.support.cause.RequestPathStepFault;
 import org.bolabaden.outrider.support.observe.NameListFormatter;
 
 /**
- * Finds the services that go down again and again, and gives each one cause that lasts through its short recoveries. The
- * service is then not called well between two crashes, and the loop is one incident and one message. Immutable and pure.
+ * Finds the services that go down again and again, and gives each one cause that lasts through its short recoveries.
+ * The service is then not called well between two crashes, and the loop is one incident and one message. Immutable and
+ * pure.
  */
 public final class CrashLoops {
 
@@ -27,8 +28,8 @@ public final class CrashLoops {
 
     private static final int OUTAGES_OF_A_LOOP = 3;
     // A shorter recovery is only the moment between two causes of one outage.
-    private static final Duration SHORTEST_RECOVERY = Duration.ofMillis(500);
-    private static final Duration LONGEST_RECOVERY = Duration.ofSeconds(30);
+    private static final Duration MIN_RECOVERY = Duration.ofMillis(500);
+    private static final Duration MAX_RECOVERY = Duration.ofSeconds(30);
     // A loop is over when the service has stayed up for this much longer than it did between any two crashes.
     private static final Duration MARGIN = Duration.ofSeconds(10);
 
@@ -40,20 +41,19 @@ public final class CrashLoops {
      * @param backSince empty while the service is down
      * @param last the cause of the latest outage
      */
-    private record Outages(
-            Instant began, int count, Duration longestRecovery, Optional<Instant> backSince, Cause last) {
+    private record Outages(Instant began, int count, Duration maxRecovery, Optional<Instant> backSince, Cause last) {
         Outages down(Cause cause, Instant now) {
             Duration recovery = Duration.between(backSince.orElse(now), now);
             return new Outages(
                     began,
-                    recovery.compareTo(SHORTEST_RECOVERY) < 0 ? count : count + 1,
-                    Collections.max(List.of(recovery, longestRecovery)),
+                    recovery.compareTo(MIN_RECOVERY) < 0 ? count : count + 1,
+                    Collections.max(List.of(recovery, maxRecovery)),
                     Optional.empty(),
                     cause);
         }
 
         Outages back(Instant now) {
-            return new Outages(began, count, longestRecovery, Optional.of(backSince.orElse(now)), last);
+            return new Outages(began, count, maxRecovery, Optional.of(backSince.orElse(now)), last);
         }
 
         boolean isLoop() {
@@ -61,9 +61,8 @@ public final class CrashLoops {
         }
 
         boolean isOver(Instant now) {
-            Duration needed = isLoop()
-                    ? Collections.min(List.of(longestRecovery.plus(MARGIN), LONGEST_RECOVERY))
-                    : LONGEST_RECOVERY;
+            Duration needed =
+                    isLoop() ? Collections.min(List.of(maxRecovery.plus(MARGIN), MAX_RECOVERY)) : MAX_RECOVERY;
             return Duration.between(backSince.orElse(now), now).abs().compareTo(needed) >= 0;
         }
 
@@ -77,16 +76,19 @@ public final class CrashLoops {
         this.recent = recent;
     }
 
-    /** Returns the state after a verdict. Only an outage with a cause of the service's own counts, and not that of a node or proxy. */
-    public CrashLoops after(Overview verdict, Instant now) {
+    /**
+     * Returns the state after a verdict. Only an outage with a cause of the service's own counts, and not that of a
+     * node or proxy.
+     */
+    public CrashLoops after(Overview overview, Instant now) {
         Map<String, Outages> next = new TreeMap<>();
         recent.forEach((service, outages) -> {
             if (!outages.isOver(now)
-                    && verdict.services().getOrDefault(service, Condition.PLANNED) != Condition.PLANNED) {
+                    && overview.services().getOrDefault(service, Condition.PLANNED) != Condition.PLANNED) {
                 next.put(service, outages.back(now));
             }
         });
-        for (Cause cause : verdict.causes().reversed()) {
+        for (Cause cause : overview.causes().reversed()) {
             // The wait for a first certificate shows and hides as a new site's routers arrive.
             if (cause.subject().startsWith(RequestPathStepFault.AWAITED)) {
                 continue;
@@ -102,32 +104,35 @@ public final class CrashLoops {
         return new CrashLoops(next);
     }
 
-    /** Returns the verdict with the loops. Unless something else is down, its headline is the same during a crash and after it. */
-    public Overview addedTo(Overview verdict) {
+    /**
+     * Returns the verdict with the loops. Unless something else is down, its headline is the same during a crash and
+     * after it.
+     */
+    public Overview addedTo(Overview overview) {
         List<Cause> loops = causes();
         if (loops.isEmpty()) {
-            return verdict;
+            return overview;
         }
         List<String> names = loops.stream().map(Cause::subject).toList();
-        Map<String, Condition> services = new LinkedHashMap<>(verdict.services());
+        Map<String, Condition> services = new LinkedHashMap<>(overview.services());
         names.forEach(name -> services.computeIfPresent(name, (_, condition) -> atBestTrouble(condition)));
-        boolean otherOutage = verdict.causes().stream()
+        boolean otherOutage = overview.causes().stream()
                 .anyMatch(cause -> cause.condition() == Condition.DOWN
                         && cause.about().service().filter(names::contains).isEmpty());
         return new Overview(
-                atBestTrouble(verdict.condition()),
+                atBestTrouble(overview.condition()),
                 otherOutage
-                        ? verdict.headline()
+                        ? overview.headline()
                         : NameListFormatter.of(names) + (names.size() == 1 ? " keeps" : " keep") + " going down",
-                Stream.concat(verdict.causes().stream(), loops.stream())
+                Stream.concat(overview.causes().stream(), loops.stream())
                         .sorted(Comparator.comparing(Cause::condition))
                         .toList(),
                 services,
-                verdict.nodes(),
-                verdict.unverified(),
-                verdict.pending(),
-                verdict.grace(),
-                verdict.servedElsewhere());
+                overview.nodes(),
+                overview.unverified(),
+                overview.pending(),
+                overview.grace(),
+                overview.servedElsewhere());
     }
 
     private static Condition atBestTrouble(Condition condition) {

@@ -4,7 +4,10 @@ import java.util.List;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 
-/** Words a dry run's verdict, in which no change of Outrider's is a fact. Incidents and alerts take their words from there. Pure. */
+/**
+ * Words a dry run's verdict, in which no change of Outrider's is a fact. Incidents and alerts take their words from
+ * there. Pure.
+ */
 public final class DryRunWording {
     private DryRunWording() {}
 
@@ -14,10 +17,10 @@ public final class DryRunWording {
     }
 
     /** Returns the verdict with a headline that names the dry run, if there is one. */
-    public static Overview inHeadline(Overview verdict) {
-        return appliesTo(verdict.causes())
-                ? verdict.headed(verdict.headline() + " (dry run: Outrider changes nothing in HAProxy)")
-                : verdict;
+    public static Overview inHeadline(Overview overview) {
+        return appliesTo(overview.causes())
+                ? overview.headed(overview.headline() + " (dry run: Outrider changes nothing in HAProxy)")
+                : overview;
     }
 
     /** Returns the cause without what only a change in HAProxy would bring about. */

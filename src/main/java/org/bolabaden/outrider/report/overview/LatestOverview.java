@@ -9,7 +9,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Holds the verdict that was published last, and tells its followers of each change. Safe for use by several threads. */
+/**
+ * Holds the verdict that was published last, and tells its followers of each change. Safe for use by several threads.
+ */
 public final class LatestOverview {
 
     private final List<Consumer<Overview>> followers = new CopyOnWriteArrayList<>();
@@ -29,7 +31,10 @@ public final class LatestOverview {
         followers.add(follower);
     }
 
-    /** Publishes the verdict if it differs from the last one, and returns it. A cause that goes on keeps its earliest beginning. */
+    /**
+     * Publishes the verdict if it differs from the last one, and returns it. A cause that goes on keeps its earliest
+     * beginning.
+     */
     public synchronized Overview publish(Overview judged) {
         Map<String, Instant> began = new HashMap<>();
         get().ifPresent(last -> last.causes().forEach(cause -> began.put(cause.key(), cause.since())));

@@ -28,10 +28,10 @@ final class NodeFaultDiagnoser {
     // If up to this many containers of a node fail together, each is told with what its node has found.
     private static final int FEW = 3;
 
-    private final OverviewInput facts;
+    private final OverviewInput input;
     private final RequestPathDiagnostics names;
-    private final OverviewPhrases words;
-    private final ServiceFaultDiagnoser judged;
+    private final OverviewPhrases phrases;
+    private final ServiceFaultDiagnoser diagnoser;
     private final Map<String, List<OfBackend>> backends = new HashMap<>();
     /** By node, the services that are down and have a backend there. */
     private final Map<String, Set<String>> down = new HashMap<>();
@@ -44,13 +44,16 @@ final class NodeFaultDiagnoser {
     private final Map<String, Condition> conditions = new LinkedHashMap<>();
 
     NodeFaultDiagnoser(
-            OverviewInput facts, OverviewPhrases words, ServiceFaultDiagnoser judged, RequestPathDiagnostics names) {
+            OverviewInput input,
+            OverviewPhrases phrases,
+            ServiceFaultDiagnoser diagnoser,
+            RequestPathDiagnostics names) {
         this.names = names;
-        this.judged = judged;
-        this.facts = facts;
-        this.words = words;
-        for (OfService service : facts.services()) {
-            boolean isDown = judged.conditions().get(service.name()) == Condition.DOWN
+        this.diagnoser = diagnoser;
+        this.input = input;
+        this.phrases = phrases;
+        for (OfService service : input.services()) {
+            boolean isDown = diagnoser.conditions().get(service.name()) == Condition.DOWN
                     && service.deadProxy().isEmpty();
             boolean everywhere = service.backends().stream().allMatch(OfBackend::isDown)
                     && service.backends().stream()
@@ -70,11 +73,11 @@ final class NodeFaultDiagnoser {
                 }
             }
         }
-        Optional<Cause> lost = OverviewInput.lostAddress(facts.noted()).map(this::withoutAddress);
-        lost.ifPresent(_ -> failed.add(facts.self().name()));
-        lost.or(() -> facts.isolation().map(this::cutOff)).ifPresent(causes::add);
-        facts.nodes().forEach(node -> conditions.put(node.name(), judge(node)));
-        facts.drains().forEach(drain -> causes.add(drained(drain)));
+        Optional<Cause> lost = OverviewInput.lostAddress(input.noted()).map(this::withoutAddress);
+        lost.ifPresent(_ -> failed.add(input.self().name()));
+        lost.or(() -> input.isolation().map(this::cutOff)).ifPresent(causes::add);
+        input.nodes().forEach(node -> conditions.put(node.name(), judge(node)));
+        input.drains().forEach(drain -> causes.add(drained(drain)));
     }
 
     List<Cause> causes() {
@@ -91,7 +94,7 @@ final class NodeFaultDiagnoser {
     }
 
     private Condition judge(OfNode node) {
-        if (facts.isOutOfSight(node.name())) {
+        if (input.isOutOfSight(node.name())) {
             return Condition.UNKNOWN;
         }
         if (node.planned()) {
@@ -128,7 +131,7 @@ final class NodeFaultDiagnoser {
         }
         if ((allDown && isGone(node, own))
                 || !node.deadProxies().isEmpty()
-                || facts.isolation().isPresent()) {
+                || input.isolation().isPresent()) {
             return Condition.DOWN;
         }
         return node.contact() == Contact.SILENT || node.slow() || own.stream().anyMatch(OfBackend::isTrouble)
@@ -136,9 +139,11 @@ final class NodeFaultDiagnoser {
                 : Condition.WELL;
     }
 
-    /** An application that answers has a host and a container, and one that fails on all its nodes says nothing of any. */
+    /**
+     * An application that answers has a host and a container, and one that fails on all its nodes says nothing of any.
+     */
     private boolean areApplicationsToBlame(OfNode node, List<OfBackend> own) {
-        return own.stream().anyMatch(backend -> backend.answer().isPresent())
+        return own.stream().anyMatch(backend -> backend.response().isPresent())
                 || (!isGone(node, own) && !withOwnServices.contains(node.name()));
     }
 
@@ -148,21 +153,21 @@ final class NodeFaultDiagnoser {
             case ANSWERS -> false;
             case NONE -> own.stream().allMatch(OfBackend::silent);
             case SILENT, DOUBTFUL ->
-                own.stream().allMatch(backend -> backend.answer().isEmpty());
+                own.stream().allMatch(backend -> backend.response().isEmpty());
         };
     }
 
     /**
-     * Returns the condition of a node that other nodes reach but this one does not. Its backends that give no answer at
-     * all are blamed on that broken link; its other failed backends are reported separately.
+     * Returns the condition of a node that other nodes reach but this one does not. Its backends that give no response
+     * at all are blamed on that broken link; its other failed backends are reported separately.
      */
     private Condition judgeWithoutLink(OfNode node, OverviewInput.MissingLink link, List<OfBackend> own) {
         boolean cut = own.stream().anyMatch(backend -> backend.isDown() && backend.silent());
         if (cut) {
             failed.add(node.name());
         }
-        List<String> services = cut ? judged.withDependents(down.getOrDefault(node.name(), Set.of())) : List.of();
-        causes.add(PeerLinkDiagnostics.of(words, node, link, services));
+        List<String> services = cut ? diagnoser.withDependents(down.getOrDefault(node.name(), Set.of())) : List.of();
+        causes.add(PeerLinkDiagnostics.of(phrases, node, link, services));
         if (node.contact() == Contact.SILENT) {
             causes.add(silent(node));
         }
@@ -170,16 +175,16 @@ final class NodeFaultDiagnoser {
     }
 
     private Cause failure(OfNode node, List<OfBackend> own) {
-        String name = words.node(node.name());
+        String name = phrases.node(node.name());
         boolean silent = node.contact() != Contact.ANSWERS && own.stream().allMatch(OfBackend::silent);
         boolean host = isGone(node, own);
-        List<String> services = judged.withDependents(down.getOrDefault(node.name(), Set.of()));
+        List<String> services = diagnoser.withDependents(down.getOrDefault(node.name(), Set.of()));
         return new Cause(
                 CauseKind.NODE,
                 node.name(),
                 services.isEmpty() ? Condition.TROUBLE : Condition.DOWN,
                 host ? name + " does not answer" : "all backends on " + name + " are down",
-                words.outage(services),
+                phrases.outage(services),
                 silent
                         ? "connections to it time out or find no route"
                         : own.getFirst().name() + ": " + own.getFirst().why(),
@@ -207,10 +212,10 @@ final class NodeFaultDiagnoser {
     }
 
     private Cause deadProxy(OfNode node, String proxy, String why) {
-        String name = words.node(node.name());
-        List<String> services = facts.services().stream()
+        String name = phrases.node(node.name());
+        List<String> services = input.services().stream()
                 .filter(service ->
-                        node.equals(facts.self()) && service.deadProxy().equals(Optional.of(proxy)))
+                        node.equals(input.self()) && service.deadProxy().equals(Optional.of(proxy)))
                 .map(OfService::name)
                 .toList();
         return new Cause(
@@ -226,7 +231,7 @@ final class NodeFaultDiagnoser {
                                 + (proxy.equals(OverviewInput.HAPROXY)
                                         ? "haproxy.socket in watcher.yaml there. HAProxy needs 'stats socket ADDRESS mode 660 level admin' for that address."
                                         : "traefik.api in watcher.yaml there.")),
-                facts.now(),
+                input.now(),
                 Cause.About.ofNode(node.name()),
                 services);
     }
@@ -241,17 +246,17 @@ final class NodeFaultDiagnoser {
                 CauseKind.CHECK,
                 CheckFailureGrouper.subject(node.name(), NonBackendCheckFailure.SLOW_TRAEFIK),
                 Condition.TROUBLE,
-                NonBackendCheckFailure.SLOW_TRAEFIK.title(words.node(node.name())),
+                NonBackendCheckFailure.SLOW_TRAEFIK.title(phrases.node(node.name())),
                 "its clients wait",
                 "it is repeatedly slow to answer new connections, so Outrider probes it less often",
                 NonBackendCheckFailure.SLOW_TRAEFIK.next(),
-                facts.now(),
+                input.now(),
                 Cause.About.ofNode(node.name()),
                 List.of());
     }
 
     private Cause silent(OfNode node) {
-        String name = words.node(node.name());
+        String name = phrases.node(node.name());
         if (node.why().contains(OverviewInput.OTHER_NAME)) {
             return new Cause(
                     CauseKind.SIDECAR,
@@ -283,17 +288,17 @@ final class NodeFaultDiagnoser {
 
     /** The node's own containers are reached at that address too, so its loss explains their failures. */
     private Cause withoutAddress(Cause lost) {
-        String self = facts.self().name();
-        List<String> unreached = facts.nodes().stream()
+        String self = input.self().name();
+        List<String> unreached = input.nodes().stream()
                 .filter(node -> node.contact() == Contact.SILENT || node.contact() == Contact.DOUBTFUL)
-                .map(node -> words.node(node.name()))
+                .map(node -> phrases.node(node.name()))
                 .toList();
-        List<String> services = judged.withDependents(down.getOrDefault(self, Set.of()));
+        List<String> services = diagnoser.withDependents(down.getOrDefault(self, Set.of()));
         return new Cause(
                 lost.kind(),
                 lost.subject(),
                 lost.condition(),
-                words.node(self)
+                phrases.node(self)
                         + lost.title().substring(lost.subject().length())
                         + (unreached.isEmpty() ? "" : ", and cannot reach " + NameListFormatter.of(unreached)),
                 services.isEmpty() ? "" : "other nodes cannot serve " + NameListFormatter.of(services),
@@ -305,7 +310,7 @@ final class NodeFaultDiagnoser {
     }
 
     private Cause cutOff(SuspectedPartition cut) {
-        String self = facts.self().name();
+        String self = input.self().name();
         return new Cause(
                 CauseKind.ISOLATION,
                 self,
@@ -328,7 +333,7 @@ final class NodeFaultDiagnoser {
                     case DrainTarget.OfBackend of ->
                         Cause.About.ofService(of.backend().service().value());
                 };
-        String name = about.node().map(words::node).orElse(target);
+        String name = about.node().map(phrases::node).orElse(target);
         List<OfBackend> there = about.node().map(backends::get).orElse(List.of());
         boolean stopped = !there.isEmpty() && there.stream().allMatch(OfBackend::isDown);
         boolean broken = drain.reason().orElse("").startsWith(RedeployAlertSuppression.BROKEN_RELEASE);

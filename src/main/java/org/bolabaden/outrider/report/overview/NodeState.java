@@ -24,7 +24,8 @@ import org.bolabaden.outrider.support.cause.RequestPathStep;
  * @param planned the registry, with its drains and maintenance windows
  * @param nodes all nodes, this one first
  * @param downSince since when backends are down, where an earlier process saw that first
- * @param failures the sources and appliers that keep failing, and what visitors' results and checks hold against a service
+ * @param failures the sources and appliers that keep failing, and what clients' results and checks hold against a
+ *     service
  * @param findings the explanations, without which the same names are not well
  */
 public record NodeState(
@@ -49,7 +50,10 @@ public record NodeState(
         return nodes.getFirst();
     }
 
-    /** Returns the steps that fail. An order says why a certificate is bad, so its words take the place of the handshake's. */
+    /**
+     * Returns the steps that fail. An order says why a certificate is bad, so its words take the place of the
+     * handshake's.
+     */
     List<OverviewInput.OfName> faults() {
         Set<String> ordered = findings.names().stream()
                 .filter(NodeState::isOfCertificate)

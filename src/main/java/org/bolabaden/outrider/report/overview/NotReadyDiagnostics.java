@@ -41,8 +41,8 @@ public final class NotReadyDiagnostics {
     }
 
     /** Returns a cause for each dead proxy of this node while the node is drained or in a maintenance window. */
-    static List<Cause> ofProxies(OverviewInput facts, OverviewPhrases words) {
-        OverviewInput.OfNode self = facts.self();
+    static List<Cause> ofProxies(OverviewInput input, OverviewPhrases phrases) {
+        OverviewInput.OfNode self = input.self();
         if (!self.planned()) {
             return List.of();
         }
@@ -52,11 +52,11 @@ public final class NotReadyDiagnostics {
                                 CauseKind.NOT_READY,
                                 self.name() + "/" + dead.getKey(),
                                 Condition.PLANNED,
-                                dead.getKey() + " on " + words.node(self.name()) + " is stopped",
+                                dead.getKey() + " on " + phrases.node(self.name()) + " is stopped",
                                 "",
                                 dead.getValue(),
                                 "Start " + dead.getKey() + " before the drain or the maintenance window ends.",
-                                facts.now(),
+                                input.now(),
                                 Cause.About.ofNode(self.name()),
                                 List.of()))
                         .toList();
@@ -67,10 +67,10 @@ public final class NotReadyDiagnostics {
      * are being checked, and one for those that are out as planned.
      */
     static List<Cause> ofServices(
-            OverviewInput facts, OverviewPhrases words, Map<String, Condition> conditions, List<Cause> causes) {
+            OverviewInput input, OverviewPhrases phrases, Map<String, Condition> conditions, List<Cause> causes) {
         List<String> updating = RedeployAlertSuppression.updating(causes);
         Map<Condition, List<String>> unserved = new EnumMap<>(Condition.class);
-        for (OverviewInput.OfService service : facts.services()) {
+        for (OverviewInput.OfService service : input.services()) {
             Condition condition = conditions.getOrDefault(service.name(), Condition.UNKNOWN);
             if (condition != Condition.DOWN
                     && !updating.contains(service.name())
@@ -79,12 +79,12 @@ public final class NotReadyDiagnostics {
             }
         }
         return unserved.entrySet().stream()
-                .map(group -> unserved(facts, words, group.getKey(), group.getValue()))
+                .map(group -> unserved(input, phrases, group.getKey(), group.getValue()))
                 .toList();
     }
 
     private static Cause unserved(
-            OverviewInput facts, OverviewPhrases words, Condition condition, List<String> services) {
+            OverviewInput input, OverviewPhrases phrases, Condition condition, List<String> services) {
         String named = services.stream().limit(MAX_NAMED).collect(Collectors.joining(", "))
                 + (services.size() > MAX_NAMED ? " and " + (services.size() - MAX_NAMED) + " more" : "");
         String why = condition == Condition.PLANNED
@@ -94,14 +94,14 @@ public final class NotReadyDiagnostics {
                 CauseKind.NOT_READY,
                 "services " + condition.word(),
                 condition,
-                "no backend takes new sessions for " + words.services(services),
+                "no backend takes new sessions for " + phrases.services(services),
                 "",
                 named + ": " + why,
                 "'outrider explain " + services.getFirst() + "' says more.",
-                facts.now(),
+                input.now(),
                 services.size() == 1
                         ? Cause.About.ofService(services.getFirst())
-                        : Cause.About.ofNode(facts.self().name()),
+                        : Cause.About.ofNode(input.self().name()),
                 List.of());
     }
 }

@@ -11,8 +11,8 @@ import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
 
-/** Words the names that lack the evidence to be called well. That is no alarm. Pure. */
-record NotYetVerifiedSitesText(List<PathObservation> lacking, OverviewPhrases words) {
+/** Words the names that lack the evidence to be called well. That is no alert. Pure. */
+record NotYetVerifiedSitesText(List<PathObservation> lacking, OverviewPhrases phrases) {
     private static final int MAX_NAMED = 3;
     private static final int MAX_NOTES = 5;
 
@@ -33,15 +33,14 @@ record NotYetVerifiedSitesText(List<PathObservation> lacking, OverviewPhrases wo
     }
 
     private String notVerified(List<String> names) {
-        return (names.size() == 1 ? names.getFirst() + " is" : words.services(names) + " are") + " not verified";
+        return (names.size() == 1 ? names.getFirst() + " is" : phrases.services(names) + " are") + " not verified";
     }
 
     /** Returns one note for all names that the same line would verify. */
     List<Cause> notes(Predicate<String> withoutFault, Instant now) {
         return lacking.stream()
                 .filter(way -> way.result() == Result.UNVERIFIED && withoutFault.test(way.name()))
-                .collect(
-                        Collectors.groupingBy(PathObservation::account, LinkedHashMap::new, Collectors.toList()))
+                .collect(Collectors.groupingBy(PathObservation::account, LinkedHashMap::new, Collectors.toList()))
                 .values()
                 .stream()
                 .limit(MAX_NOTES)

@@ -51,17 +51,18 @@ public record Overview(
     /** Returns the verdict on every name that anything asks for, of which those are being updated. Pure. */
     public static Overview of(NodeState state, Set<String> updating) {
         OverviewInputBuilder facts = new OverviewInputBuilder(state);
-        return new OverviewEvaluator(facts.facts(), facts.names(updating)).verdict();
+        return new OverviewEvaluator(facts.input(), facts.names(updating)).overview();
     }
 
     /** Returns the verdict by the checks and findings alone, in a time proportional to the number of backends. */
-    public static Overview of(OverviewInput facts) {
-        return new OverviewEvaluator(facts, SiteHealthEvidence.NONE).verdict();
+    public static Overview of(OverviewInput input) {
+        return new OverviewEvaluator(input, SiteHealthEvidence.NONE).overview();
     }
 
     /**
      * Returns true if the status is {@code ok} and {@code outrider status} exits with 0: nothing is down, and no cause
-     * {@linkplain CauseKind#degrades degrades} it. Other trouble, such as one dead backend of two, leaves the status {@code ok}.
+     * {@linkplain CauseKind#degrades degrades} it. Other trouble, such as one dead backend of two, leaves the status
+     * {@code ok}.
      */
     public boolean isOk() {
         return condition != Condition.DOWN

@@ -17,8 +17,8 @@ import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
 
 /**
- * Makes a node's verdict in three steps. The checks and the findings give the causes. Then each name is {@linkplain SiteHealthVerdict judged} once,
- * from its causes and its evidence. The headline is worded last. Pure.
+ * Makes a node's verdict in three steps. The checks and the findings give the causes. Then each name is
+ * {@linkplain SiteHealthVerdict judged} once, from its causes and its evidence. The headline is worded last. Pure.
  */
 final class OverviewEvaluator {
     private static final Comparator<Cause> WORST_FIRST = Comparator.comparing(Cause::condition)
@@ -28,47 +28,47 @@ final class OverviewEvaluator {
     private static final Set<CauseKind> OF_A_REBOOT =
             Set.of(CauseKind.ISOLATION, CauseKind.SOCKET, CauseKind.DISCOVERY, CauseKind.HOP, CauseKind.PART);
 
-    private final OverviewInput facts;
+    private final OverviewInput input;
     private final SiteHealthEvidence names;
-    private final OverviewPhrases words;
+    private final OverviewPhrases phrases;
     private final Map<String, Condition> checked;
     private final Map<String, Condition> nodes;
     private final List<Cause> found;
     private final Map<String, SiteHealthVerdict> judged = new LinkedHashMap<>();
 
-    OverviewEvaluator(OverviewInput facts, SiteHealthEvidence names) {
-        this.facts = facts;
+    OverviewEvaluator(OverviewInput input, SiteHealthEvidence names) {
+        this.input = input;
         this.names = names;
-        this.words = new OverviewPhrases(facts);
-        RequestPathDiagnostics steps = new RequestPathDiagnostics(facts);
-        ServiceFaultDiagnoser services = new ServiceFaultDiagnoser(facts, words, steps);
-        NodeFaultDiagnoser ofNodes = new NodeFaultDiagnoser(facts, words, services, steps);
+        this.phrases = new OverviewPhrases(input);
+        RequestPathDiagnostics steps = new RequestPathDiagnostics(input);
+        ServiceFaultDiagnoser services = new ServiceFaultDiagnoser(input, phrases, steps);
+        NodeFaultDiagnoser ofNodes = new NodeFaultDiagnoser(input, phrases, services, steps);
         List<Cause> ofSteps = steps.causes(services);
         this.nodes = ofNodes.conditions();
         this.checked = new LinkedHashMap<>(services.conditions());
         // A name that is wanted and has not even become a service is down too.
         Stream.concat(
                         ofSteps.stream(),
-                        facts.noted().stream()
+                        input.noted().stream()
                                 .filter(cause -> cause.kind() == CauseKind.SECOND_COPY
                                         || (cause.kind() == CauseKind.GONE && !steps.replaces(cause))))
                 .forEach(cause -> cause.down().forEach(name -> checked.putIfAbsent(name, Condition.DOWN)));
         this.found = Stream.of(
                         ofNodes.causes(),
-                        NotReadyDiagnostics.ofProxies(facts, words),
+                        NotReadyDiagnostics.ofProxies(input, phrases),
                         ofSteps,
-                        CheckFailureGrouper.of(facts, words, services, steps),
-                        facts.noted().stream()
+                        CheckFailureGrouper.of(input, phrases, services, steps),
+                        input.noted().stream()
                                 .filter(cause -> !steps.replaces(cause) && cause.kind() != CauseKind.ISOLATION)
                                 .toList(),
                         services.causes(ofNodes.failed()))
                 .flatMap(List::stream)
-                .map(DryRunWording.appliesTo(facts.noted()) ? DryRunWording::of : UnaryOperator.<Cause>identity())
+                .map(DryRunWording.appliesTo(input.noted()) ? DryRunWording::of : UnaryOperator.<Cause>identity())
                 .sorted(WORST_FIRST)
                 .toList();
     }
 
-    Overview verdict() {
+    Overview overview() {
         judgeNames();
         Map<String, Condition> conditions = conditions();
         List<Cause> causes = Stream.concat(
@@ -82,18 +82,17 @@ final class OverviewEvaluator {
                 judged.values().stream()
                         .flatMap(name -> name.lacking().stream())
                         .toList(),
-                words);
-        StatusHeadline top = StatusHeadline.of(facts, words, causes, conditions, unverified);
+                phrases);
+        StatusHeadline top = StatusHeadline.of(input, phrases, causes, conditions, unverified);
         // The headline counts the names that are not ready or not verified by itself, so their causes come after it.
         List<Cause> all = Stream.concat(
                         Stream.concat(
                                         causes.stream(),
-                                        NotReadyDiagnostics.ofServices(facts, words, conditions, causes)
-                                                .stream())
+                                        NotReadyDiagnostics.ofServices(input, phrases, conditions, causes).stream())
                                 .sorted(WORST_FIRST),
-                        unverified.notes(name -> conditions.get(name) != Condition.TROUBLE, facts.now()).stream())
+                        unverified.notes(name -> conditions.get(name) != Condition.TROUBLE, input.now()).stream())
                 .toList();
-        Overview verdict = new Overview(
+        Overview overview = new Overview(
                 top.condition(),
                 top.text(),
                 all,
@@ -103,20 +102,20 @@ final class OverviewEvaluator {
                 unverified.pending(),
                 RedeployAlertSuppression.NONE,
                 servedElsewhere());
-        return verdict.allowing(RedeployAlertSuppression.of(facts, verdict, names.containers(), names.updating()));
+        return overview.allowing(RedeployAlertSuppression.of(input, overview, names.containers(), names.updating()));
     }
 
     /** A container with Traefik's labels is reached only through its own node's Traefik. */
     private Set<String> servedElsewhere() {
-        String self = facts.self().name();
-        if (facts.self().deadProxies().isEmpty()
-                || facts.nodes().stream()
+        String self = input.self().name();
+        if (input.self().deadProxies().isEmpty()
+                || input.nodes().stream()
                         .noneMatch(node -> node.contact() == OverviewInput.Contact.ANSWERS
                                 && node.deadProxies().isEmpty())) {
             return Set.of();
         }
-        boolean traefikRuns = !facts.self().deadProxies().containsKey(OverviewInput.TRAEFIK);
-        return facts.services().stream()
+        boolean traefikRuns = !input.self().deadProxies().containsKey(OverviewInput.TRAEFIK);
+        return input.services().stream()
                 .filter(service -> service.deadProxy().isPresent())
                 .filter(service -> service.backends().stream()
                         .filter(backend -> backend.status() == BackendVerdict.Status.UP && !backend.planned())
@@ -136,7 +135,7 @@ final class OverviewEvaluator {
                         .forEach(name -> byName.computeIfAbsent(name, _ -> new ArrayList<>())
                                 .add(cause)));
         // A host that stays on its node has no checks. A dead proxy explains its failure.
-        Condition unchecked = facts.self().deadProxies().isEmpty() ? Condition.WELL : Condition.UNKNOWN;
+        Condition unchecked = input.self().deadProxies().isEmpty() ? Condition.WELL : Condition.UNKNOWN;
         Stream.of(checked.keySet(), names.evidence().keySet(), names.drained())
                 .flatMap(Set::stream)
                 .distinct()
@@ -147,7 +146,7 @@ final class OverviewEvaluator {
                                 checked.getOrDefault(name, unchecked),
                                 byName.getOrDefault(name, List.of()),
                                 names,
-                                facts.now())));
+                                input.now())));
     }
 
     /** A host without a service is listed only while it is out. */
@@ -168,7 +167,7 @@ final class OverviewEvaluator {
         if (!down.isEmpty()) {
             return Optional.of(cause.as(cause.condition(), down));
         }
-        if (facts.self().planned() && cause.condition().isBad() && OF_A_REBOOT.contains(cause.kind())) {
+        if (input.self().planned() && cause.condition().isBad() && OF_A_REBOOT.contains(cause.kind())) {
             return Optional.of(cause.as(Condition.PLANNED, down));
         }
         boolean excused = cause.down().isEmpty()
@@ -189,7 +188,7 @@ final class OverviewEvaluator {
                 cause.kind() == CauseKind.SERVICE ? names.evidence().get(cause.subject()) : null;
         if (way == null
                 || way.passes().isEmpty()
-                || facts.names().stream().anyMatch(fault -> fault.services().contains(cause.subject()))) {
+                || input.names().stream().anyMatch(fault -> fault.services().contains(cause.subject()))) {
             return cause;
         }
         return cause.worded(cause.effect(), cause.why() + ". " + (way.result().fails() ? way.account() : way.passes()));

@@ -67,7 +67,7 @@ public record OverviewInput(
      * @param link this node's detour around a missing link to it; empty if the link works, or no other node reaches it
      *     either
      * @param slow whether its Traefik keeps answering this node late
-     * @param dns what the user has to do in DNS because the node serves no visitors; empty if nothing
+     * @param dns what the user has to do in DNS because the node serves no clients; empty if nothing
      */
     public record OfNode(
             String name,
@@ -96,7 +96,7 @@ public record OverviewInput(
      * A missing link to a node that a third node still reaches.
      *
      * @param via the third node
-     * @param requests true if visitors' requests take that detour; otherwise only the reports of the node's Outrider do
+     * @param requests true if clients' requests take that detour; otherwise only the reports of the node's Outrider do
      */
     public record MissingLink(String via, boolean requests) {}
 
@@ -105,7 +105,7 @@ public record OverviewInput(
      *
      * @param site whether it speaks HTTP
      * @param backends without those that are absent
-     * @param deadProxy this node's proxy that its visitors need, if that is dead
+     * @param deadProxy this node's proxy that its clients need, if that is dead
      */
     public record OfService(
             String name,
@@ -124,7 +124,7 @@ public record OverviewInput(
      * @param planned whether it is drained or in a maintenance window
      * @param fault why its checks fail, if that is no fault of the backend
      * @param server its name in a followed HAProxy, as {@code backend/server}
-     * @param answer the status with which the application itself has failed its last check
+     * @param response the status with which the application itself has failed its last check
      */
     public record OfBackend(
             String name,
@@ -137,7 +137,7 @@ public record OverviewInput(
             String why,
             Optional<NonBackendCheckFailure> fault,
             Optional<String> server,
-            OptionalInt answer) {
+            OptionalInt response) {
         /** Creates the facts of a backend that is no server of a followed HAProxy. */
         public OfBackend(
                 String name,

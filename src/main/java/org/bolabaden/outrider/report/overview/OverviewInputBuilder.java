@@ -28,7 +28,7 @@ final class OverviewInputBuilder {
         this.services = new ServiceStateAssembler(state).all();
     }
 
-    OverviewInput facts() {
+    OverviewInput input() {
         List<Cause> noted = Stream.concat(state.failures().stream(), state.findings().causes().stream())
                 .filter(cause -> !isAvertedByHaproxy(cause))
                 .filter(cause -> !SentinelFaultDeduplicator.includes(cause, services, state.now()))
@@ -91,12 +91,15 @@ final class OverviewInputBuilder {
                                 .filter(service -> service.route().isPresent())
                                 .map(service -> service.name().value()),
                         PlannedRouting.of(state.plan()).passed().stream()
-                                .map(passed -> passed.service().name().value()))
+                                .map(passthrough -> passthrough.service().name().value()))
                 .flatMap(Function.identity())
                 .collect(Collectors.toSet());
     }
 
-    /** Returns true for a replica in a pool of which HAProxy's own check has chosen one server, as a check for the role does. */
+    /**
+     * Returns true for a replica in a pool of which HAProxy's own check has chosen one server, as a check for the role
+     * does.
+     */
     private boolean isAvertedByHaproxy(Cause cause) {
         ServicePlan service = cause.kind() == CauseKind.REPLICA
                 ? state.plan().services().get(new ServiceName(cause.subject()))

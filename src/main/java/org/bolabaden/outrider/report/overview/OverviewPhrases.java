@@ -12,14 +12,14 @@ final class OverviewPhrases {
     private final Map<String, Long> firstLabels;
     private final Set<String> sites;
 
-    OverviewPhrases(OverviewInput facts) {
-        firstLabels = facts.nodes().stream()
+    OverviewPhrases(OverviewInput input) {
+        firstLabels = input.nodes().stream()
                 .collect(Collectors.groupingBy(node -> firstLabel(node.name()), Collectors.counting()));
         sites = Stream.concat(
-                        facts.services().stream()
+                        input.services().stream()
                                 .filter(OverviewInput.OfService::site)
                                 .map(OverviewInput.OfService::name),
-                        facts.names().stream()
+                        input.names().stream()
                                 .filter(name -> name.services().isEmpty())
                                 .map(name -> name.name().host()))
                 .collect(Collectors.toSet());

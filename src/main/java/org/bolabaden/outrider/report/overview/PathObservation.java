@@ -11,11 +11,11 @@ import org.bolabaden.outrider.support.cause.RequestPathStep;
  * @param name the service, or the host if it has become none
  * @param host empty for a port
  * @param step the step to which the result belongs
- * @param seen the request and its answer, or why there is none
+ * @param seen the request and its response, or why there is none
  * @param next what to do; empty if nothing
  * @param passes the middlewares and addresses on the route, as a sentence; empty if they are not known
- * @param curl the command that shows the text of a bad answer; empty without such an answer
- * @param metByVisitors whether visitors have failed too
+ * @param curl the command that shows the text of a bad response; empty without such a response
+ * @param metByClients whether clients have failed too
  */
 public record PathObservation(
         String name,
@@ -26,12 +26,15 @@ public record PathObservation(
         String next,
         String passes,
         String curl,
-        boolean metByVisitors) {
+        boolean metByClients) {
 
     /** The kind of the faults that a failed request makes. */
     public static final String KIND = "visit";
 
-    /** How long probes must fail before that counts. Meanwhile the health checks and the finders can give the better cause. */
+    /**
+     * How long probes must fail before that counts. Meanwhile the health checks and the finders can give the better
+     * cause.
+     */
     public static final Duration CONFIRMATION = Duration.ofSeconds(5);
 
     private static final String MIDDLEWARE = "its middleware ";
@@ -61,17 +64,22 @@ public record PathObservation(
         }
     }
 
-    /** Words an answer. A peer's report has only these words, and no status. */
+    /** Words a response. A peer's report has only these words, and no status. */
     public static String answeredWith(int status) {
         return "is answered with " + status;
     }
 
-    /** Returns true if the words tell of an error that a running application gives. Many answer 404 while they start. */
+    /**
+     * Returns true if the words tell of an error that a running application gives. Many answer 404 while they start.
+     */
     static boolean tellsOfOwnError(String words) {
         return Stream.of(400, 500).map(PathObservation::answeredWith).anyMatch(words::contains);
     }
 
-    /** Words the failure of a site's middlewares, which are all that lies between a failing request and a container that answers. */
+    /**
+     * Words the failure of a site's middlewares, which are all that lies between a failing request and a container that
+     * answers.
+     */
     public static String ofMiddlewares(List<String> names) {
         return MIDDLEWARE + String.join(" or ", names) + " fails";
     }
@@ -81,7 +89,7 @@ public record PathObservation(
         return words.contains(MIDDLEWARE);
     }
 
-    /** Creates evidence that has no answer to show. */
+    /** Creates evidence that has no response to show. */
     public PathObservation(
             String name, String host, Result result, RequestPathStep step, String seen, String next, String passes) {
         this(name, host, result, step, seen, next, passes, "", false);
@@ -94,15 +102,15 @@ public record PathObservation(
 
     /** Returns other evidence for the same route. */
     public PathObservation with(Result other, RequestPathStep at, String words, String remedy) {
-        return new PathObservation(name, host, other, at, words, remedy, passes, curl, metByVisitors);
+        return new PathObservation(name, host, other, at, words, remedy, passes, curl, metByClients);
     }
 
-    /** Returns this evidence with the command that shows the answer's text. */
+    /** Returns this evidence with the command that shows the response's text. */
     public PathObservation shownBy(String command) {
-        return new PathObservation(name, host, result, step, seen, next, passes, command, metByVisitors);
+        return new PathObservation(name, host, result, step, seen, next, passes, command, metByClients);
     }
 
-    /** Returns this evidence as of a failure that visitors have met. */
+    /** Returns this evidence as of a failure that clients have met. */
     public PathObservation met() {
         return new PathObservation(name, host, result, step, seen, next, passes, curl, true);
     }

@@ -5,16 +5,17 @@ import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
 
-/** Says that the link to a living node is missing, and what follows for visitors. */
+/** Says that the link to a living node is missing, and what follows for clients. */
 final class PeerLinkDiagnostics {
     private PeerLinkDiagnostics() {}
 
     /**
      * Returns the cause for a missing link. The given services are down because no other way leads to their backends.
      */
-    static Cause of(OverviewPhrases words, OverviewInput.OfNode node, OverviewInput.MissingLink link, List<String> down) {
-        String name = words.node(node.name());
-        String via = words.node(link.via());
+    static Cause of(
+            OverviewPhrases phrases, OverviewInput.OfNode node, OverviewInput.MissingLink link, List<String> down) {
+        String name = phrases.node(node.name());
+        String via = phrases.node(link.via());
         String served = link.requests()
                 ? "requests for its containers are relayed through " + via
                 : "its status reports are relayed through " + via;
@@ -23,7 +24,7 @@ final class PeerLinkDiagnostics {
                 node.name(),
                 down.isEmpty() ? Condition.TROUBLE : Condition.DOWN,
                 "no direct link to " + name,
-                down.isEmpty() ? served : words.outage(down),
+                down.isEmpty() ? served : phrases.outage(down),
                 via + " can reach " + name + ", but this node cannot"
                         + (node.why().isEmpty() ? "" : ": " + node.why()),
                 "Check the private network and the firewalls between the two nodes. With WireGuard: 'wg show'.",

@@ -10,8 +10,9 @@ import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
 
 /**
- * The part of a verdict that the running {@link RedeployGraceTimers} explain. While one copy is replaced, it fails its checks, and its labels may differ
- * from its twin's. Such a fault is listed, but becomes no incident and reaches no webhook during the update. Immutable and pure.
+ * The part of a verdict that the running {@link RedeployGraceTimers} explain. While one copy is replaced, it fails its
+ * checks, and its labels may differ from its copy's. Such a fault is listed, but becomes no incident and reaches no
+ * webhook during the update. Immutable and pure.
  *
  * @param containers the services that come from containers' labels
  * @param updating the names that are being updated, and are not down
@@ -21,7 +22,7 @@ public record RedeployAlertSuppression(Set<String> containers, Set<String> updat
     public static final RedeployAlertSuppression NONE = new RedeployAlertSuppression(Set.of(), Set.of(), Set.of());
 
     /** Docker waits ten seconds for a container to stop, and a large application needs a minute or more to start. */
-    public static final Duration LONGEST = Duration.ofMinutes(2);
+    public static final Duration MAX = Duration.ofMinutes(2);
 
     /** The reason of the drains that {@code outrider redeploy} makes. */
     public static final String REDEPLOY = "redeploy";
@@ -33,26 +34,26 @@ public record RedeployAlertSuppression(Set<String> containers, Set<String> updat
 
     /** Finds what waits in a verdict on those facts. */
     public static RedeployAlertSuppression of(
-            OverviewInput facts, Overview verdict, Set<String> containers, Set<String> announced) {
+            OverviewInput input, Overview overview, Set<String> containers, Set<String> announced) {
         Set<String> updating = announced.stream()
-                .filter(name -> verdict.services().get(name) != Condition.DOWN)
+                .filter(name -> overview.services().get(name) != Condition.DOWN)
                 .collect(Collectors.toSet());
         return new RedeployAlertSuppression(
                 containers,
                 updating,
-                verdict.causes().stream()
-                        .filter(cause -> cause.down().isEmpty() && isOfAnUpdate(cause, facts, updating))
+                overview.causes().stream()
+                        .filter(cause -> cause.down().isEmpty() && isOfAnUpdate(cause, input, updating))
                         .map(Cause::key)
                         .collect(Collectors.toSet()));
     }
 
-    private static boolean isOfAnUpdate(Cause cause, OverviewInput facts, Set<String> updating) {
+    private static boolean isOfAnUpdate(Cause cause, OverviewInput input, Set<String> updating) {
         return switch (cause.kind()) {
             case UPDATING -> true;
             case DRAIN -> cause.effect().equals(REDEPLOY);
-            case NODE -> hasOnlyLostCopies(cause.subject(), facts, updating);
+            case NODE -> hasOnlyLostCopies(cause.subject(), input, updating);
             case NAME ->
-                facts.names().stream()
+                input.names().stream()
                         .filter(name ->
                                 RequestPathDiagnostics.subject(name.fault()).equals(cause.subject()))
                         .allMatch(name -> isOfAContainer(name) && updating.containsAll(name.services()));
@@ -63,12 +64,12 @@ public record RedeployAlertSuppression(Set<String> containers, Set<String> updat
     }
 
     /** A Compose project may have all the containers of its node. */
-    private static boolean hasOnlyLostCopies(String node, OverviewInput facts, Set<String> updating) {
-        return facts.nodes().stream()
+    private static boolean hasOnlyLostCopies(String node, OverviewInput input, Set<String> updating) {
+        return input.nodes().stream()
                         .anyMatch(one -> one.name().equals(node)
                                 && one.contact() == OverviewInput.Contact.ANSWERS
                                 && one.deadProxies().isEmpty())
-                && facts.services().stream()
+                && input.services().stream()
                         .filter(service -> service.backends().stream()
                                 .anyMatch(backend -> backend.node().equals(node)))
                         .allMatch(service -> updating.contains(service.name()));

@@ -12,8 +12,9 @@ import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
 
 /**
- * Times the updates that the nodes announce, by this node's own clock. An update excuses a name for {@link RedeployAlertSuppression#LONGEST} at most,
- * and no longer once its successor has served. It never excuses an outage that was there before. Immutable and pure.
+ * Times the updates that the nodes announce, by this node's own clock. An update excuses a name for
+ * {@link RedeployAlertSuppression#MAX} at most, and no longer once its successor has served. It never excuses an outage
+ * that was there before. Immutable and pure.
  *
  * @param down since when each name is down without an excuse
  */
@@ -22,7 +23,7 @@ public record RedeployGraceTimers(Map<String, Update> running, Map<String, Insta
 
     // Compose and the updaters make the successor at once. A container that is merely stopped is an outage.
     private static final Duration WITHOUT_SUCCESSOR = Duration.ofSeconds(15);
-    // The predecessor's last answer may count for nearly this long.
+    // The predecessor's last response may count for nearly this long.
     private static final Duration SERVED = Duration.ofSeconds(12);
     // An application that starts refuses connections, is slow, or answers 404 or 503. Its own errors after this time
     // are a broken release's.
@@ -51,12 +52,12 @@ public record RedeployGraceTimers(Map<String, Update> running, Map<String, Insta
 
         boolean excuses(Instant now) {
             return !over
-                    && !(out && hasLasted(turned, RedeployAlertSuppression.LONGEST, now))
+                    && !(out && hasLasted(turned, RedeployAlertSuppression.MAX, now))
                     && !hasLasted(
                             since,
                             note.step() == ContainerUpdatePhase.STOPPED
                                     ? WITHOUT_SUCCESSOR
-                                    : RedeployAlertSuppression.LONGEST,
+                                    : RedeployAlertSuppression.MAX,
                             now);
         }
     }
@@ -85,15 +86,18 @@ public record RedeployGraceTimers(Map<String, Update> running, Map<String, Insta
     }
 
     /** Returns the state after a verdict. */
-    public RedeployGraceTimers after(Overview verdict, Instant now) {
+    public RedeployGraceTimers after(Overview overview, Instant now) {
         Map<String, Update> next = new HashMap<>(running);
         next.replaceAll((name, update) -> update.seen(
-                isOut(name, verdict), verdict.services().get(name) == Condition.TROUBLE, isBroken(name, verdict), now));
+                isOut(name, overview),
+                overview.services().get(name) == Condition.TROUBLE,
+                isBroken(name, overview),
+                now));
         Map<String, Instant> stillDown = new HashMap<>(down);
         stillDown
                 .keySet()
-                .removeIf(name -> !isOut(name, verdict) || verdict.services().get(name) == Condition.PLANNED);
-        verdict.services().forEach((name, condition) -> {
+                .removeIf(name -> !isOut(name, overview) || overview.services().get(name) == Condition.PLANNED);
+        overview.services().forEach((name, condition) -> {
             if (condition == Condition.DOWN) {
                 stillDown.putIfAbsent(name, now);
             }
@@ -101,17 +105,17 @@ public record RedeployGraceTimers(Map<String, Update> running, Map<String, Insta
         return new RedeployGraceTimers(next, stillDown);
     }
 
-    private static boolean isOut(String name, Overview verdict) {
-        return verdict.pending().contains(name)
-                || switch (verdict.services().getOrDefault(name, Condition.WELL)) {
+    private static boolean isOut(String name, Overview overview) {
+        return overview.pending().contains(name)
+                || switch (overview.services().getOrDefault(name, Condition.WELL)) {
                     case DOWN, PLANNED -> true;
-                    case UNKNOWN -> !verdict.unverified().contains(name);
+                    case UNKNOWN -> !overview.unverified().contains(name);
                     case WELL, TROUBLE -> false;
                 };
     }
 
-    private static boolean isBroken(String name, Overview verdict) {
-        return verdict.causes().stream()
+    private static boolean isBroken(String name, Overview overview) {
+        return overview.causes().stream()
                 .anyMatch(cause -> cause.kind() == CauseKind.UPDATING
                         && cause.subject().equals(name)
                         && PathObservation.tellsOfOwnError(cause.why()));

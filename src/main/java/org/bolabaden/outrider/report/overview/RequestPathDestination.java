@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.RegistrySection;
+import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughCopies;
 import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
 import org.bolabaden.outrider.health.probe.FailureReason;
@@ -51,11 +51,11 @@ public record RequestPathDestination(
     }
 
     /** Chooses the copy that serves, or else the first. */
-    public static RequestPathDestination of(PassthroughService passed) {
-        Optional<Map.Entry<Backend, PassthroughCopies.Copy>> chosen = passed.byBackend().entrySet().stream()
+    public static RequestPathDestination of(PassthroughService passthrough) {
+        Optional<Map.Entry<Backend, PassthroughCopies.Copy>> chosen = passthrough.byBackend().entrySet().stream()
                 .min(Comparator.comparing(copy -> !copy.getValue().serves()));
         return new RequestPathDestination(
-                passed.service(),
+                passthrough.service(),
                 chosen.map(Map.Entry::getKey),
                 chosen.filter(copy -> copy.getValue().serves()).isPresent(),
                 chosen.map(copy -> copy.getValue().why()).orElse("no node has a container for this site"),
@@ -73,7 +73,7 @@ public record RequestPathDestination(
 
     /** Returns the step at which the backend's checks fail. */
     RequestPathStep failing() {
-        if (failure.flatMap(why -> CheckFailureClassifier.of(why, true))
+        if (failure.flatMap(reason -> CheckFailureClassifier.of(reason, true))
                         .filter(NonBackendCheckFailure::isOfCertificate)
                         .isPresent()
                 && isRouted()) {
@@ -81,7 +81,7 @@ public record RequestPathDestination(
         }
         boolean remote = isRouted() && backend.filter(one -> !one.local()).isPresent();
         return remote
-                        && failure.filter(why -> CheckFailureClassifier.NO_CONNECTION.contains(why.kind()))
+                        && failure.filter(reason -> CheckFailureClassifier.NO_CONNECTION.contains(reason.kind()))
                                 .isPresent()
                 ? RequestPathStep.HOP
                 : RequestPathStep.CONTAINER;

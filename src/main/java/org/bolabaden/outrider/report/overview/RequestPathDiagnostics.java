@@ -24,22 +24,22 @@ import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.bolabaden.outrider.support.cause.RequestPathStepFault;
 
 /**
- * Makes the causes for the names on whose way a step fails. A backend whose checks fail because of such a step is no cause of its own,
- * so that the reader meets the first step that fails, and not its consequences.
+ * Makes the causes for the names on whose way a step fails. A backend whose checks fail because of such a step is no
+ * cause of its own, so that the reader meets the first step that fails, and not its consequences.
  */
 final class RequestPathDiagnostics {
 
     private static final int MAX_NAMED = 3;
 
-    private final OverviewInput facts;
+    private final OverviewInput input;
     private final Map<String, List<OfName>> byService = new HashMap<>();
     /** Equal backends of two services may fail for different reasons. */
     private final IdentityHashMap<OfBackend, OfName> explained = new IdentityHashMap<>();
 
-    RequestPathDiagnostics(OverviewInput facts) {
-        this.facts = facts;
+    RequestPathDiagnostics(OverviewInput input) {
+        this.input = input;
         // A certificate that is on its way needs no remedy, so it does not hide a later step that does.
-        facts.names().stream()
+        input.names().stream()
                 .sorted(Comparator.comparing(
                                 (OfName name) -> name.fault().kind().equals(RequestPathStepFault.AWAITED))
                         .thenComparing(name -> name.fault().step()))
@@ -47,7 +47,7 @@ final class RequestPathDiagnostics {
                         .forEach(service -> byService
                                 .computeIfAbsent(service, _ -> new ArrayList<>())
                                 .add(name)));
-        for (OfService service : facts.services()) {
+        for (OfService service : input.services()) {
             for (OfBackend backend : service.backends()) {
                 if (backend.isTrouble()) {
                     faultsOf(service.name())
@@ -89,7 +89,10 @@ final class RequestPathDiagnostics {
         return service.backends().isEmpty() && lacksRouter(service.name());
     }
 
-    /** Returns true for the cause of a gone name, if a fault tells why Traefik refuses or drops the router of its container. */
+    /**
+     * Returns true for the cause of a gone name, if a fault tells why Traefik refuses or drops the router of its
+     * container.
+     */
     boolean replaces(Cause noted) {
         return noted.kind() == CauseKind.GONE && lacksRouter(noted.subject());
     }
@@ -106,17 +109,17 @@ final class RequestPathDiagnostics {
     }
 
     /** Returns one cause for each distinct fault, with all names that have it. */
-    List<Cause> causes(ServiceFaultDiagnoser judged) {
+    List<Cause> causes(ServiceFaultDiagnoser diagnoser) {
         Set<OfName> inOtherCauses = explained.values().stream()
                 .filter(name -> name.fault().step() == RequestPathStep.CONTAINER)
                 .collect(Collectors.toSet());
         Map<String, OfName> notInDns = new HashMap<>();
-        facts.names().stream()
+        input.names().stream()
                 .filter(name -> name.fault().step() == RequestPathStep.DNS)
                 .forEach(name -> notInDns.put(name.name().host(), name));
         Set<OfName> blamed = new HashSet<>(explained.values());
         Map<RequestPathStepFault, Group> groups = new LinkedHashMap<>();
-        for (OfName name : facts.names()) {
+        for (OfName name : input.names()) {
             if (!inOtherCauses.contains(name)) {
                 // An authority cannot reach a name that is not in DNS, so the missing record is the cause.
                 OfName first = name.fault().step() == RequestPathStep.CERTIFICATE
@@ -124,16 +127,16 @@ final class RequestPathDiagnostics {
                         : name;
                 Group group = groups.computeIfAbsent(first.fault(), fault -> new Group(fault, first.node()));
                 group.hosts.add(name.name().host());
-                group.down.addAll(down(name, blamed.contains(name), judged));
+                group.down.addAll(down(name, blamed.contains(name), diagnoser));
             }
         }
         return groups.values().stream()
-                .map(group -> group.cause(judged, facts.now()))
+                .map(group -> group.cause(diagnoser, input.now()))
                 .toList();
     }
 
     /** Returns the services that are down because of the fault, or the name itself if it has none. */
-    private static List<String> down(OfName name, boolean blamed, ServiceFaultDiagnoser judged) {
+    private static List<String> down(OfName name, boolean blamed, ServiceFaultDiagnoser diagnoser) {
         boolean outage = name.fault().outage();
         if (name.services().isEmpty()) {
             return outage ? List.of(name.name().host()) : List.of();
@@ -143,7 +146,7 @@ final class RequestPathDiagnostics {
         }
         return outage || blamed
                 ? name.services().stream()
-                        .filter(service -> judged.conditions().get(service) == Condition.DOWN)
+                        .filter(service -> diagnoser.conditions().get(service) == Condition.DOWN)
                         .toList()
                 : List.of();
     }
@@ -165,7 +168,7 @@ final class RequestPathDiagnostics {
             this.node = node;
         }
 
-        Cause cause(ServiceFaultDiagnoser judged, Instant now) {
+        Cause cause(ServiceFaultDiagnoser diagnoser, Instant now) {
             List<String> all = List.copyOf(hosts);
             String named = all.stream().limit(MAX_NAMED).collect(Collectors.joining(", "))
                     + (all.size() > MAX_NAMED ? " and " + (all.size() - MAX_NAMED) + " more" : "");
@@ -180,7 +183,7 @@ final class RequestPathDiagnostics {
                     fault.next(),
                     now,
                     about(),
-                    judged.withDependents(down));
+                    diagnoser.withDependents(down));
         }
 
         private Cause.About about() {

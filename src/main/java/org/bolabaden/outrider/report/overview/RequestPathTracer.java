@@ -13,7 +13,8 @@ import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
 
 /**
- * Follows a visitor who comes to this node, step by step. It reads the state and its verdict, so the two cannot disagree. Pure.
+ * Follows a client who comes to this node, step by step. It reads the state and its verdict, so the two cannot
+ * disagree. Pure.
  */
 public final class RequestPathTracer {
 
@@ -24,7 +25,7 @@ public final class RequestPathTracer {
     private final String host;
     private final Optional<RequestPathDestination> destination;
     private final List<OverviewInput.OfName> faults;
-    private final Overview verdict;
+    private final Overview overview;
 
     /**
      * Collects what is known of a name.
@@ -32,11 +33,11 @@ public final class RequestPathTracer {
      * @param destination empty if the name has become no service
      */
     public RequestPathTracer(
-            NodeState state, Overview verdict, String host, Optional<RequestPathDestination> destination) {
+            NodeState state, Overview overview, String host, Optional<RequestPathDestination> destination) {
         this.state = state;
         this.host = host;
         this.destination = destination;
-        this.verdict = verdict;
+        this.overview = overview;
         this.faults = state.faults().stream().filter(this::concerns).toList();
         this.way = Optional.ofNullable(new SiteHealthEvaluator(state, new ServiceStateAssembler(state).all())
                 .all()
@@ -53,7 +54,7 @@ public final class RequestPathTracer {
         }
         RequestPathDestination to = destination.get();
         boolean ofOwner = fault.fault().step().compareTo(RequestPathStep.HOP) >= 0;
-        // While a backend serves, the faults of its twins and of the host's other routers are not on the visitor's way.
+        // While a backend serves, the faults of its copies and of the host's other routers are not on the client's way.
         return fault.services().contains(to.service().name().value())
                 && (!ofOwner
                         || !to.serving()
@@ -86,19 +87,19 @@ public final class RequestPathTracer {
                 .toList();
     }
 
-    /** Returns the command that shows the text of the bad answer that this node's own request has got. */
+    /** Returns the command that shows the text of the bad response that this node's own request has got. */
     public Optional<String> curl() {
         return way.map(PathObservation::curl).filter(command -> !command.isEmpty());
     }
 
     private Optional<PathObservation> failedVisit() {
-        return way.filter(seen -> verdict.causes().stream()
+        return way.filter(seen -> overview.causes().stream()
                 .anyMatch(cause -> (cause.kind() == CauseKind.VISIT || cause.kind() == CauseKind.FAILING)
                         && cause.subject().equals(seen.name())));
     }
 
     private Optional<StepResult> unverified(RequestPathStep step) {
-        return way.filter(seen -> seen.step() == step && verdict.unverified().contains(seen.name()))
+        return way.filter(seen -> seen.step() == step && overview.unverified().contains(seen.name()))
                 .map(seen -> StepResult.unknown(
                         step, "not verified: " + seen.account() + (seen.next().isEmpty() ? "" : ". " + seen.next())));
     }
@@ -123,10 +124,12 @@ public final class RequestPathTracer {
 
     /** Returns the verdict's cause for the service being down, unless that is made of one of the faults. */
     private Optional<Cause> causeOfOutage() {
-        return destination.flatMap(to -> verdict.causes().stream()
-                .filter(cause -> cause.down().contains(to.service().name().value())
+        return destination.flatMap(destination -> overview.causes().stream()
+                .filter(cause -> cause.down()
+                                .contains(destination.service().name().value())
                         || (cause.kind() == CauseKind.UPDATING
-                                && cause.subject().equals(to.service().name().value())))
+                                && cause.subject()
+                                        .equals(destination.service().name().value())))
                 .findFirst()
                 .filter(cause -> faults.stream()
                         .noneMatch(fault -> cause.next().endsWith(fault.fault().next()))));
@@ -177,8 +180,8 @@ public final class RequestPathTracer {
                 denied ? "this node's resolver has no address for the name" : "this node's resolver does not answer");
     }
 
-    private StepResult certificate(RequestPathDestination to) {
-        if (to.isPassed()) {
+    private StepResult certificate(RequestPathDestination destination) {
+        if (destination.isPassed()) {
             return StepResult.notNeeded(
                     RequestPathStep.CERTIFICATE, "the container's node presents its own certificate");
         }
@@ -188,9 +191,10 @@ public final class RequestPathTracer {
                         RequestPathStep.CERTIFICATE, "this node has seen no certificate for the name"));
     }
 
-    private StepResult router(RequestPathDestination to) {
+    private StepResult router(RequestPathDestination destination) {
         String self = state.self().name();
-        if (to.isPassed() || state.edge().routed().contains(to.service().name().value())) {
+        if (destination.isPassed()
+                || state.edge().routed().contains(destination.service().name().value())) {
             return StepResult.passed(RequestPathStep.ROUTER, "Traefik on " + self + " takes the request");
         }
         if (way.filter(seen -> seen.result().passes() || seen.result() == PathObservation.Result.ERRORS)
@@ -199,24 +203,27 @@ public final class RequestPathTracer {
         }
         return StepResult.unknown(
                 RequestPathStep.ROUTER,
-                to.serving()
+                destination.serving()
                         ? "Outrider has not read Traefik's router for the name"
                         : "not tested, because no backend is serving");
     }
 
-    private StepResult hop(RequestPathDestination to, Backend backend) {
-        if (backend.local() || !to.isRouted()) {
+    private StepResult hop(RequestPathDestination destination, Backend backend) {
+        if (backend.local() || !destination.isRouted()) {
             return StepResult.notNeeded(
                     RequestPathStep.HOP,
-                    to.isRouted() ? "the container is on this node" : "the proxy connects to the backend itself");
+                    destination.isRouted()
+                            ? "the container is on this node"
+                            : "the proxy connects to the backend itself");
         }
-        if (!to.serving()
-                && to.failure()
-                        .filter(why -> why.kind().equals(FailureReason.Kind.STATUS))
+        if (!destination.serving()
+                && destination
+                        .failure()
+                        .filter(reason -> reason.kind().equals(FailureReason.Kind.STATUS))
                         .isEmpty()) {
             return StepResult.unknown(RequestPathStep.HOP, "no request goes to " + backend.node() + " now");
         }
-        String how = to.isPassed()
+        String how = destination.isPassed()
                 ? "passed through"
                 : state.edge().hops().stream()
                         .filter(hop -> hop.node().equals(backend.node()))
@@ -227,38 +234,43 @@ public final class RequestPathTracer {
         return StepResult.passed(RequestPathStep.HOP, "to " + backend.node() + ", " + how);
     }
 
-    private StepResult ownerRouter(RequestPathDestination to) {
-        if (!to.isRouted()) {
+    private StepResult ownerRouter(RequestPathDestination destination) {
+        if (!destination.isRouted()) {
             return StepResult.notNeeded(
                     RequestPathStep.OWNER_ROUTER,
                     "the backend is reached at its own port, not through its node's Traefik");
         }
-        if (to.backend().isEmpty() || (!to.serving() && to.failure().isEmpty())) {
+        if (destination.backend().isEmpty()
+                || (!destination.serving() && destination.failure().isEmpty())) {
             return StepResult.unknown(RequestPathStep.OWNER_ROUTER, NOT_REACHED);
         }
-        String router =
-                to.service().route().map(route -> route.router() + " on ").orElse("on ");
-        return to.serving() || to.failing() == RequestPathStep.CONTAINER
+        String router = destination
+                .service()
+                .route()
+                .map(route -> route.router() + " on ")
+                .orElse("on ");
+        return destination.serving() || destination.failing() == RequestPathStep.CONTAINER
                 ? StepResult.passed(
                         RequestPathStep.OWNER_ROUTER,
-                        router + to.backend().get().node())
+                        router + destination.backend().get().node())
                 : StepResult.unknown(RequestPathStep.OWNER_ROUTER, NOT_REACHED);
     }
 
-    private StepResult container(RequestPathDestination to) {
-        if (to.serving()) {
+    private StepResult container(RequestPathDestination destination) {
+        if (destination.serving()) {
             return StepResult.passed(
                     RequestPathStep.CONTAINER,
-                    to.isPassed()
+                    destination.isPassed()
                             ? "its node announces the container; TLS passthrough has no health checks"
                             : "it passes its checks");
         }
-        return StepResult.unknown(RequestPathStep.CONTAINER, to.failure().isPresent() ? NOT_REACHED : to.state());
+        return StepResult.unknown(
+                RequestPathStep.CONTAINER, destination.failure().isPresent() ? NOT_REACHED : destination.state());
     }
 
     private boolean isOfItsPattern(String faulty) {
         return destination
-                .flatMap(to -> to.service().route())
+                .flatMap(destination -> destination.service().route())
                 .filter(route ->
                         route.host().text().equals(faulty) || route.askedName().equals(faulty))
                 .isPresent();

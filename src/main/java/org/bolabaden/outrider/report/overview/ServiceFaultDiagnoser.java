@@ -27,19 +27,19 @@ final class ServiceFaultDiagnoser {
     // HAProxy may switch to a backup by its own health check, which takes up to 6 s with its defaults.
     private static final Duration FAILOVER = Duration.ofSeconds(7);
 
-    private final OverviewInput facts;
-    private final OverviewPhrases words;
+    private final OverviewInput input;
+    private final OverviewPhrases phrases;
     private final RequestPathDiagnostics names;
     private final Map<String, Condition> conditions = new LinkedHashMap<>();
     /** For each service, the services that depend on it and are down. */
     private final Map<String, List<String>> dependents = new HashMap<>();
 
-    ServiceFaultDiagnoser(OverviewInput facts, OverviewPhrases words, RequestPathDiagnostics names) {
+    ServiceFaultDiagnoser(OverviewInput input, OverviewPhrases phrases, RequestPathDiagnostics names) {
         this.names = names;
-        this.facts = facts;
-        this.words = words;
-        facts.services().forEach(service -> conditions.put(service.name(), condition(service)));
-        facts.services().stream()
+        this.input = input;
+        this.phrases = phrases;
+        input.services().forEach(service -> conditions.put(service.name(), condition(service)));
+        input.services().stream()
                 .filter(service -> isDown(service.name()))
                 .forEach(service -> service.dependsOn()
                         .forEach(needed -> dependents
@@ -57,11 +57,11 @@ final class ServiceFaultDiagnoser {
 
     private Condition condition(OfService service) {
         if (service.deadProxy().isPresent()) {
-            return facts.self().planned() ? Condition.PLANNED : Condition.DOWN;
+            return input.self().planned() ? Condition.PLANNED : Condition.DOWN;
         }
         List<OfBackend> all = service.backends();
         List<OfBackend> seen = all.stream()
-                .filter(backend -> !facts.isOutOfSight(backend.node()))
+                .filter(backend -> !input.isOutOfSight(backend.node()))
                 .toList();
         if (seen.stream().anyMatch(backend -> backend.serving() && !backend.isDown()) || isFailingOver(seen)) {
             return service.panic().isPresent() || seen.stream().anyMatch(OfBackend::isTrouble)
@@ -75,11 +75,13 @@ final class ServiceFaultDiagnoser {
         return !all.isEmpty() && all.stream().allMatch(OfBackend::planned) ? Condition.PLANNED : Condition.DOWN;
     }
 
-    /** Returns true in the moment between a backend's failed health check and the proxy's switch to a healthy backup. */
+    /**
+     * Returns true in the moment between a backend's failed health check and the proxy's switch to a healthy backup.
+     */
     private boolean isFailingOver(List<OfBackend> backends) {
         return backends.stream()
                         .anyMatch(backend -> backend.serving()
-                                && Duration.between(backend.since(), facts.now())
+                                && Duration.between(backend.since(), input.now())
                                                 .abs()
                                                 .compareTo(FAILOVER)
                                         < 0)
@@ -90,14 +92,14 @@ final class ServiceFaultDiagnoser {
     /** Returns the causes of the services, except those that follow from the failure of these nodes. */
     List<Cause> causes(Set<String> failed) {
         List<Cause> causes = new ArrayList<>();
-        Set<String> stopped = facts.noted().stream()
+        Set<String> stopped = input.noted().stream()
                 .filter(cause -> cause.kind() == CauseKind.GONE)
                 .map(Cause::subject)
                 .collect(Collectors.toSet());
-        for (OfService service : facts.services()) {
+        for (OfService service : input.services()) {
             List<OfBackend> troubles = service.backends().stream()
                     .filter(backend ->
-                            backend.isTrouble() && !isExplained(backend, failed) && !facts.isOutOfSight(backend.node()))
+                            backend.isTrouble() && !isExplained(backend, failed) && !input.isOutOfSight(backend.node()))
                     .toList();
             if (!isDown(service.name()) || service.deadProxy().isPresent()) {
                 service.panic().ifPresent(why -> causes.add(panic(service, why)));
@@ -123,34 +125,34 @@ final class ServiceFaultDiagnoser {
         List<String> down = withDependents(Set.of(service.name()));
         List<String> others = down.stream().skip(1).toList();
         boolean dead = all.stream().allMatch(OfBackend::isDown);
-        Optional<String> answer = commonAnswer(all);
+        Optional<String> response = commonAnswer(all);
         String effect = all.isEmpty()
                 ? "no node runs a container for it"
-                : dead ? answer.orElse("no healthy backend") : "no backend takes new sessions";
-        String look = answer.isPresent() ? "Read the application's log. " : "Look at its backends and their logs. ";
+                : dead ? response.orElse("no healthy backend") : "no backend takes new sessions";
+        String look = response.isPresent() ? "Read the application's log. " : "Look at its backends and their logs. ";
         return new Cause(
                 CauseKind.SERVICE,
                 service.name(),
                 Condition.DOWN,
                 service.name() + " is down",
-                effect + (others.isEmpty() ? "" : ", which also affects " + words.services(others)),
+                effect + (others.isEmpty() ? "" : ", which also affects " + phrases.services(others)),
                 all.stream().limit(MAX_NAMED).map(this::why).collect(Collectors.joining("; ")),
                 all.stream()
                         .flatMap(backend -> names.ofContainer(backend).stream())
                         .map(RequestPathStepFault::next)
                         .findFirst()
                         .orElse((dead ? look : "") + "'outrider explain " + service.name() + "' says more."),
-                dead ? lastChange(all) : facts.now(),
+                dead ? lastChange(all) : input.now(),
                 Cause.About.ofService(service.name()),
                 down);
     }
 
     private static Optional<String> commonAnswer(List<OfBackend> backends) {
-        List<OptionalInt> answers =
-                backends.stream().map(OfBackend::answer).distinct().toList();
-        return answers.size() == 1 && answers.getFirst().isPresent()
+        List<OptionalInt> responses =
+                backends.stream().map(OfBackend::response).distinct().toList();
+        return responses.size() == 1 && responses.getFirst().isPresent()
                 ? Optional.of((backends.size() == 1 ? "its backend answers " : "all its backends answer ")
-                        + answers.getFirst().getAsInt())
+                        + responses.getFirst().getAsInt())
                 : Optional.empty();
     }
 
@@ -162,7 +164,7 @@ final class ServiceFaultDiagnoser {
         return backends.stream()
                 .map(OfBackend::since)
                 .max(Comparator.naturalOrder())
-                .orElse(facts.now());
+                .orElse(input.now());
     }
 
     /** Returns these services, followed by all services that are down and depend on them. */
@@ -187,7 +189,7 @@ final class ServiceFaultDiagnoser {
                 "backends that are down get requests too",
                 why,
                 "Bring its backends back, or correct its health check.",
-                facts.now(),
+                input.now(),
                 Cause.About.ofService(service.name()),
                 List.of());
     }
@@ -199,7 +201,8 @@ final class ServiceFaultDiagnoser {
                 Condition.TROUBLE,
                 backend.server()
                                 .map(server -> "server " + server)
-                                .orElseGet(() -> "a backend of " + service.name() + " on " + words.node(backend.node()))
+                                .orElseGet(
+                                        () -> "a backend of " + service.name() + " on " + phrases.node(backend.node()))
                         + (backend.isDown() ? " is down" : " is flapping"),
                 "",
                 why(backend),

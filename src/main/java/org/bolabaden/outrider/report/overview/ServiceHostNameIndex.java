@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.RegistrySection;
+import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.plan.Plan;
@@ -26,7 +26,7 @@ public final class ServiceHostNameIndex {
                         .map(HostPattern::text));
     }
 
-    /** Returns the services of each host, the passed names included. */
+    /** Returns the services of each host, the passthrough names included. */
     public static Map<String, List<Service>> of(Plan plan) {
         Map<String, List<Service>> all = new LinkedHashMap<>();
         BiConsumer<String, Service> add = (host, service) ->

@@ -7,8 +7,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.FollowedServer;
-import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.RegistrySection;
+import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.HopHeaders;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
@@ -68,15 +68,15 @@ record ServiceStateAssembler(NodeState state) {
 
     /** An absent container is no backend. A standby is one, and so is a server in maintenance. */
     private boolean isExpected(Backend backend) {
-        BackendHealth known = state.health().get(backend.id());
-        return known == null
-                || known.verdict().status() != BackendVerdict.Status.ABSENT
-                || known.verdict().standsBy()
+        BackendHealth health = state.health().get(backend.id());
+        return health == null
+                || health.verdict().status() != BackendVerdict.Status.ABSENT
+                || health.verdict().standsBy()
                 || backend.isPaused();
     }
 
-    private OverviewInput.OfService passed(PassthroughService passed) {
-        List<OverviewInput.OfBackend> backends = passed.byBackend().entrySet().stream()
+    private OverviewInput.OfService passed(PassthroughService passthrough) {
+        List<OverviewInput.OfBackend> backends = passthrough.byBackend().entrySet().stream()
                 .map(one -> new OverviewInput.OfBackend(
                         one.getKey().id().endpoint().toString(),
                         one.getKey().node().value(),
@@ -91,7 +91,7 @@ record ServiceStateAssembler(NodeState state) {
         Optional<String> deadProxy =
                 Optional.of(OverviewInput.TRAEFIK).filter(state.self().deadProxies()::containsKey);
         return new OverviewInput.OfService(
-                passed.service().name().value(), false, backends, List.of(), Optional.empty(), deadProxy);
+                passthrough.service().name().value(), false, backends, List.of(), Optional.empty(), deadProxy);
     }
 
     private OverviewInput.OfBackend backend(ServerPlan server, BackendsReceivingTraffic.Served served) {
@@ -106,7 +106,7 @@ record ServiceStateAssembler(NodeState state) {
                 backend.node().value(),
                 status(verdict, served, server),
                 served.serving(server),
-                failure.filter(why -> NO_HOST.contains(why.kind())).isPresent(),
+                failure.filter(reason -> NO_HOST.contains(reason.kind())).isPresent(),
                 state.planned().reason(backend).isPresent() || backend.isPaused(),
                 out.isPresent() ? state.now() : state.downSince().getOrDefault(backend.id(), verdict.since()),
                 out.map(BackendsReceivingTraffic.Out::reason)
@@ -114,9 +114,9 @@ record ServiceStateAssembler(NodeState state) {
                 failure.map(_ -> state.findings().checks().get(backend.id())),
                 backend.followed().map(FollowedServer::fullName),
                 failure.stream()
-                        .filter(why -> why.kind().equals(FailureReason.Kind.STATUS)
-                                && why.detail().matches("[0-9]{3}"))
-                        .mapToInt(why -> Integer.parseInt(why.detail()))
+                        .filter(reason -> reason.kind().equals(FailureReason.Kind.STATUS)
+                                && reason.detail().matches("[0-9]{3}"))
+                        .mapToInt(reason -> Integer.parseInt(reason.detail()))
                         .filter(status -> backend.url().isEmpty() || !OF_A_PROXY.contains(status))
                         .findFirst());
     }

@@ -19,11 +19,13 @@ import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.report.overview.PathObservation.Result;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
 
-/** Weighs the evidence for every service and every row of the name table. A name of which nothing was seen does not pass. Pure. */
+/**
+ * Weighs the evidence for every service and every row of the name table. A name of which nothing was seen does not
+ * pass. Pure.
+ */
 final class SiteHealthEvaluator {
 
-    private static final Comparator<PathObservation> WORST_FIRST =
-            Comparator.comparing(PathObservation::result);
+    private static final Comparator<PathObservation> WORST_FIRST = Comparator.comparing(PathObservation::result);
 
     private final NodeState state;
     private final Map<String, PathObservation> byName = new LinkedHashMap<>();
@@ -35,7 +37,7 @@ final class SiteHealthEvaluator {
         for (OverviewInput.OfService service : services) {
             PathObservation own = weigh(service.name(), ways.getOrDefault(service.name(), List.of()));
             byName.put(
-                    service.name(), besideTwins(service, ofOwners(service, own).orElse(own)));
+                    service.name(), besideCopies(service, ofOwners(service, own).orElse(own)));
         }
         state.plan().services().values().stream()
                 .filter(service -> ServiceStateAssembler.servesBesidePrimary(service, state.proxies()))
@@ -96,14 +98,16 @@ final class SiteHealthEvaluator {
                         first.fault().next(),
                         "",
                         own.curl(),
-                        own.metByVisitors()));
+                        own.metByClients()));
     }
 
-    /** A copy that fails is no outage while another stands by, to which the first visitors' failures will send the rest. */
-    private PathObservation besideTwins(OverviewInput.OfService service, PathObservation seen) {
+    /**
+     * A copy that fails is no outage while another stands by, to which the first clients' failures will send the rest.
+     */
+    private PathObservation besideCopies(OverviewInput.OfService service, PathObservation seen) {
         if (seen.result() != Result.FAILED
                 || seen.step() != RequestPathStep.CONTAINER
-                || seen.metByVisitors()
+                || seen.metByClients()
                 || !isPoolOfRoutes(service)) {
             return seen;
         }
@@ -121,7 +125,7 @@ final class SiteHealthEvaluator {
         ServicePlan plan = state.plan().services().get(new ServiceName(service.name()));
         return plan != null
                 && plan.service().route().isPresent()
-                && !plan.service().copies().takesTurns();
+                && !plan.service().copyPolicy().takesTurns();
     }
 
     private static PathObservation unplanned(PathObservation own) {
@@ -134,7 +138,10 @@ final class SiteHealthEvaluator {
                 : own;
     }
 
-    /** The rows of services.yaml and of ports always become services. A name under {@code tls.domains} asks only for a certificate. */
+    /**
+     * The rows of services.yaml and of ports always become services. A name under {@code tls.domains} asks only for a
+     * certificate.
+     */
     private Stream<RequestedName> rowsWithoutService() {
         List<RequestedName> rows = PlannedRouting.of(state.plan()).names().rows().stream()
                 .filter(row -> row.node().isPresent() && row.source() != RequestedName.Source.TLS_DOMAINS)

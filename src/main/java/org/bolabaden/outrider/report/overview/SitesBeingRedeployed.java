@@ -17,12 +17,15 @@ import org.bolabaden.outrider.plan.ServicePlan;
 public final class SitesBeingRedeployed {
     private SitesBeingRedeployed() {}
 
-    /** Returns the step of each name. One whose container has crashed is not updating, whatever happens to the rest of its project. */
+    /**
+     * Returns the step of each name. One whose container has crashed is not updating, whatever happens to the rest of
+     * its project.
+     */
     public static Map<String, ContainerUpdateAnnouncement> of(Plan plan, List<Set<String>> reports) {
         Map<String, ContainerUpdateAnnouncement> steps = new HashMap<>();
         ContainerUpdateAnnouncement.read(reports.stream().flatMap(Set::stream))
-                .forEach((note, requests) -> names(plan, new LabelledNames(requests))
-                        .forEach(name -> steps.putIfAbsent(name, note)));
+                .forEach((note, requests) ->
+                        names(plan, new LabelledNames(requests)).forEach(name -> steps.putIfAbsent(name, note)));
         PlannedRouting.of(plan).gone().all().stream()
                 .filter(gone -> gone.isDown() && gone.missing().absence() == GoneReason.CRASHED)
                 .forEach(gone -> steps.remove(gone.service().value()));

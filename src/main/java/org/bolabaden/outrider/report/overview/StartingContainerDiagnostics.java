@@ -10,7 +10,10 @@ import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
 
-/** Says in the verdict that a container is starting. That is a note while another copy serves, and else a part of the outage. Pure. */
+/**
+ * Says in the verdict that a container is starting. That is a note while another copy serves, and else a part of the
+ * outage. Pure.
+ */
 public final class StartingContainerDiagnostics {
     private static final Set<CauseKind> OF_THE_CONTAINER = Set.of(CauseKind.SERVICE, CauseKind.GONE);
 

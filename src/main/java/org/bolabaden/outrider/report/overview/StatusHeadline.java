@@ -11,35 +11,35 @@ import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.observe.NameListFormatter;
 import org.bolabaden.outrider.support.observe.PrintableText;
 
-/** The one sentence at the top of the overview. It says first of all what visitors experience. */
+/** The one sentence at the top of the overview. It says first of all what clients experience. */
 record StatusHeadline(Condition condition, String text) {
-    private static final int LONGEST_DETAIL = 120;
+    private static final int MAX_DETAIL = 120;
 
     static StatusHeadline of(
-            OverviewInput facts,
-            OverviewPhrases words,
+            OverviewInput input,
+            OverviewPhrases phrases,
             List<Cause> causes,
             Map<String, Condition> services,
             NotYetVerifiedSitesText unverified) {
-        String self = words.node(facts.self().name());
-        if (facts.isolation().isPresent()) {
+        String self = phrases.node(input.self().name());
+        if (input.isolation().isPresent()) {
             return new StatusHeadline(
                     Condition.DOWN,
-                    OverviewInput.lostAddress(facts.noted())
+                    OverviewInput.lostAddress(input.noted())
                             .flatMap(_ -> OverviewInput.lostAddress(causes))
                             .map(Cause::title)
                             .orElse(self + " is isolated"));
         }
         Optional<String> proxy =
-                facts.self().deadProxies().keySet().stream().sorted().findFirst();
-        if (proxy.isPresent() && !facts.self().planned()) {
+                input.self().deadProxies().keySet().stream().sorted().findFirst();
+        if (proxy.isPresent() && !input.self().planned()) {
             return new StatusHeadline(Condition.DOWN, proxy.get() + " on " + self + " is down");
         }
         List<String> down = named(services, Condition.DOWN);
         if (!down.isEmpty()) {
             return new StatusHeadline(
                     Condition.DOWN,
-                    are(words, down) + " down: "
+                    are(phrases, down) + " down: "
                             + NameListFormatter.of(down.stream().sorted().toList()) + because(causes, down));
         }
         // Entries with the condition WELL are only notes, so they are skipped when the headline is chosen.
@@ -59,7 +59,7 @@ record StatusHeadline(Condition condition, String text) {
         long troubles =
                 causes.stream().filter(cause -> cause.condition().isBad()).count();
         StatusHeadline served = served(
-                words,
+                phrases,
                 services,
                 RedeployAlertSuppression.updating(causes),
                 unverified,
@@ -98,11 +98,11 @@ record StatusHeadline(Condition condition, String text) {
             return ", because " + subject + " " + predicate;
         }
         String detail = cause.effect().isEmpty() ? cause.why().split("[:;.] ", 2)[0] : cause.effect();
-        return detail.isEmpty() ? "" : " (" + PrintableText.line(detail, LONGEST_DETAIL) + ")";
+        return detail.isEmpty() ? "" : " (" + PrintableText.line(detail, MAX_DETAIL) + ")";
     }
 
     private static StatusHeadline served(
-            OverviewPhrases words,
+            OverviewPhrases phrases,
             Map<String, Condition> services,
             List<String> updating,
             NotYetVerifiedSitesText unverified,
@@ -121,24 +121,24 @@ record StatusHeadline(Condition condition, String text) {
                     NameListFormatter.of(updating) + (updating.size() == 1 ? " is" : " are") + " updating");
         }
         if (!unknown.isEmpty()) {
-            return new StatusHeadline(Condition.UNKNOWN, are(words, unknown) + " being checked");
+            return new StatusHeadline(Condition.UNKNOWN, are(phrases, unknown) + " being checked");
         }
         if (!planned.isEmpty()) {
-            return new StatusHeadline(Condition.PLANNED, are(words, planned) + " offline for planned maintenance");
+            return new StatusHeadline(Condition.PLANNED, are(phrases, planned) + " offline for planned maintenance");
         }
         if (!lacking.isEmpty()) {
             return new StatusHeadline(Condition.UNKNOWN, (trouble ? "" : "All checks pass; ") + unverified.sentence());
         }
-        return new StatusHeadline(Condition.WELL, trouble ? "All " + words.noun() + "s are up" : "All is well");
+        return new StatusHeadline(Condition.WELL, trouble ? "All " + phrases.noun() + "s are up" : "All is well");
     }
 
-    private static String are(OverviewPhrases words, List<String> services) {
-        return words.services(services) + (services.size() == 1 ? " is" : " are");
+    private static String are(OverviewPhrases phrases, List<String> services) {
+        return phrases.services(services) + (services.size() == 1 ? " is" : " are");
     }
 
-    private static List<String> named(Map<String, Condition> services, Condition wanted) {
+    private static List<String> named(Map<String, Condition> services, Condition desired) {
         return services.entrySet().stream()
-                .filter(one -> one.getValue() == wanted)
+                .filter(one -> one.getValue() == desired)
                 .map(Map.Entry::getKey)
                 .toList();
     }

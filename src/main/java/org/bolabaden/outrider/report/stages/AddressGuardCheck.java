@@ -21,8 +21,8 @@ import org.bolabaden.outrider.support.time.Deadline;
 /**
  * Warns while the installer's firewall rules against forged client addresses are not loaded.
  *
- * <p>Only root may read the firewall. So one of the rules drops UDP to a loopback address of its own, and Linux tells a sender of that at
- * once. A datagram that Outrider can send to itself there shows that the rules are gone.
+ * <p>Only root may read the firewall. So one of the rules drops UDP to a loopback address of its own, and Linux tells a
+ * sender of that at once. A datagram that Outrider can send to itself there shows that the rules are gone.
  */
 public final class AddressGuardCheck implements Stage, DiagnosticsProvider {
     // The installer's lib/guard.sh has these three too.

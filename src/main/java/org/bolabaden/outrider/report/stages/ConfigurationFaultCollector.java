@@ -71,7 +71,7 @@ final class ConfigurationFaultCollector {
         stages.records()
                 .status()
                 .ifPresent(status -> found.add(status, stages.settings().dns()));
-        if (stages.traefik().silence().isEmpty()) {
+        if (stages.routerPlanner().silence().isEmpty()) {
             stages.discovery()
                     .view()
                     .status()
@@ -114,7 +114,9 @@ final class ConfigurationFaultCollector {
         why.ifPresent(reason -> causes.add(Cause.ofConfiguration(kind, "", title, reason, next, now)));
     }
 
-    /** A provider that fails is a fault even while the records are right, because the next withdrawal would fail too. */
+    /**
+     * A provider that fails is a fault even while the records are right, because the next withdrawal would fail too.
+     */
     private void add(DnsStatus status, Optional<DnsSettings> settings) {
         CauseKind kind = CauseKind.DNS;
         if (status.trouble().isPresent() && settings.isPresent()) {

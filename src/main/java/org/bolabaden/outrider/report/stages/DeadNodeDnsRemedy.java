@@ -18,14 +18,17 @@ import org.bolabaden.outrider.report.overview.OverviewInput;
 import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.names.HostResolver;
 
-/** Says what the user has to do in DNS about a node that serves no visitors. It is silent about records that go by themselves. */
+/**
+ * Says what the user has to do in DNS about a node that serves no clients. It is silent about records that go by
+ * themselves.
+ */
 record DeadNodeDnsRemedy(Stages stages, NodeName self) {
     /** Returns the remedy for that node, or an empty text. */
     String of(NodeName node) {
-        Peers fleet = stages.peers().fleet();
+        Peers peers = stages.peers().fleet();
         Optional<DnsSettings.Withdrawal> rules = stages.settings().dns().map(DnsSettings::withdrawal);
-        if (fleet.of(node).filter(this::isDead).isPresent()) {
-            boolean majority = 2 * (fleet.alive().size() + 1) > fleet.members().size() + 1;
+        if (peers.of(node).filter(this::isDead).isPresent()) {
+            boolean majority = 2 * (peers.alive().size() + 1) > peers.members().size() + 1;
             return remedy(
                     node,
                     majority
@@ -33,7 +36,7 @@ record DeadNodeDnsRemedy(Stages stages, NodeName self) {
                                     .isPresent(),
                     true);
         }
-        return hasDeadEdge(node, fleet)
+        return hasDeadEdge(node, peers)
                 ? remedy(node, rules.flatMap(DnsSettings.Withdrawal::edge).isPresent(), false)
                 : "";
     }
@@ -45,18 +48,18 @@ record DeadNodeDnsRemedy(Stages stages, NodeName self) {
                         || stages.discovery().links().dead().containsKey(peer.node()));
     }
 
-    private boolean hasDeadEdge(NodeName node, Peers fleet) {
+    private boolean hasDeadEdge(NodeName node, Peers peers) {
         return node.equals(self)
-                ? !fleet.members().isEmpty() && stages.deadProxies().containsKey(OverviewInput.TRAEFIK)
-                : fleet.of(node)
+                ? !peers.members().isEmpty() && stages.deadProxies().containsKey(OverviewInput.TRAEFIK)
+                : peers.of(node)
                         .filter(Peer::up)
                         .flatMap(Peer::view)
-                        .filter(view -> view.deadProxies().containsKey(OverviewInput.TRAEFIK))
+                        .filter(report -> report.deadProxies().containsKey(OverviewInput.TRAEFIK))
                         .isPresent();
     }
 
     /**
-     * Returns the remedy for a node that serves no visitors.
+     * Returns the remedy for a node that serves no clients.
      *
      * @param automatic whether the records with the node's mark go by themselves
      * @param silent whether the node's Outrider is silent, which would otherwise put a deleted record back

@@ -15,17 +15,19 @@ import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.observe.PrintableText;
 
 /**
- * The ports of tcp services that this host's firewall closes for its own containers, or for the clients of a public port.
+ * The ports of tcp services that this host's firewall closes for its own containers, or for the clients of a public
+ * port.
  *
- * <p>No check finds these, because the host's own connections pass the firewall by another rule, and only root may read the rules. So the
- * installer's {@code check-firewall.sh} reads them, and writes one line for each closed port into the configuration directory. The line
- * has the port, the reason and the command that opens the port, separated by tabs. That of a public port has a fourth field.
+ * <p>No check finds these, because the host's own connections pass the firewall by another rule, and only root may read
+ * the rules. So the installer's {@code check-firewall.sh} reads them, and writes one line for each closed port into the
+ * configuration directory. The line has the port, the reason and the command that opens the port, separated by tabs.
+ * That of a public port has a fourth field.
  */
 final class FirewalledPorts {
     static final String FILE = "closed-ports";
 
-    private static final int LARGEST = 1 << 16;
-    private static final int LONGEST_TEXT = 500;
+    private static final int MAX = 1 << 16;
+    private static final int MAX_TEXT = 500;
 
     private FirewalledPorts() {}
 
@@ -50,7 +52,7 @@ final class FirewalledPorts {
             return Stream.empty();
         }
         try (InputStream text = Files.newInputStream(file)) {
-            return new String(text.readNBytes(LARGEST), StandardCharsets.UTF_8).lines();
+            return new String(text.readNBytes(MAX), StandardCharsets.UTF_8).lines();
         } catch (IOException justRemoved) {
             return Stream.empty();
         }
@@ -63,8 +65,8 @@ final class FirewalledPorts {
                 fields.size() > 3
                         ? "clients cannot reach " + service + " at this node"
                         : "this node's containers cannot reach " + service,
-                PrintableText.line(fields.get(1), LONGEST_TEXT),
-                "Open the port: " + PrintableText.line(fields.get(2), LONGEST_TEXT)
+                PrintableText.line(fields.get(1), MAX_TEXT),
+                "Open the port: " + PrintableText.line(fields.get(2), MAX_TEXT)
                         + ". Then 'sudo outrider status' reads the firewall again.",
                 now);
     }

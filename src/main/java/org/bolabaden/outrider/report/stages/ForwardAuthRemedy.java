@@ -7,8 +7,8 @@ import org.bolabaden.outrider.support.cause.RequestPathStepFault;
 import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 
 /**
- * Gives a request that Traefik answers with 500 the remedy for a login server that is named by its container. Without such an answer the
- * name is no fault, since the host may resolve it.
+ * Gives a request that Traefik answers with 500 the remedy for an auth server that is named by its container. Without
+ * such a response the name is no fault, since the host may resolve it.
  */
 record ForwardAuthRemedy(RoutingDecisionLoop discovery) {
     private static final String TRAEFIKS_ERROR = "answered with 500";

@@ -68,11 +68,11 @@ record HaproxyDrainPrecheck(Stages stages) {
 
     /** Returns the backends that cannot take over a drained backend's clients, because HAProxy keeps them out. */
     Set<BackendId> keptOut() {
-        Set<String> steered = steering().backends().keySet();
+        Set<String> managed = steering().backends().keySet();
         BackendsReceivingTraffic proxies = stages.proxies();
         Set<BackendId> out = new HashSet<>();
         stages.plan().services().forEach((name, service) -> {
-            if (steered.contains(name.value())) {
+            if (managed.contains(name.value())) {
                 proxies.served(service)
                         .servers()
                         .forEach((backend, server) -> server.out()

@@ -10,19 +10,22 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.sessions.HoldTable;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
-import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.RegistrySection;
+import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.HopRouterSettings;
 import org.bolabaden.outrider.config.registry.routes.HopConfig;
+import org.bolabaden.outrider.config.registry.routes.HopRouterSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.connectivity.OwnHopProbe;
 import org.bolabaden.outrider.fleet.discovery.hops.HaproxyToLocalTraefikHop;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 
-/** The conditions under which it is known to be safe to hold a site's requests. Each method returns the one that is not met. */
+/**
+ * The conditions under which it is known to be safe to hold a site's requests. Each method returns the one that is not
+ * met.
+ */
 record HoldConditions(Stages stages) {
     private static final List<String> TEMPLATES = List.of("builtin:traefik-http", "builtin:haproxy-tcp");
 
@@ -73,7 +76,10 @@ record HoldConditions(Stages stages) {
         return "HAProxy does not answer on its runtime socket (" + silent.getMessage() + ")";
     }
 
-    /** Returns the way on which the requests of these services come back. {@link #unmetBy} must have found nothing against them. */
+    /**
+     * Returns the way on which the requests of these services come back. {@link #unmetBy} must have found nothing
+     * against them.
+     */
     HopConfig.Listener wayBack(List<Service> services) {
         return stages.discovery()
                 .view()
@@ -90,18 +96,24 @@ record HoldConditions(Stages stages) {
                 .toList();
     }
 
-    /** Tests the running proxies. If Traefik ignored the client's address, an IP allowlist would judge this node's. Blocks. */
+    /**
+     * Tests the running proxies. If Traefik ignored the client's address, an IP allowlist would judge this node's.
+     * Blocks.
+     */
     Optional<String> unmetBy(HopConfig.Listener wayBack) {
         try {
             return table().orElseThrow().exists()
-                    ? OwnHopProbe.fault(wayBack, stages.traefikSessions().budget())
+                    ? OwnHopProbe.fault(wayBack, stages.traefikSessions().rateLimiter())
                     : Optional.of("HAProxy does not run the latest file of builtin:haproxy-tcp; see 'outrider status'");
         } catch (IOException silent) {
             return Optional.of(isSilent(silent));
         }
     }
 
-    /** Returns true if no other container serves a path of these services' hosts, so that closing them harms no other site. */
+    /**
+     * Returns true if no other container serves a path of these services' hosts, so that closing them harms no other
+     * site.
+     */
     boolean haveTheirHostsAlone(List<ServiceName> services) {
         Map<Boolean, Set<ClaimedHost>> hosts = stages.services().services().values().stream()
                 .collect(Collectors.partitioningBy(

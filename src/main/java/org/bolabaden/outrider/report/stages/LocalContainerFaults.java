@@ -39,7 +39,10 @@ final class LocalContainerFaults {
                 .flatMap(Function.identity());
     }
 
-    /** Traefik drops an unhealthy container by itself. One with a label of Outrider's own stays in use while its port is open. */
+    /**
+     * Traefik drops an unhealthy container by itself. One with a label of Outrider's own stays in use while its port is
+     * open.
+     */
     private static Stream<SiteRequestPathFault> unhealthy(Stages stages) {
         return stages.discovery().view().containers().stream()
                 .filter(container ->

@@ -10,7 +10,9 @@ import org.bolabaden.outrider.support.names.Endpoint;
 /** What the operator is told of a service that is closed for maintenance. */
 public record MaintenanceBypassRemedy(Stages stages, Service service) {
 
-    /** Returns how the operator reaches the application past the proxies. Only its own node knows a container's address. */
+    /**
+     * Returns how the operator reaches the application past the proxies. Only its own node knows a container's address.
+     */
     public Optional<String> look() {
         return service.route()
                 .map(route -> stages.traefikSessions().containers(stages, route).stream()
@@ -48,6 +50,6 @@ public record MaintenanceBypassRemedy(Stages stages, Service service) {
                 || service.backends().stream()
                         .filter(backend -> backend.node().equals(node))
                         .flatMap(backend -> stages.health().of(backend.id()).stream())
-                        .anyMatch(known -> known.verdict().status() != BackendVerdict.Status.ABSENT);
+                        .anyMatch(health -> health.verdict().status() != BackendVerdict.Status.ABSENT);
     }
 }

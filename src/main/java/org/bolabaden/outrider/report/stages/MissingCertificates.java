@@ -32,7 +32,8 @@ record MissingCertificates(
     private static final String MORE = "'outrider certificates' shows each certificate request.";
 
     /**
-     * Returns a fault for each name whose order fails, and for each name that is known to be without a good certificate.
+     * Returns a fault for each name whose order fails, and for each name that is known to be without a good
+     * certificate.
      *
      * @param refused the hosts for which this node's proxy shows a certificate that browsers refuse
      * @param failing the hosts whose containers are down, since the check refuses the certificate of their node
@@ -78,10 +79,9 @@ record MissingCertificates(
         return orders.stream()
                 .filter(order -> order.names().covers(host))
                 .findFirst()
-                .map(order ->
-                        new ClaimedHost(host).isPattern() && order.due().isEmpty()
-                                ? withoutWildcard(order)
-                                : awaited(order, String.join(", ", stray.apply(host))));
+                .map(order -> new ClaimedHost(host).isPattern() && order.due().isEmpty()
+                        ? withoutWildcard(order)
+                        : awaited(order, String.join(", ", stray.apply(host))));
     }
 
     private static RequestPathStepFault withoutWildcard(Order order) {
@@ -95,7 +95,10 @@ record MissingCertificates(
                 false);
     }
 
-    /** The authority refuses a name with a stale record only after the fleet's own test has run out of time, so that is told before. */
+    /**
+     * The authority refuses a name with a stale record only after the fleet's own test has run out of time, so that is
+     * told before.
+     */
     private static RequestPathStepFault awaited(Order order, String strayAddresses) {
         String state = order.state().isEmpty() ? "the fleet is requesting one" : order.state();
         boolean usual = strayAddresses.isEmpty();

@@ -29,8 +29,8 @@ import org.bolabaden.outrider.report.overview.DiagnosedCauses;
 import org.bolabaden.outrider.report.overview.LocalProxyObservations;
 import org.bolabaden.outrider.report.overview.NodeState;
 import org.bolabaden.outrider.report.overview.NonBackendCheckFailure;
-import org.bolabaden.outrider.report.overview.StartingContainerDiagnostics;
 import org.bolabaden.outrider.report.overview.OverviewInput;
+import org.bolabaden.outrider.report.overview.StartingContainerDiagnostics;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 
@@ -118,9 +118,9 @@ final class NodeStateCollector {
 
     private Map<BackendId, Instant> downSince() {
         Map<BackendId, Instant> since = new HashMap<>();
-        health.forEach((backend, known) -> {
-            if (known.verdict().status() == BackendVerdict.Status.DOWN) {
-                since.put(backend, stages.history().since(backend, known.verdict()));
+        health.forEach((backend, health) -> {
+            if (health.verdict().status() == BackendVerdict.Status.DOWN) {
+                since.put(backend, stages.history().since(backend, health.verdict()));
             }
         });
         return since;
@@ -130,12 +130,12 @@ final class NodeStateCollector {
         Map<BackendId, NonBackendCheckFailure> faults = new HashMap<>();
         for (Backend backend : stages.services().backends()) {
             Optional.ofNullable(health.get(backend.id()))
-                    .flatMap(known -> known.verdict().evidence().lastFailure())
-                    .flatMap(why -> CheckFailureClassifier.of(
-                                    why, stages.services().nodes().containsKey(backend.node()))
+                    .flatMap(health -> health.verdict().evidence().lastFailure())
+                    .flatMap(reason -> CheckFailureClassifier.of(
+                                    reason, stages.services().nodes().containsKey(backend.node()))
                             .or(() -> budgets()
                                     .at(backend.address())
-                                    .flatMap(edge -> CheckFailureClassifier.ofEdge(why, edge))))
+                                    .flatMap(edge -> CheckFailureClassifier.ofEdge(reason, edge))))
                     .ifPresent(fault -> faults.put(backend.id(), fault));
         }
         return faults;
@@ -177,10 +177,10 @@ final class NodeStateCollector {
                     dns);
         }
         // The peers refuse a removed node, which says nothing about them.
-        Peers fleet = stages.peers().membership().isRemoved()
+        Peers peers = stages.peers().membership().isRemoved()
                 ? Peers.NONE
                 : stages.peers().fleet();
-        return fleet.of(name)
+        return peers.of(name)
                 .map(peer -> new OverviewInput.OfNode(
                         name.value(),
                         contact(peer),

@@ -25,8 +25,8 @@ public record NodeStateWithOverview(NodeState state, Overview overview) {
     HistoryRecordingStage.Sample sample(
             Function<BackendId, Optional<Integer>> responseMicros, Function<BackendId, ResponseTimes> totals) {
         Map<String, Optional<Instant>> unproven = new HashMap<>();
-        state.health().forEach((backend, known) -> {
-            BackendVerdict verdict = known.verdict();
+        state.health().forEach((backend, health) -> {
+            BackendVerdict verdict = health.verdict();
             if (verdict.status() == BackendVerdict.Status.DOWN) {
                 unproven.put(backend.toString(), Optional.of(verdict.since()));
             } else if (verdict.status() == BackendVerdict.Status.UNVERIFIED || verdict.adopted()) {
@@ -63,7 +63,10 @@ public record NodeStateWithOverview(NodeState state, Overview overview) {
         return readings;
     }
 
-    /** The check of a container behind Traefik mostly asks only a port or its node, so its time is not the application's. */
+    /**
+     * The check of a container behind Traefik mostly asks only a port or its node, so its time is not the
+     * application's.
+     */
     private int micros(ServicePlan service, Function<BackendId, Optional<Integer>> responseMicros) {
         return (int) mean(service, responseMicros)
                 .orElseGet(() -> service.service().route().isPresent()

@@ -20,8 +20,8 @@ import org.bolabaden.outrider.health.probe.socket.TcpInfoReader;
 /**
  * Counts the WebSockets and gRPC streams that may still lead through this node's Traefik to a closed site.
  *
- * <p>A silent stream looks like one of the idle connections that Traefik keeps for 90 s. So a connection counts until it is ruled out:
- * no client's connection has its times, or Traefik's counters say that all requests have ended.
+ * <p>A silent stream looks like one of the idle connections that Traefik keeps for 90 s. So a connection counts until
+ * it is ruled out: no client's connection has its times, or Traefik's counters say that all requests have ended.
  */
 record OpenStreamCounter(TraefikConfig traefik, TraefikMetricsExporter metrics) {
 
@@ -57,7 +57,7 @@ record OpenStreamCounter(TraefikConfig traefik, TraefikMetricsExporter metrics) 
                         Collectors.flatMapping(router -> router.entryPoints().stream(), Collectors.toSet())));
         Set<String> internal = new HashSet<>(byInternal.getOrDefault(true, Set.of()));
         internal.removeAll(byInternal.getOrDefault(false, Set.of()));
-        EntryPointsForTlsRouters.forVisitors(traefik).forEach(internal::remove);
+        EntryPointsForTlsRouters.forClients(traefik).forEach(internal::remove);
         return traefik.entryPoints().values().stream()
                 .filter(one -> !internal.contains(one.name()))
                 .map(EntryPoint::port)

@@ -33,9 +33,9 @@ import org.jboss.logging.Logger;
  * @param taking reloads the registry; given true, it accepts it however much it removes
  */
 public record OperatorCommandExecutor(Stages stages, Consumer<Boolean> taking) {
-    private static final Duration LONGEST_RELOAD = Duration.ofSeconds(30);
-    private static final Duration LONGEST_PLANNING = Duration.ofSeconds(2);
-    private static final Duration LONGEST_MOVE = Duration.ofSeconds(30);
+    private static final Duration MAX_RELOAD = Duration.ofSeconds(30);
+    private static final Duration MAX_PLANNING = Duration.ofSeconds(2);
+    private static final Duration MAX_MOVE = Duration.ofSeconds(30);
     private static final Logger LOG = Logger.getLogger(OperatorCommandExecutor.class);
 
     /**
@@ -70,13 +70,13 @@ public record OperatorCommandExecutor(Stages stages, Consumer<Boolean> taking) {
 
     /** Renders the outputs for the running configuration, and returns their statuses. */
     private List<OutputStatus> render(boolean overwrite) {
-        Configuration wanted = stages.running();
+        Configuration desired = stages.running();
         try {
-            stages.planned().await(change -> isOfOrAfter(change.running(), wanted), LONGEST_RELOAD);
+            stages.planned().await(change -> isOfOrAfter(change.running(), desired), MAX_RELOAD);
             return stages.outputs()
                     .now(overwrite)
                     .toCompletableFuture()
-                    .get(LONGEST_RELOAD.toMillis(), TimeUnit.MILLISECONDS);
+                    .get(MAX_RELOAD.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException late) {
@@ -86,14 +86,16 @@ public record OperatorCommandExecutor(Stages stages, Consumer<Boolean> taking) {
         return stages.outputs().statuses();
     }
 
-    /** Brings the outputs up to date with a change of the holds, without the usual pause between two rewrites. Blocks. */
+    /**
+     * Brings the outputs up to date with a change of the holds, without the usual pause between two rewrites. Blocks.
+     */
     void renderNow() {
         awaitNewPlan();
         render(false);
     }
 
-    private static boolean isOfOrAfter(Configuration planned, Configuration wanted) {
-        return planned.equals(wanted) || planned.at().isAfter(wanted.at());
+    private static boolean isOfOrAfter(Configuration planned, Configuration desired) {
+        return planned.equals(desired) || planned.at().isAfter(desired.at());
     }
 
     /**
@@ -147,12 +149,11 @@ public record OperatorCommandExecutor(Stages stages, Consumer<Boolean> taking) {
                 if (fault.isPresent()) {
                     throw new DrainRefusedException(target, fault.get());
                 }
-                if (!stages.planned()
-                        .await(change -> stages.primaries().isOfferedBeside(service, leaving), LONGEST_MOVE)) {
+                if (!stages.planned().await(change -> stages.primaries().isOfferedBeside(service, leaving), MAX_MOVE)) {
                     throw new DrainRefusedException(
                             target,
                             "its sentinels have begun a failover of " + service
-                                    + ", and no new primary is confirmed after " + LONGEST_MOVE.toSeconds()
+                                    + ", and no new primary is confirmed after " + MAX_MOVE.toSeconds()
                                     + " s: look at 'outrider failovers'");
                 }
             }
@@ -220,7 +221,7 @@ public record OperatorCommandExecutor(Stages stages, Consumer<Boolean> taking) {
         long outdated = stages.planned().begun();
         stages.planner().replan();
         try {
-            stages.planned().await(change -> change.plan().sequence() > outdated, LONGEST_PLANNING);
+            stages.planned().await(change -> change.plan().sequence() > outdated, MAX_PLANNING);
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
         }

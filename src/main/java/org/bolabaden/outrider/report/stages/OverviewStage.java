@@ -18,9 +18,9 @@ import org.bolabaden.outrider.report.overview.CrashLoops;
 import org.bolabaden.outrider.report.overview.DryRunWording;
 import org.bolabaden.outrider.report.overview.LatestOverview;
 import org.bolabaden.outrider.report.overview.NodeState;
+import org.bolabaden.outrider.report.overview.Overview;
 import org.bolabaden.outrider.report.overview.RedeployGraceTimers;
 import org.bolabaden.outrider.report.overview.SitesBeingRedeployed;
-import org.bolabaden.outrider.report.overview.Overview;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventLog;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
@@ -28,8 +28,9 @@ import org.bolabaden.outrider.support.time.Deadline;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges the node and publishes the verdict. It does so after each event, and for each reader, who thus sees the effect of the command that
- * he has just given. The history is such a reader every few seconds, so this stage's thread sleeps while nothing happens.
+ * Judges the node and publishes the verdict. It does so after each event, and for each reader, who thus sees the effect
+ * of the command that he has just given. The history is such a reader every few seconds, so this stage's thread sleeps
+ * while nothing happens.
  */
 public final class OverviewStage implements Stage {
 
@@ -39,7 +40,7 @@ public final class OverviewStage implements Stage {
     private static final Duration OLDEST = Duration.ofSeconds(30);
     // A stream of events among thousands of backends costs at most this fraction of a core.
     private static final int SHARE = 50;
-    private static final Duration LONGEST_REST = Duration.ofSeconds(5);
+    private static final Duration MAX_REST = Duration.ofSeconds(5);
 
     private final Supplier<Stages> stages;
     private final LatestOverview published;
@@ -91,12 +92,15 @@ public final class OverviewStage implements Stage {
             news.set(false);
             long began = System.nanoTime();
             judge();
-            TimeUnit.NANOSECONDS.sleep(Math.min(SHARE * (System.nanoTime() - began), LONGEST_REST.toNanos()));
+            TimeUnit.NANOSECONDS.sleep(Math.min(SHARE * (System.nanoTime() - began), MAX_REST.toNanos()));
         }
         return stale.remaining();
     }
 
-    /** Returns the published verdict on a state that was read after this call began. Callers who wait together share one. */
+    /**
+     * Returns the published verdict on a state that was read after this call began. Callers who wait together share
+     * one.
+     */
     public NodeStateWithOverview judge() {
         long before = begun.get();
         synchronized (this) {
@@ -120,21 +124,21 @@ public final class OverviewStage implements Stage {
         Overview present = Overview.of(state, updates.excused(state.now()));
         updates = updates.after(present, state.now());
         loops = loops.after(present, state.now());
-        Overview advised = DryRunWording.inHeadline(loops.addedTo(present)).with(advice(all)::addedTo);
+        Overview advised = DryRunWording.inHeadline(loops.addedTo(present)).with(remedy(all)::addedTo);
         return new NodeStateWithOverview(state, published.publish(all.history().dated(advised)));
     }
 
-    private static ContainerLogsRemedy advice(Stages all) {
+    private static ContainerLogsRemedy remedy(Stages all) {
         Map<NodeName, ContainerLogsRemedy.OfNode> nodes = new HashMap<>();
         Map<NodeName, Set<String>> reports = all.peers().fleet().healthyRoutes();
         all.peers()
                 .fleet()
                 .members()
                 .forEach(peer -> peer.view()
-                        .ifPresent(view -> nodes.put(
+                        .ifPresent(report -> nodes.put(
                                 peer.node(),
                                 new ContainerLogsRemedy.OfNode(
-                                        view.runs(), reports.getOrDefault(peer.node(), Set.of())))));
+                                        report.runs(), reports.getOrDefault(peer.node(), Set.of())))));
         nodes.put(
                 all.services().nameOf(all.settings().node()),
                 new ContainerLogsRemedy.OfNode(

@@ -22,8 +22,9 @@ import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.names.HostResolver;
 
 /**
- * Notices that this node has lost the address that services.yaml gives it, as when its VPN stops. It reads the interfaces only if something
- * new has failed, or the address is not among those that were read last. Safe for use by several threads.
+ * Notices that this node has lost the address that services.yaml gives it, as when its VPN stops. It reads the
+ * interfaces only if something new has failed, or the address is not among those that were read last. Safe for use by
+ * several threads.
  */
 public final class OwnAddressWatch implements Stage, DiagnosticsProvider {
     private static final Duration WHILE_LOST = Duration.ofSeconds(2);
@@ -73,7 +74,7 @@ public final class OwnAddressWatch implements Stage, DiagnosticsProvider {
                         listen.equals(Optional.of(address)),
                         stages.frontDoor().ownAddresses().contains(HostResolver.text(address)),
                         stages.verdict().latest().stream()
-                                .flatMap(verdict -> verdict.causes().stream())
+                                .flatMap(overview -> overview.causes().stream())
                                 .filter(cause -> cause.condition().isBad())
                                 .map(Cause::key)
                                 .collect(Collectors.toSet())));

@@ -26,7 +26,8 @@ import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostName;
 
 /**
- * Finds why a running container with a label of Outrider's own gets no connection at its published port. It asks nothing.
+ * Finds why a running container with a label of Outrider's own gets no connection at its published port. It asks
+ * nothing.
  *
  * @param backends the backends of such containers, on all nodes
  */
@@ -48,7 +49,7 @@ record PublishedPortFaults(List<Backend> backends, Map<BackendId, BackendHealth>
         return backends.stream()
                 .filter(backend -> backend.node().equals(node) && isHealthy(backend, report))
                 .flatMap(backend ->
-                        noConnection(backend, now.minus(HEAD_START)).map(why -> closed(backend, why)).stream());
+                        noConnection(backend, now.minus(HEAD_START)).map(reason -> closed(backend, reason)).stream());
     }
 
     private static boolean isHealthy(Backend backend, NodeReport report) {
@@ -58,7 +59,7 @@ record PublishedPortFaults(List<Backend> backends, Map<BackendId, BackendHealth>
                                 && one.published() == backend.address().port());
     }
 
-    private static SiteRequestPathFault closed(Backend backend, FailureReason why) {
+    private static SiteRequestPathFault closed(Backend backend, FailureReason reason) {
         return fault(
                 backend,
                 new RequestPathStepFault(
@@ -66,7 +67,7 @@ record PublishedPortFaults(List<Backend> backends, Map<BackendId, BackendHealth>
                         "closed_port",
                         "a port on " + backend.node() + " that this node does not reach",
                         backend.node() + " reaches the container at " + backend.address()
-                                + ", but this node gets no connection: " + why,
+                                + ", but this node gets no connection: " + reason,
                         "Let the firewalls of both nodes, and any between them, pass TCP port "
                                 + backend.address().port()
                                 + ". Docker forwards a published port, so on " + backend.node()
@@ -74,7 +75,9 @@ record PublishedPortFaults(List<Backend> backends, Map<BackendId, BackendHealth>
                         false));
     }
 
-    /** Finds this node's containers that publish their port at another address than the one that the nodes connect to. */
+    /**
+     * Finds this node's containers that publish their port at another address than the one that the nodes connect to.
+     */
     Stream<SiteRequestPathFault> atOtherAddress(List<Container> running, Instant now) {
         return backends.stream()
                 .filter(backend ->
@@ -84,15 +87,15 @@ record PublishedPortFaults(List<Backend> backends, Map<BackendId, BackendHealth>
     }
 
     private static Optional<SiteRequestPathFault> misplaced(Backend backend, Container container) {
-        Endpoint wanted = backend.address();
+        Endpoint desired = backend.address();
         List<Container.Port> ports = container.ports().stream()
-                .filter(port -> port.published() == wanted.port() && !port.udp())
+                .filter(port -> port.published() == desired.port() && !port.udp())
                 .toList();
         if (!container.hasLabelBelow("outrider.")
                 || ports.isEmpty()
                 || ports.stream()
                         .anyMatch(port ->
-                                port.address().isEmpty() || port.address().equals(wanted.host()))) {
+                                port.address().isEmpty() || port.address().equals(desired.host()))) {
             return Optional.empty();
         }
         return Optional.of(fault(
@@ -102,8 +105,8 @@ record PublishedPortFaults(List<Backend> backends, Map<BackendId, BackendHealth>
                         "other_address",
                         "a port that is published at an address that the nodes do not use",
                         container.place() + " on " + backend.node() + " publishes its port at "
-                                + ports.getFirst().address() + ", but the nodes connect to " + wanted,
-                        "Write " + ComposePortsLine.of(wanted, ports.getFirst().inside())
+                                + ports.getFirst().address() + ", but the nodes connect to " + desired,
+                        "Write " + ComposePortsLine.of(desired, ports.getFirst().inside())
                                 + " into its Compose file, and run 'docker compose up -d'.",
                         false)));
     }
@@ -111,11 +114,11 @@ record PublishedPortFaults(List<Backend> backends, Map<BackendId, BackendHealth>
     /** Returns why the last check got no connection, if the backend was down at that time already. */
     private Optional<FailureReason> noConnection(Backend backend, Instant since) {
         return Optional.ofNullable(health.get(backend.id()))
-                .filter(known -> known.verdict().status() == BackendVerdict.Status.DOWN
-                        && !known.verdict().since().isAfter(since))
+                .filter(health -> health.verdict().status() == BackendVerdict.Status.DOWN
+                        && !health.verdict().since().isAfter(since))
                 .flatMap(BackendHealth::last)
                 .flatMap(ProbeResult::failure)
-                .filter(why -> CheckFailureClassifier.NO_CONNECTION.contains(why.kind()));
+                .filter(reason -> CheckFailureClassifier.NO_CONNECTION.contains(reason.kind()));
     }
 
     private static SiteRequestPathFault fault(Backend backend, RequestPathStepFault fault) {

@@ -23,8 +23,8 @@ import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**
- * Takes a {@link SiteHold} through the steps of a redeploy: lock, hold, release and end. Each step changes the plan, and returns when
- * the peers or the proxies are seen to follow. Blocks; safe for use by several threads.
+ * Takes a {@link SiteHold} through the steps of a redeploy: lock, hold, release and end. Each step changes the plan,
+ * and returns when the peers or the proxies are seen to follow. Blocks; safe for use by several threads.
  */
 public final class RedeployHolds {
     /** A redeploy that is killed stops renewing its hold, which then ends within this time. */
@@ -34,8 +34,8 @@ public final class RedeployHolds {
     private static final Duration AFTER_HAPROXY = Duration.ofSeconds(2);
     // The other nodes' checks need some seconds to find the new container.
     private static final Duration FOR_PEERS_CHECKS = Duration.ofSeconds(10);
-    private static final Duration PATIENCE = Duration.ofSeconds(12);
-    private static final Duration LONGEST_DRAIN = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(12);
+    private static final Duration MAX_DRAIN = Duration.ofSeconds(30);
     private static final Duration POLL = Duration.ofMillis(150);
 
     private final Stages stages;
@@ -90,7 +90,7 @@ public final class RedeployHolds {
         SiteHold hold = SiteHold.locking(
                         UUID.randomUUID().toString(), stages.settings().node(), services, List.of())
                 .holding(names(fit), fit.isEmpty() ? Optional.empty() : Optional.of(conditions.wayBack(fit)));
-        claim(hold.endingAt(Instant.now().plus(PATIENCE).plus(LEASE)));
+        claim(hold.endingAt(Instant.now().plus(TIMEOUT).plus(LEASE)));
         renew(hold.id());
         if (hold.wayBack().isPresent()) {
             operator.renderNow();
@@ -107,7 +107,10 @@ public final class RedeployHolds {
         return services.stream().map(Service::name).toList();
     }
 
-    /** Of two nodes that claim a service at once, each sees the other's hold no later than its confirmation. The lower id goes on. */
+    /**
+     * Of two nodes that claim a service at once, each sees the other's hold no later than its confirmation. The lower
+     * id goes on.
+     */
     private void claim(SiteHold hold) throws RefusedException, InterruptedException {
         Optional<String> refusal = holds.add(hold).map(rival -> isRunning(hold, rival));
         if (refusal.isEmpty()) {
@@ -197,7 +200,7 @@ public final class RedeployHolds {
             throw refused;
         }
         emit(Event.info("hold_started"), hold, "a redeploy holds its requests for up to " + DurationText.of(limit));
-        return awaitRunning(hold, Collections.min(List.of(limit.dividedBy(3), LONGEST_DRAIN)));
+        return awaitRunning(hold, Collections.min(List.of(limit.dividedBy(3), MAX_DRAIN)));
     }
 
     private boolean traefikFollows(SiteHold hold, boolean holding) throws InterruptedException {
@@ -208,9 +211,12 @@ public final class RedeployHolds {
                 .isEmpty();
     }
 
-    /** A request that is still at its auth server has no connection to the container yet, so one empty reading is not enough. */
-    private long awaitRunning(SiteHold hold, Duration patience) throws InterruptedException {
-        Deadline end = Deadline.after(patience);
+    /**
+     * A request that is still at its auth server has no connection to the container yet, so one empty reading is not
+     * enough.
+     */
+    private long awaitRunning(SiteHold hold, Duration timeout) throws InterruptedException {
+        Deadline deadline = Deadline.after(timeout);
         long before;
         long running = -1;
         do {
@@ -221,11 +227,13 @@ public final class RedeployHolds {
                     .mapToLong(route -> stages.traefikSessions().running(stages, route))
                     .max()
                     .orElse(0);
-        } while ((running != 0 || before != 0) && !end.hasPassed());
+        } while ((running != 0 || before != 0) && !deadline.hasPassed());
         return running;
     }
 
-    /** Lets the waiting requests go on. Traefik gets its file first, so that they meet the routers of the present plan. */
+    /**
+     * Lets the waiting requests go on. Traefik gets its file first, so that they meet the routers of the present plan.
+     */
     public HoldTable.Counts release(String id) throws RefusedException, InterruptedException {
         Optional<SiteHold.Limit> limit = change(id, own -> own).limit();
         if (limit.isEmpty()) {
@@ -286,9 +294,9 @@ public final class RedeployHolds {
 
     /** Repeats the test until it passes, or returns its last fault. */
     private static Optional<String> await(Test test) throws InterruptedException {
-        Deadline end = Deadline.after(PATIENCE);
+        Deadline deadline = Deadline.after(TIMEOUT);
         Optional<String> fault = test.fault();
-        while (fault.isPresent() && !end.hasPassed()) {
+        while (fault.isPresent() && !deadline.hasPassed()) {
             Thread.sleep(POLL);
             fault = test.fault();
         }

@@ -12,8 +12,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.RegistrySection;
+import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
@@ -29,15 +29,18 @@ import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.report.overview.CheckFailureClassifier;
 import org.bolabaden.outrider.report.overview.NonBackendCheckFailure;
+import org.bolabaden.outrider.report.overview.OverviewInput;
 import org.bolabaden.outrider.report.overview.PathObservation;
 import org.bolabaden.outrider.report.overview.ServiceHostNameIndex;
-import org.bolabaden.outrider.report.overview.OverviewInput;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.bolabaden.outrider.support.cause.RequestPathStepFault;
 import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 import org.jspecify.annotations.Nullable;
 
-/** Collects the steps that fail on the way to the wanted names, from this node's stages and from its peers' reports. It asks nothing. */
+/**
+ * Collects the steps that fail on the way to the wanted names, from this node's stages and from its peers' reports. It
+ * asks nothing.
+ */
 final class RequestPathFaultCollector {
 
     private final Stages stages;
@@ -83,8 +86,8 @@ final class RequestPathFaultCollector {
         return Stream.of(
                         here(stages.frontDoor().lookups().faults(this::isOfANode).stream()),
                         here(ofOrders()),
-                        reported(kind -> !kind.equals(LocalContainerFaults.UNHEALTHY)
-                                && !kind.equals(PathObservation.KIND)),
+                        reported(kind ->
+                                !kind.equals(LocalContainerFaults.UNHEALTHY) && !kind.equals(PathObservation.KIND)),
                         peers().flatMap(this::ofPeer))
                 .flatMap(Function.identity())
                 .toList();
@@ -112,7 +115,10 @@ final class RequestPathFaultCollector {
         return faults.filter(fault -> !hasEnded(fault, ended)).map(fault -> at(self, fault));
     }
 
-    /** The proxies keep a removed or forgotten host for a while, but its certificate and its router are no longer wanted. */
+    /**
+     * The proxies keep a removed or forgotten host for a while, but its certificate and its router are no longer
+     * wanted.
+     */
     private boolean hasEnded(SiteRequestPathFault fault, Set<String> endedHosts) {
         return endedHosts.contains(fault.host())
                 && PlannedRouting.of(plan).names().forHost(fault.host()).isEmpty();
@@ -124,8 +130,8 @@ final class RequestPathFaultCollector {
                 .filter(name -> name.fault().step() == RequestPathStep.CERTIFICATE)
                 .forEach(name -> refused.put(name.host(), name));
         Set<String> failing = new TreeSet<>();
-        health.forEach((backend, known) -> {
-            if (failsByCertificate(known.verdict())) {
+        health.forEach((backend, health) -> {
+            if (failsByCertificate(health.verdict())) {
                 stages.services().service(backend.service()).stream()
                         .filter(service -> service.route().isPresent())
                         .flatMap(ServiceHostNameIndex::of)
@@ -158,7 +164,7 @@ final class RequestPathFaultCollector {
         return verdict.status() == BackendVerdict.Status.DOWN
                 && verdict.evidence()
                         .lastFailure()
-                        .flatMap(why -> CheckFailureClassifier.of(why, true))
+                        .flatMap(reason -> CheckFailureClassifier.of(reason, true))
                         .filter(NonBackendCheckFailure::isOfCertificate)
                         .isPresent();
     }
@@ -192,7 +198,9 @@ final class RequestPathFaultCollector {
                 : Stream.empty();
     }
 
-    /** Finds the containers that a peer reports as healthy, while this node gets no connection to that peer's Traefik. */
+    /**
+     * Finds the containers that a peer reports as healthy, while this node gets no connection to that peer's Traefik.
+     */
     private Stream<SiteRequestPathFault> ofHop(Peer peer, NodeReport report) {
         if (!peer.answersDirectly()
                 || peer.heardOnlyBy().isPresent()
@@ -201,20 +209,21 @@ final class RequestPathFaultCollector {
             return Stream.empty();
         }
         return stages.discovery().view().watched().stream()
-                .filter(name -> name.backend().node().equals(peer.node())
-                        && report.healthyRoutes().contains(name.route()))
-                .flatMap(name -> Stream.ofNullable(health.get(name.backend().id()))
+                .filter(backend -> backend.backend().node().equals(peer.node())
+                        && report.healthyRoutes().contains(backend.route()))
+                .flatMap(backend -> Stream.ofNullable(
+                                health.get(backend.backend().id()))
                         .map(BackendHealth::verdict)
                         .filter(verdict -> verdict.status() == BackendVerdict.Status.DOWN)
                         .flatMap(verdict -> verdict.evidence().lastFailure().stream())
-                        .filter(why -> CheckFailureClassifier.NO_CONNECTION.contains(why.kind()))
-                        .map(why -> noConnection(name, why)));
+                        .filter(reason -> CheckFailureClassifier.NO_CONNECTION.contains(reason.kind()))
+                        .map(reason -> noConnection(backend, reason)));
     }
 
-    private static SiteRequestPathFault noConnection(DiscoveredBackend name, FailureReason why) {
-        Backend backend = name.backend();
+    private static SiteRequestPathFault noConnection(DiscoveredBackend discovered, FailureReason reason) {
+        Backend backend = discovered.backend();
         return new SiteRequestPathFault(
-                NodeRoute.hostOf(name.route()),
+                NodeRoute.hostOf(discovered.route()),
                 Optional.of(backend.id().service().value()),
                 new RequestPathStepFault(
                         RequestPathStep.HOP,
@@ -222,7 +231,7 @@ final class RequestPathFaultCollector {
                         "a container on " + backend.node() + " that this node does not reach",
                         backend.node()
                                 + " finds the container healthy, but this node gets no connection to its Traefik at "
-                                + backend.address() + ": " + why,
+                                + backend.address() + ": " + reason,
                         "Let the firewall of " + backend.node() + " accept port "
                                 + backend.address().port() + " from the other nodes, and let its Traefik listen at "
                                 + backend.address().host() + ".",

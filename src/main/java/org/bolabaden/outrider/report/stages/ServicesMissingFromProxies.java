@@ -11,8 +11,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.render.OutputStatus;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.RegistrySection;
+import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.support.files.FileAttributesFingerprint;
@@ -21,7 +21,7 @@ import org.bolabaden.outrider.support.observe.MemoizedResult;
 
 /**
  * Finds the services that no proxy of this node knows, because the file that should have them could not be made. Their
- * checks pass, and their visitors are not served. It reads the proxies' files only while one of them has failed.
+ * checks pass, and their clients are not served. It reads the proxies' files only while one of them has failed.
  */
 public final class ServicesMissingFromProxies {
     private static final Pattern BETWEEN_NAMES = Pattern.compile("[^a-z0-9._-]+");

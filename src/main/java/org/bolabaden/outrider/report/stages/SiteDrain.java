@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.RegistrySection;
+import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
@@ -26,16 +26,18 @@ import org.bolabaden.outrider.health.drain.DrainRequest;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.drain.MaintenancePageSettings;
 
-/** Closes a site that an operator drains by its name: every service at its host, and at its container's name with or without www. */
+/**
+ * Closes a site that an operator drains by its name: every service at its host, and at its container's name with or
+ * without www.
+ */
 record SiteDrain(Stages stages, Service site) {
 
     /**
      * Returns the site that the target names; empty if it is none for which Outrider writes a proxy's file.
      *
-     * @throws DrainRefusedException if the request has a message that no visitor could be shown
+     * @throws DrainRefusedException if the request has a message that no client could be shown
      */
-    static Optional<SiteDrain> of(
-            Stages stages, DrainTarget target, DrainRequest request, Consumer<String> warnings)
+    static Optional<SiteDrain> of(Stages stages, DrainTarget target, DrainRequest request, Consumer<String> warnings)
             throws DrainRefusedException {
         Optional<Service> service = Optional.empty();
         if (target instanceof DrainTarget.OfService named) {
@@ -67,7 +69,7 @@ record SiteDrain(Stages stages, Service site) {
     /**
      * Returns the drain of the site itself.
      *
-     * @param warnings is told the other hosts by which visitors still reach the container
+     * @param warnings is told the other hosts by which clients still reach the container
      * @throws DrainRefusedException if the site serves, and the request has neither a message nor force
      */
     Drain close(DrainRequest request, DrainImpact.World world, Consumer<String> warnings) throws DrainRefusedException {
@@ -92,9 +94,9 @@ record SiteDrain(Stages stages, Service site) {
                         + " leads to the same container, and stays open;"
                         + " drain it too to keep all clients out"));
         stages.discovery().routing().planned().passed().stream()
-                .filter(passed -> hosts.stream().anyMatch(passed::isCalled))
-                .forEach(passed -> warnings.accept("the TCP router of "
-                        + passed.service().name() + " stays open; stop its container to close it"));
+                .filter(passthrough -> hosts.stream().anyMatch(passthrough::isCalled))
+                .forEach(passthrough -> warnings.accept("the TCP router of "
+                        + passthrough.service().name() + " stays open; stop its container to close it"));
         return drain;
     }
 

@@ -20,8 +20,9 @@ import org.bolabaden.outrider.support.observe.RecordedEvent;
 import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
 
 /**
- * Makes a cause of every source, file and thread that keeps failing. A part needs no code for that: it fails from its event
- * {@code NAME_failed} until its event {@code NAME_recovered}, and a thread while its turns end with a bug. Safe for use by several threads.
+ * Makes a cause of every source, file and thread that keeps failing. A part needs no code for that: it fails from its
+ * event {@code NAME_failed} until its event {@code NAME_recovered}, and a thread while its turns end with a bug. Safe
+ * for use by several threads.
  */
 public final class StageFailureTracker implements Stage, DiagnosticsProvider {
 

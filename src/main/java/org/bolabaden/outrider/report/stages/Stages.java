@@ -50,13 +50,13 @@ import org.bolabaden.outrider.plan.HealthEventReporter;
 import org.bolabaden.outrider.plan.LatestPlan;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.PlannerThread;
+import org.bolabaden.outrider.report.frontdoor.FrontDoorStage;
+import org.bolabaden.outrider.report.frontdoor.ProxyCertificateInventory;
 import org.bolabaden.outrider.report.history.HistoryRecordingStage;
 import org.bolabaden.outrider.report.otlp.BackgroundOtlpExporter;
-import org.bolabaden.outrider.report.frontdoor.ProxyCertificateInventory;
-import org.bolabaden.outrider.report.frontdoor.FrontDoorStage;
-import org.bolabaden.outrider.report.traffic.RequestCounter;
 import org.bolabaden.outrider.report.overview.Overview;
 import org.bolabaden.outrider.report.overview.OverviewInput;
+import org.bolabaden.outrider.report.traffic.RequestCounter;
 import org.bolabaden.outrider.support.cause.DiagnosticsProvider;
 import org.bolabaden.outrider.support.observe.EventLog;
 import org.bolabaden.outrider.support.observe.MetricsWriter;
@@ -96,7 +96,7 @@ public record Stages(
         ProxyFileWriter proxyFiles,
         OutputUpdateLoop outputs,
         Optional<HaproxySyncStage> haproxy,
-        LiveRouterPlanner traefik,
+        LiveRouterPlanner routerPlanner,
         TraefikMetricsExporter traefikMetrics,
         TraefikDrainProgress traefikSessions,
         RequestCounter requests,
@@ -124,7 +124,7 @@ public record Stages(
         return running().registry();
     }
 
-    /** Returns the services and the passed names, among which a drain finds its targets. */
+    /** Returns the services and the passthrough names, among which a drain finds its targets. */
     public Registry drainable() {
         RoutingDecision routing = discovery.routing();
         return routing.planned().addPassedTo(routing.running().registry());
@@ -155,7 +155,7 @@ public record Stages(
                 .view()
                 .drainedServing()
                 .forEach((backend, serving) -> all.put(backend, new BackendSessionCounter.Busy(0, serving)));
-        // Only its owner knows whether another node's container still gets visitors, and says so in its report.
+        // Only its owner knows whether another node's container still gets clients, and says so in its report.
         drained().stream()
                 .filter(backend -> services()
                         .service(backend.service())
@@ -180,16 +180,21 @@ public record Stages(
     public Map<String, String> deadProxies() {
         Map<String, String> dead = new HashMap<>();
         haproxy.flatMap(HaproxySyncStage::death).ifPresent(why -> dead.put(OverviewInput.HAPROXY, why));
-        traefik.silence().ifPresent(why -> dead.put(OverviewInput.TRAEFIK, why));
+        routerPlanner.silence().ifPresent(why -> dead.put(OverviewInput.TRAEFIK, why));
         return dead;
     }
 
-    /** Returns why a proxy at which visitors arrive is dead. A HAProxy that only carries hops and TCP services is no such proxy. */
+    /**
+     * Returns why a proxy at which clients arrive is dead. A HAProxy that only carries hops and TCP services is no such
+     * proxy.
+     */
     public Optional<String> deadEdge() {
         Map<String, String> dead = deadProxies();
         boolean haproxyIsEdge =
                 settings().templates().stream().anyMatch(one -> one.kind().equals("builtin:haproxy-http"));
-        return (haproxyIsEdge ? Stream.of(OverviewInput.TRAEFIK, OverviewInput.HAPROXY) : Stream.of(OverviewInput.TRAEFIK))
+        return (haproxyIsEdge
+                        ? Stream.of(OverviewInput.TRAEFIK, OverviewInput.HAPROXY)
+                        : Stream.of(OverviewInput.TRAEFIK))
                 .filter(dead::containsKey)
                 .findFirst()
                 .map(proxy -> proxy + ": " + dead.get(proxy));

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.dns.PublicAddressClassifier;
 
 /**
- * Tells the user which address to take out of the DNS records that he keeps, while a node serves no visitors. Pure.
+ * Tells the user which address to take out of the DNS records that he keeps, while a node serves no clients. Pure.
  *
  * @param ofNode the addresses that the node was known to have
  * @param ofOthers the addresses of the other nodes. An address that both have has moved, and stays in DNS
@@ -32,11 +32,12 @@ record StaleDnsRecordRemedy(Set<String> ofNode, Set<String> ofOthers) {
                 + (last ? ", and put a running node's address in its place." : ".");
     }
 
-    /** Returns the remedy for a resolver's answers, which may show a CDN or a NAT in place of the nodes. */
-    String inAnswers(Map<String, List<String>> answers) {
-        List<String> answered = answers.values().stream().flatMap(List::stream).toList();
+    /** Returns the remedy for a resolver's responses, which may show a CDN or a NAT in place of the nodes. */
+    String inAnswers(Map<String, List<String>> responses) {
+        List<String> answered =
+                responses.values().stream().flatMap(List::stream).toList();
         if (answered.stream().anyMatch(this::isDead)) {
-            return inZone(answers);
+            return inZone(responses);
         }
         String reachable = listed(ofNode, address -> isDead(address) && isPublic(address));
         if (!reachable.isEmpty()) {
@@ -44,7 +45,7 @@ record StaleDnsRecordRemedy(Set<String> ofNode, Set<String> ofOthers) {
                     ? ""
                     : "If your DNS records have " + reachable + ", take it out.";
         }
-        Map<String, List<String>> doubtful = new TreeMap<>(answers);
+        Map<String, List<String>> doubtful = new TreeMap<>(responses);
         doubtful.values().removeIf(addresses -> addresses.size() < 2 || ofOthers.containsAll(addresses));
         String unknown =
                 listed(doubtful.values().stream().flatMap(List::stream).toList(), Predicate.not(ofOthers::contains));
@@ -62,8 +63,8 @@ record StaleDnsRecordRemedy(Set<String> ofNode, Set<String> ofOthers) {
         return PublicAddressClassifier.isPublic(InetAddress.ofLiteral(address));
     }
 
-    private static String listed(Collection<String> addresses, Predicate<String> wanted) {
-        return addresses.stream().filter(wanted).distinct().sorted().collect(Collectors.joining(", "));
+    private static String listed(Collection<String> addresses, Predicate<String> desired) {
+        return addresses.stream().filter(desired).distinct().sorted().collect(Collectors.joining(", "));
     }
 
     private static String names(Map<String, List<String>> sorted) {

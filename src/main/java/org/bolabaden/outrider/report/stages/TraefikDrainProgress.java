@@ -13,8 +13,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.sessions.BackendSessionCounter;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.RegistrySection;
+import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
@@ -40,7 +40,7 @@ import org.jboss.logging.Logger;
  * Tells what this node's Traefik still sends to drained HTTP backends.
  *
  * <p>Traefik's API shows whether a backend gets new requests. Nothing of Traefik counts the running ones: its metrics
- * count a request when it ends, and never if the visitor leaves during the answer. So they are counted by the
+ * count a request when it ends, and never if the client leaves during the response. So they are counted by the
  * connections to the backend, as {@link TcpConnectionIdleTimes} explains.
  */
 public final class TraefikDrainProgress {
@@ -79,9 +79,11 @@ public final class TraefikDrainProgress {
         return busy;
     }
 
-    /** A stream may outlast another drain, since its client reconnects to another copy. At a closed site it would go on writing. */
-    private long streams(
-            Stages stages, BackendId id, Drained backend, List<TcpConnectionIdleTimes> connections) {
+    /**
+     * A stream may outlast another drain, since its client reconnects to another copy. At a closed site it would go on
+     * writing.
+     */
+    private long streams(Stages stages, BackendId id, Drained backend, List<TcpConnectionIdleTimes> connections) {
         List<TcpConnectionIdleTimes> own = connections.stream()
                 .filter(one -> backend.addresses().containsKey(one.server()))
                 .toList();
@@ -89,8 +91,7 @@ public final class TraefikDrainProgress {
                 .service(id.service())
                 .filter(service -> isClosed(stages, service))
                 .flatMap(service -> poller.running()
-                        .map(traefik ->
-                                new OpenStreamCounter(traefik, stages.traefikMetrics()).among(own, service)))
+                        .map(traefik -> new OpenStreamCounter(traefik, stages.traefikMetrics()).among(own, service)))
                 .orElse(0L);
     }
 
@@ -114,11 +115,14 @@ public final class TraefikDrainProgress {
                         .anyMatch(router -> router.enabled() && router.name().contains(hold.traefikName())));
     }
 
-    TraefikProbeRateLimiter budget() {
-        return poller.budget();
+    TraefikProbeRateLimiter rateLimiter() {
+        return poller.rateLimiter();
     }
 
-    /** Returns a warning if this host does not tell of Traefik's connections, so that a drain seems to have no running request. */
+    /**
+     * Returns a warning if this host does not tell of Traefik's connections, so that a drain seems to have no running
+     * request.
+     */
     public Optional<String> uncounted() {
         try {
             if (poller.running().isPresent()) {
@@ -194,14 +198,13 @@ public final class TraefikDrainProgress {
                                 || (address.isPresent() && address.equals(literal(url))));
         // A connection does not show for which service it is used, so an address that others share is not counted.
         boolean shared = backend.url().isPresent() || stillInUse.contains(backend.address());
-        boolean http1 = !backend.tls() && !backend.wire().http2();
+        boolean http1 = !backend.tls() && !backend.protocol().http2();
         return Optional.of(
                 new Drained(serving && !closed, shared || address.isEmpty() ? Map.of() : Map.of(address.get(), http1)));
     }
 
     /** Describes this node's container behind a route. Discovery knows whether it gets new requests. */
-    private static Drained labelled(
-            DiscoveredRoute route, boolean wholeHost, Stages stages, TraefikConfig traefik) {
+    private static Drained labelled(DiscoveredRoute route, boolean wholeHost, Stages stages, TraefikConfig traefik) {
         Stream<Router> ofHost = traefik.http().routers().values().stream()
                 .filter(router -> wholeHost
                         && !router.isOwn()
@@ -218,7 +221,7 @@ public final class TraefikDrainProgress {
 
     private static Stream<Router> routersOf(DiscoveredRoute route, Stages stages, TraefikConfig traefik) {
         return stages.discovery().view().own().stream()
-                .flatMap(offers -> offers.routes().stream())
+                .flatMap(routes -> routes.routes().stream())
                 .filter(offered -> offered.host().equals(route.host())
                         && offered.path().orElse("/").equals(route.path()))
                 .flatMap(offered -> Stream.ofNullable(traefik.http().routers().get(offered.router())));

@@ -46,7 +46,7 @@ public final class PublicStatusServer implements Stage {
     private final HistoryRecordingStage history;
     private final EventSink events;
     private final Set<HttpConnection> connections = new LinkedHashSet<>();
-    private final Map<String, Answer> answers = new HashMap<>();
+    private final Map<String, Answer> responses = new HashMap<>();
     private Optional<StatusPageSettings> settings = Optional.empty();
     private Optional<HttpServer> server = Optional.empty();
     private Deadline stale = Deadline.now();
@@ -64,10 +64,10 @@ public final class PublicStatusServer implements Stage {
     public synchronized void configure(Configuration running) {
         Optional<Endpoint> before = settings.map(StatusPageSettings::listen);
         settings = running.settings().statusPage();
-        answers.clear();
+        responses.clear();
         if (!before.equals(settings.map(StatusPageSettings::listen))) {
             Future<Void> free = server.map(HttpServer::close).orElseGet(Future::succeededFuture);
-            server = settings.map(wanted -> listen(wanted.listen(), free));
+            server = settings.map(desired -> listen(desired.listen(), free));
         }
     }
 
@@ -100,7 +100,7 @@ public final class PublicStatusServer implements Stage {
     private void answer(HttpServerRequest request) {
         boolean reads =
                 request.method().equals(HttpMethod.GET) || request.method().equals(HttpMethod.HEAD);
-        Answer answer = reads
+        Answer response = reads
                 ? fresh(String.valueOf(request.path()))
                 : new Answer(405, "text/plain", "This page can only be read.\n");
         if (request.response().writeQueueFull()) {
@@ -109,23 +109,23 @@ public final class PublicStatusServer implements Stage {
             return;
         }
         request.response()
-                .setStatusCode(answer.status)
-                .putHeader("Content-Type", answer.type + ";charset=UTF-8")
+                .setStatusCode(response.status)
+                .putHeader("Content-Type", response.type + ";charset=UTF-8")
                 .putHeader("Cache-Control", "public, max-age=10")
                 .putHeader("Access-Control-Allow-Origin", "*")
                 .putHeader("Allow", "GET, HEAD")
                 .putHeader("Content-Security-Policy", "default-src 'none'; style-src 'self'; img-src data:")
                 .putHeader("X-Content-Type-Options", "nosniff")
-                .end(answer.body);
+                .end(response.body);
     }
 
     private synchronized Answer fresh(String path) {
         if (stale.hasPassed()) {
             stale = Deadline.after(FRESH);
-            answers.clear();
+            responses.clear();
         }
         return Objects.requireNonNullElse(
-                answers.computeIfAbsent(
+                responses.computeIfAbsent(
                         path,
                         any -> settings.flatMap(shown -> make(path, shown)).orElse(null)),
                 NOT_FOUND);

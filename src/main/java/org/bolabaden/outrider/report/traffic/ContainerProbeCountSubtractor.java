@@ -13,7 +13,7 @@ import org.bolabaden.outrider.support.observe.RequestCounts;
  * rate of a busy site exact. A check that finds no request cancels one of Traefik's next reading, and no later one.
  */
 final class ContainerProbeCountSubtractor {
-    // A peer tells of a check with its next request, within two seconds, and that may wait two more for its answer.
+    // A peer tells of a check with its next request, within two seconds, and that may wait two more for its response.
     private static final long HOLD = Duration.ofSeconds(6).toNanos();
 
     private final boolean failed;
@@ -57,14 +57,16 @@ final class ContainerProbeCountSubtractor {
         seconds -= checks.seconds();
     }
 
-    /** Returns the requests that count from now on: all that have waited long enough, and all but the newest {@code most}. */
-    RequestCounts release(long now, int most) {
+    /**
+     * Returns the requests that count from now on: all that have waited long enough, and all but the newest
+     * {@code max}.
+     */
+    RequestCounts release(long now, int max) {
         long released = 0;
-        while (!held.isEmpty() && (now - held.getFirst().at() >= HOLD || count - released > most)) {
+        while (!held.isEmpty() && (now - held.getFirst().at() >= HOLD || count - released > max)) {
             Batch oldest = held.removeFirst();
-            long free = now - oldest.at() >= HOLD
-                    ? oldest.requests()
-                    : Math.min(oldest.requests(), count - released - most);
+            long free =
+                    now - oldest.at() >= HOLD ? oldest.requests() : Math.min(oldest.requests(), count - released - max);
             if (free < oldest.requests()) {
                 held.addFirst(new Batch(oldest.at(), oldest.requests() - free));
             }

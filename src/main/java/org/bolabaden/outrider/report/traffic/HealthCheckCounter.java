@@ -14,10 +14,10 @@ import org.bolabaden.outrider.fleet.peers.ProbeRequestCountExchange;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 
-/** Counts this node's checks: those that failed, and those that an owner's Traefik takes for visitors. Never blocks. */
+/** Counts this node's checks: those that failed, and those that an owner's Traefik takes for clients. Never blocks. */
 public final class HealthCheckCounter {
     private static final int FIRST_ERROR = 500;
-    // A broken hop answers so. The owner has not counted that request, so a notice would cancel one of its visitors.
+    // A broken hop answers so. The owner has not counted that request, so a notice would cancel one of its clients.
     private static final Set<Integer> OF_A_GATEWAY = Set.of(502, 503, 504);
 
     private final Supplier<Registry> registry;
@@ -48,7 +48,10 @@ public final class HealthCheckCounter {
         }
     }
 
-    /** Traefik also counts a request whose client has left. It does not count the answer of a node without the container. */
+    /**
+     * Traefik also counts a request whose client has left. It does not count the response of a node without the
+     * container.
+     */
     private static boolean hasMetARouter(ProbeResult result) {
         return result.status() == 0
                 ? result.failure()
@@ -58,7 +61,7 @@ public final class HealthCheckCounter {
                 : result.status() != HopHeaders.ABSENT;
     }
 
-    /** Takes a request that went through one of this node's proxies, which has counted it like a visitor's. */
+    /** Takes a request that went through one of this node's proxies, which has counted it like a client's. */
     public void visited(Backend backend, boolean byHaproxy, int status, Duration took) {
         ProbeRequestCountExchange.Checked check =
                 new ProbeRequestCountExchange.Checked(backend.id().service(), status >= FIRST_ERROR);

@@ -7,24 +7,27 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.support.observe.RequestCounts;
 import org.bolabaden.outrider.support.time.Deadline;
 
-/** Takes the requests that Outrider has sent through one proxy out of that proxy's counts. Safe for use by several threads. */
+/**
+ * Takes the requests that Outrider has sent through one proxy out of that proxy's counts. Safe for use by several
+ * threads.
+ */
 final class ProxyProbeCountSubtractor {
 
-    // A request that no reading has shown by then was not counted, and must not cancel a visitor's.
-    private static final Duration LONGEST = Duration.ofSeconds(15);
+    // A request that no reading has shown by then was not counted, and must not cancel a client's.
+    private static final Duration MAX = Duration.ofSeconds(15);
 
     private final Map<ServiceName, Owed> owed = new HashMap<>();
 
-    private record Owed(long answered, long failed, Deadline end) {}
+    private record Owed(long answered, long failed, Deadline deadline) {}
 
     synchronized void add(ServiceName service, boolean failed) {
         owed.merge(
                 service,
-                new Owed(failed ? 0 : 1, failed ? 1 : 0, Deadline.after(LONGEST)),
-                (old, one) -> new Owed(old.answered + one.answered, old.failed + one.failed, one.end));
+                new Owed(failed ? 0 : 1, failed ? 1 : 0, Deadline.after(MAX)),
+                (old, one) -> new Owed(old.answered + one.answered, old.failed + one.failed, one.deadline));
     }
 
-    /** Returns the visitors' part of a counter's growth. */
+    /** Returns the clients' part of a counter's growth. */
     synchronized RequestCounts without(ServiceName service, RequestCounts grown) {
         Owed own = owed.get(service);
         if (own == null) {
@@ -32,7 +35,7 @@ final class ProxyProbeCountSubtractor {
         }
         long failed = Math.min(own.failed, Math.min(grown.responses5xx(), grown.requests()));
         long answered = Math.clamp(grown.requests() - grown.responses5xx(), 0, own.answered);
-        owed.put(service, new Owed(own.answered - answered, own.failed - failed, own.end));
+        owed.put(service, new Owed(own.answered - answered, own.failed - failed, own.deadline));
         long timed = Math.max(0, grown.timed() - answered - failed);
         return new RequestCounts(
                 grown.requests() - answered - failed,
@@ -43,6 +46,6 @@ final class ProxyProbeCountSubtractor {
     }
 
     synchronized void forgetOld() {
-        owed.values().removeIf(own -> own.end.hasPassed());
+        owed.values().removeIf(own -> own.deadline.hasPassed());
     }
 }

@@ -26,7 +26,7 @@ import org.bolabaden.outrider.support.time.Deadline;
  * Keeps each service's totals, and brings them up to date when they are asked for. Safe for use by several threads.
  *
  * <p>The proxies' counters are some seconds old, which would move a rate over twenty seconds by a tenth. So a scrape
- * has the proxies read anew. Traefik's metrics are large, and are read anew only while it has visitors.
+ * has the proxies read anew. Traefik's metrics are large, and are read anew only while it has clients.
  */
 public final class RequestCounter implements MetricsWriter.Source {
     private static final Duration BUSY = Duration.ofSeconds(20);
@@ -34,7 +34,7 @@ public final class RequestCounter implements MetricsWriter.Source {
     private final Inputs inputs;
 
     // The next two fields are guarded by this object's lock.
-    private final TraefikClientRequestCounter traefikVisitors = new TraefikClientRequestCounter();
+    private final TraefikClientRequestCounter traefikClients = new TraefikClientRequestCounter();
     private final Map<ServiceName, RequestCounts> totals = new HashMap<>();
 
     private volatile Deadline traefikRests = Deadline.now();
@@ -100,7 +100,7 @@ public final class RequestCounter implements MetricsWriter.Source {
     }
 
     private Map<ServiceName, RequestCounts> ofTraefik(Registry registry) {
-        return traefikVisitors.next(new TraefikClientRequestCounter.Input(
+        return traefikClients.next(new TraefikClientRequestCounter.Input(
                 registry,
                 inputs.routers().get(),
                 inputs.traefik().takeGrowth(),
@@ -116,7 +116,6 @@ public final class RequestCounter implements MetricsWriter.Source {
                 .flatMap(service -> service.backends().stream())
                 .filter(backend -> !backend.local())
                 .flatMap(backend -> inputs.lastCheck().apply(backend.id()).stream())
-                .noneMatch(result ->
-                        result.passed() || (result.status() != 0 && result.status() != HopHeaders.ABSENT));
+                .noneMatch(result -> result.passed() || (result.status() != 0 && result.status() != HopHeaders.ABSENT));
     }
 }

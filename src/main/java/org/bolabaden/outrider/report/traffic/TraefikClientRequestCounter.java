@@ -14,7 +14,10 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.observe.MemoizedResult;
 import org.bolabaden.outrider.support.observe.RequestCounts;
 
-/** Finds, among all that this node's Traefik counts, the visitors' requests that no other node counts. Pure; not thread-safe. */
+/**
+ * Finds, among all that this node's Traefik counts, the clients' requests that no other node counts. Pure; not
+ * thread-safe.
+ */
 final class TraefikClientRequestCounter {
     // So many checks of one container may a node make before it has told of them.
     private static final int HELD_FOR_A_NODE = 5;
@@ -48,25 +51,25 @@ final class TraefikClientRequestCounter {
         Supplier<TraefikMetricToServiceMapper> routers = () -> mapping.of(
                 List.of(input.registry(), input.traefik()),
                 () -> new TraefikMetricToServiceMapper(input.registry(), input.traefik()));
-        Map<ServiceName, RequestCounts> visitors = new HashMap<>();
-        input.grown().ifPresent(grown -> read(input, grown, routers, visitors));
+        Map<ServiceName, RequestCounts> clients = new HashMap<>();
+        input.grown().ifPresent(grown -> read(input, grown, routers, clients));
         input.checks()
                 .forEach(
                         (check, counts) -> hold(new Checked(routers.get().countedWith(check.service()), check.failed()))
                                 .cancel(counts));
-        int most = HELD_FOR_A_NODE * Math.max(1, input.registry().nodes().size());
+        int max = HELD_FOR_A_NODE * Math.max(1, input.registry().nodes().size());
         held.forEach((key, requests) ->
-                visitors.merge(key.service(), requests.release(input.now(), most), RequestCounts::plus));
+                clients.merge(key.service(), requests.release(input.now(), max), RequestCounts::plus));
         held.values().removeIf(ContainerProbeCountSubtractor::isEmpty);
-        visitors.values().removeIf(RequestCounts.NONE::equals);
-        return visitors;
+        clients.values().removeIf(RequestCounts.NONE::equals);
+        return clients;
     }
 
     private void read(
             Input input,
             Map<TraefikMetricKey, RequestCounts> grown,
             Supplier<TraefikMetricToServiceMapper> routers,
-            Map<ServiceName, RequestCounts> visitors) {
+            Map<ServiceName, RequestCounts> clients) {
         Map<Checked, RequestCounts> ofContainers = new HashMap<>();
         grown.forEach((series, counts) -> counted(series, routers.get()).ifPresent(found -> {
             RequestCounts atOnce =
@@ -80,7 +83,7 @@ final class TraefikClientRequestCounter {
                             yield streams(counts, series.failed());
                         }
                     };
-            visitors.merge(found.service(), atOnce, RequestCounts::plus);
+            clients.merge(found.service(), atOnce, RequestCounts::plus);
         }));
         ofContainers.keySet().forEach(this::hold);
         held.forEach(

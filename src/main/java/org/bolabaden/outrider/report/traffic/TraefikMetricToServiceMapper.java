@@ -18,9 +18,9 @@ import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostName;
-import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /** Tells for which service, and in which role, Traefik has counted a series of requests. Pure. */
 final class TraefikMetricToServiceMapper {
@@ -36,11 +36,11 @@ final class TraefikMetricToServiceMapper {
 
     /** What this node's Traefik does with the requests. */
     enum Role {
-        /** A label's router gives them to this node's container. They come from visitors, peers and checks. */
+        /** A label's router gives them to this node's container. They come from clients, peers and checks. */
         CONTAINER,
-        /** They come from visitors, and go on to a node that counts them. */
+        /** They come from clients, and go on to a node that counts them. */
         HOP,
-        /** They come from visitors, and go to backends that do not count them. */
+        /** They come from clients, and go to backends that do not count them. */
         BACKENDS
     }
 
@@ -95,7 +95,10 @@ final class TraefikMetricToServiceMapper {
         traefikServices.forEach(name -> byTraefikService.putIfAbsent(name, counted));
     }
 
-    /** The other nodes have counted the requests that they send to such a backend, and its routers would count them again. */
+    /**
+     * The other nodes have counted the requests that they send to such a backend, and its routers would count them
+     * again.
+     */
     private static boolean endsAtOwnProxy(Service service) {
         return service.backends().stream()
                 .anyMatch(backend -> backend.local()
@@ -142,8 +145,8 @@ final class TraefikMetricToServiceMapper {
 
     /**
      * Returns the service of a series that Outrider's routers have counted. {@code builtin:traefik-http} names a
-     * service's parts by its name, a colon and a suffix. The routers {@code :direct} and {@code :again} get requests that
-     * another node has counted.
+     * service's parts by its name, a colon and a suffix. The routers {@code :direct} and {@code :again} get requests
+     * that another node has counted.
      */
     Optional<Counted> ofOwnRouter(TraefikMetricKey series) {
         if (!series.service().endsWith(PROVIDER)

@@ -9,7 +9,7 @@ import java.util.Optional;
  *
  * @param kind with the subject it tells one cause from another
  * @param title the fault in a few words
- * @param effect the visitors or services that it hits; empty if none in particular
+ * @param effect the clients or services that it hits; empty if none in particular
  * @param next the remedy; empty if none is needed
  * @param down the services that are down because of it
  */
@@ -44,7 +44,7 @@ public record Cause(
         return new Cause(kind, subject, Condition.TROUBLE, title, "", why, next, since, About.CONFIGURATION, List.of());
     }
 
-    /** Returns a cause for a service that still serves its visitors. */
+    /** Returns a cause for a service that still serves its clients. */
     public static Cause ofService(
             CauseKind kind, String service, String title, String why, String next, Instant since) {
         return new Cause(
@@ -52,7 +52,7 @@ public record Cause(
     }
 
     /**
-     * Returns a cause by which the visitors of those services get errors, whatever the checks say. The overview counts
+     * Returns a cause by which the clients of those services get errors, whatever the checks say. The overview counts
      * the services as down.
      */
     public static Cause ofOutage(

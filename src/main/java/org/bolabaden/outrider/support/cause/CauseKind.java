@@ -128,7 +128,7 @@ public enum CauseKind implements LowerCaseEnum {
     OWN_PORT,
 
     // This node's files and parts
-    /** The files have a mistake, and an earlier registry runs. */
+    /** The files have an error, and an earlier registry runs. */
     REGISTRY(Trait.DEGRADES),
     /** A change of the registry is held. */
     REGISTRY_HELD(Trait.DEGRADES),
@@ -202,7 +202,10 @@ public enum CauseKind implements LowerCaseEnum {
         return LowerCaseEnum.super.word();
     }
 
-    /** Returns true if the status is {@code degraded} although no service is down. Scripts depend on which kinds do that. */
+    /**
+     * Returns true if the status is {@code degraded} although no service is down. Scripts depend on which kinds do
+     * that.
+     */
     public boolean degrades() {
         return traits.contains(Trait.DEGRADES);
     }
@@ -212,7 +215,10 @@ public enum CauseKind implements LowerCaseEnum {
         return degrades() || traits.contains(Trait.MEASURED);
     }
 
-    /** Returns true if clients lose the service although it does not count as down, so that messages have the level {@code error}. */
+    /**
+     * Returns true if clients lose the service although it does not count as down, so that messages have the level
+     * {@code error}.
+     */
     public boolean failsClients() {
         return traits.contains(Trait.FAILS_CLIENTS);
     }

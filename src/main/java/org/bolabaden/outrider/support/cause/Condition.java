@@ -5,9 +5,9 @@ import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 
 /** The condition of a service, a node or the whole, from the worst to the best. */
 public enum Condition implements LowerCaseEnum {
-    /** Visitors are not served. */
+    /** Clients are not served. */
     DOWN("✕"),
-    /** Visitors are served, but an operator should look at a fault. */
+    /** Clients are served, but an operator should look at a fault. */
     TROUBLE("!"),
     /** This node cannot tell the condition, or not yet. */
     UNKNOWN("?"),

@@ -3,15 +3,15 @@ package org.bolabaden.outrider.support.cause;
 import com.fasterxml.jackson.annotation.JsonValue;
 import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 
-/** The steps that a visitor's request takes, in their order. The cause for a name is the first step that fails. */
+/** The steps that a client's request takes, in their order. The cause for a name is the first step that fails. */
 public enum RequestPathStep implements LowerCaseEnum {
     /** The name leads to an address. */
     DNS,
     /** The proxy shows a certificate that browsers accept. */
     CERTIFICATE,
-    /** The proxy of the visitor's node has a router for the name. */
+    /** The proxy of the client's node has a router for the name. */
     ROUTER,
-    /** The visitor's node reaches the node that has the container. */
+    /** The client's node reaches the node that has the container. */
     HOP,
     /** Traefik on that node has a router for the container. */
     OWNER_ROUTER,

@@ -4,13 +4,14 @@ import java.util.List;
 import org.bolabaden.outrider.support.observe.PrintableText;
 
 /**
- * Why one step fails for the visitors of a name. Names with equal faults make one cause, so the texts name no host unless they must.
+ * Why one step fails for the clients of a name. Names with equal faults make one cause, so the texts name no host
+ * unless they must.
  *
  * @param kind one word that tells this fault from others of the step
  * @param title what the names have, such as {@code no router in Traefik}
  * @param why the evidence, in the words of the program that refused if there is one
  * @param next the remedy, in whole sentences
- * @param outage false where visitors may be served all the same, as behind a CDN that accepts any certificate
+ * @param outage false where clients may be served all the same, as behind a CDN that accepts any certificate
  */
 public record RequestPathStepFault(
         RequestPathStep step, String kind, String title, String why, String next, boolean outage) {
@@ -18,14 +19,14 @@ public record RequestPathStepFault(
     /** The kind of fault that ends by itself: the name's certificate is being ordered. */
     public static final String AWAITED = "order_awaited";
 
-    private static final int LONGEST = 600;
+    private static final int MAX = 600;
 
     /** Makes each text one printable line, since it may quote a label, another program or a peer. */
     public RequestPathStepFault {
-        kind = PrintableText.line(kind, LONGEST);
-        title = PrintableText.line(title, LONGEST);
-        why = PrintableText.line(why, LONGEST);
-        next = PrintableText.line(next, LONGEST);
+        kind = PrintableText.line(kind, MAX);
+        title = PrintableText.line(title, MAX);
+        why = PrintableText.line(why, MAX);
+        next = PrintableText.line(next, MAX);
     }
 
     /** Returns the title as a sentence about these hosts. */

@@ -11,12 +11,12 @@ import org.bolabaden.outrider.support.observe.PrintableText;
  */
 public record SiteRequestPathFault(String host, Optional<String> service, RequestPathStepFault fault) {
 
-    private static final int LONGEST_NAME = 260;
+    private static final int MAX_NAME = 260;
 
     /** Makes the names printable, since they may come from a label or a peer. */
     public SiteRequestPathFault {
-        host = PrintableText.line(host, LONGEST_NAME);
-        service = service.map(name -> PrintableText.line(name, LONGEST_NAME));
+        host = PrintableText.line(host, MAX_NAME);
+        service = service.map(name -> PrintableText.line(name, MAX_NAME));
     }
 
     /** Creates a fault that concerns whatever serves the host. */

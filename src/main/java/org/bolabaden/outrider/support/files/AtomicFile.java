@@ -177,10 +177,10 @@ public final class AtomicFile {
     }
 
     private static void keepOwner(Path from, Path to) throws IOException {
-        Map<String, Object> wanted = Files.readAttributes(from, "unix:uid,gid");
+        Map<String, Object> desired = Files.readAttributes(from, "unix:uid,gid");
         Map<String, Object> given = Files.readAttributes(to, "unix:uid,gid");
         for (String id : new String[] {"gid", "uid"}) {
-            Object want = wanted.get(id);
+            Object want = desired.get(id);
             if (want == null || want.equals(given.get(id))) {
                 continue;
             }
@@ -190,7 +190,7 @@ public final class AtomicFile {
                 throw new FileSystemException(
                         from.toString(),
                         null,
-                        "its owner and group (" + wanted.get("uid") + ":" + wanted.get("gid")
+                        "its owner and group (" + desired.get("uid") + ":" + desired.get("gid")
                                 + ") cannot be kept by this user; run as the owner or as root");
             }
         }

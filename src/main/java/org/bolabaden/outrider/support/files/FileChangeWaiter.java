@@ -20,9 +20,9 @@ import java.util.concurrent.TimeUnit;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**
- * Waits for the kernel's word (inotify) that one of some paths has changed. That word is a hint: it does not come for a link further
- * up that is swapped, for a single file that is mounted into a container, or on a network's file system. So the caller also looks for
- * itself. One thread waits, and any may close.
+ * Waits for the kernel's word (inotify) that one of some paths has changed. That word is a hint: it does not come for a
+ * link further up that is swapped, for a single file that is mounted into a container, or on a network's file system.
+ * So the caller also looks for itself. One thread waits, and any may close.
  */
 public final class FileChangeWaiter implements AutoCloseable {
     private final WatchService service;
@@ -83,24 +83,24 @@ public final class FileChangeWaiter implements AutoCloseable {
     }
 
     /** Returns when one of the paths may have changed, when the time is over, or when this object is closed. */
-    public void await(Duration longest) throws InterruptedException {
-        Deadline end = Deadline.after(longest);
+    public void await(Duration max) throws InterruptedException {
+        Deadline deadline = Deadline.after(max);
         try {
             WatchKey key;
             do {
-                key = service.poll(end.remaining().toNanos(), TimeUnit.NANOSECONDS);
-            } while (key != null && !isOfInterest(key) && !end.hasPassed());
+                key = service.poll(deadline.remaining().toNanos(), TimeUnit.NANOSECONDS);
+            } while (key != null && !isOfInterest(key) && !deadline.hasPassed());
         } catch (ClosedWatchServiceException closed) {
             // The caller is stopping.
         }
     }
 
     private boolean isOfInterest(WatchKey key) {
-        Set<Path> wanted = names.getOrDefault(key, Set.of());
+        Set<Path> desired = names.getOrDefault(key, Set.of());
         List<WatchEvent<?>> events = key.pollEvents();
         key.reset();
-        return wanted.isEmpty()
-                || events.stream().anyMatch(event -> !(event.context() instanceof Path name) || wanted.contains(name));
+        return desired.isEmpty()
+                || events.stream().anyMatch(event -> !(event.context() instanceof Path name) || desired.contains(name));
     }
 
     @Override

@@ -20,10 +20,10 @@ import org.jspecify.annotations.Nullable;
 public final class FileContent {
     private static final int REPLACEMENT = 0xfffd;
     // This is twice the size of the largest file that a template may render.
-    private static final int LARGEST_MIB = 32;
+    private static final int MAX_MIB = 32;
 
     // Up to this size the text is kept, since rendered files are compared every few seconds.
-    private static final int LARGEST_KEPT_TEXT = 256 << 10;
+    private static final int MAX_KEPT_TEXT = 256 << 10;
 
     private final byte[] bytes;
     private @Nullable String keptText;
@@ -38,12 +38,14 @@ public final class FileContent {
         return new FileContent(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Reads a file that must exist. A device, a pipe or a huge file is refused, so that a wrong path cannot fill the memory. */
+    /**
+     * Reads a file that must exist. A device, a pipe or a huge file is refused, so that a wrong path cannot fill the
+     * memory.
+     */
     public static FileContent of(Path file) throws IOException {
         BasicFileAttributes found = Files.readAttributes(file, BasicFileAttributes.class);
-        if ((found.isOther() && !Files.isSameFile(file, Path.of("/dev/null"))) || found.size() > LARGEST_MIB << 20) {
-            throw new FileSystemException(
-                    file.toString(), null, "not a regular file of at most " + LARGEST_MIB + " MiB");
+        if ((found.isOther() && !Files.isSameFile(file, Path.of("/dev/null"))) || found.size() > MAX_MIB << 20) {
+            throw new FileSystemException(file.toString(), null, "not a regular file of at most " + MAX_MIB + " MiB");
         }
         return new FileContent(Files.readAllBytes(file));
     }
@@ -101,7 +103,7 @@ public final class FileContent {
      */
     public String text() {
         String text = Objects.requireNonNullElseGet(keptText, this::decode);
-        keptText = bytes.length <= LARGEST_KEPT_TEXT ? text : null;
+        keptText = bytes.length <= MAX_KEPT_TEXT ? text : null;
         return text;
     }
 

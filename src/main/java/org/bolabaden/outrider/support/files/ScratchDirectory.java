@@ -11,7 +11,8 @@ public final class ScratchDirectory {
     private ScratchDirectory() {}
 
     /**
-     * Makes a private directory in the first place that takes it: /tmp, TMPDIR, /dev/shm, and then the further places. The caller deletes it.
+     * Makes a private directory in the first place that takes it: /tmp, TMPDIR, /dev/shm, and then the further places.
+     * The caller deletes it.
      *
      * @throws IOException if no place can be written
      */

@@ -23,7 +23,7 @@ import org.bolabaden.outrider.support.observe.PrintableText;
  * @param <T> the record that is the file's content
  */
 public final class StateFile<T extends JsonRecord> {
-    private static final int LONGEST_MESSAGE = 300;
+    private static final int MAX_MESSAGE = 300;
     private static final Pattern REPEATED = Pattern.compile("(token|value|field name) (?:'[^']*'|\"[^\"]*\")");
 
     private final Class<T> type;
@@ -66,7 +66,7 @@ public final class StateFile<T extends JsonRecord> {
         } catch (IllegalArgumentException | DateTimeException invalid) {
             throw new IOException(
                     file + " does not hold " + holds + ": "
-                            + PrintableText.line(String.valueOf(invalid.getMessage()), LONGEST_MESSAGE),
+                            + PrintableText.line(String.valueOf(invalid.getMessage()), MAX_MESSAGE),
                     invalid);
         }
     }
@@ -101,7 +101,7 @@ public final class StateFile<T extends JsonRecord> {
                             + PrintableText.line(
                                     REPEATED.matcher(broken.getOriginalMessage())
                                             .replaceAll("$1"),
-                                    LONGEST_MESSAGE),
+                                    MAX_MESSAGE),
                     broken);
         }
     }

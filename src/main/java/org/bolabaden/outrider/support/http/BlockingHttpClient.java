@@ -28,7 +28,7 @@ public final class BlockingHttpClient {
     private static final int HTTPS = 443;
 
     private final Supplier<SSLSocketFactory> tls;
-    private final int longest;
+    private final int max;
     private volatile Optional<InetAddress> lastGood = Optional.empty();
 
     /** A response with the beginning of its body. The names of its headers are compared without regard to case. */
@@ -38,11 +38,11 @@ public final class BlockingHttpClient {
      * Creates the client without connecting.
      *
      * @param tls decides which servers are trusted; it is asked only for https
-     * @param longest how many bytes of a body are read
+     * @param max how many bytes of a body are read
      */
-    public BlockingHttpClient(Supplier<SSLSocketFactory> tls, int longest) {
+    public BlockingHttpClient(Supplier<SSLSocketFactory> tls, int max) {
         this.tls = tls;
-        this.longest = longest;
+        this.max = max;
     }
 
     /**
@@ -50,7 +50,7 @@ public final class BlockingHttpClient {
      *
      * @throws SocketTimeoutException if the whole response has not come by the deadline
      */
-    public Response call(String method, URI url, Map<String, String> headers, byte[] body, Deadline end)
+    public Response call(String method, URI url, Map<String, String> headers, byte[] body, Deadline deadline)
             throws IOException {
         if (url.getHost() == null) {
             throw new IOException("the URL has no valid host");
@@ -58,15 +58,15 @@ public final class BlockingHttpClient {
         boolean secure = "https".equalsIgnoreCase(url.getScheme());
         String host = HostResolver.withoutBrackets(url.getHost());
         int port = url.getPort() >= 0 ? url.getPort() : secure ? HTTPS : HTTP;
-        try (Socket plain = BlockingHappyEyeballs.connect(host, port, lastGood, end)) {
+        try (Socket plain = BlockingHappyEyeballs.connect(host, port, lastGood, deadline)) {
             lastGood = Optional.of(plain.getInetAddress());
             plain.setTcpNoDelay(true);
             // A socket's own timeout covers neither writing nor a server that sends byte by byte.
-            Thread limit = Thread.ofPlatform().name("http-deadline").daemon().start(() -> closeAt(end, plain));
+            Thread limit = Thread.ofPlatform().name("http-deadline").daemon().start(() -> closeAt(deadline, plain));
             try {
                 return exchange(secure ? secured(plain, host) : plain, method, url, headers, body);
             } catch (IOException failed) {
-                throw end.hasPassed() ? new SocketTimeoutException("no answer in time") : failed;
+                throw deadline.hasPassed() ? new SocketTimeoutException("no answer in time") : failed;
             } finally {
                 limit.interrupt();
             }
@@ -91,14 +91,14 @@ public final class BlockingHttpClient {
                 + (url.getRawQuery() == null ? "" : "?" + url.getRawQuery());
         try (HttpExchange exchange = new HttpExchange(new SocketBytes(socket))) {
             int status = exchange.ask(HttpMethod.valueOf(method), target, all, body);
-            return new Response(status, exchange.headers(), ByteBuffer.wrap(exchange.readNBytes(longest)));
+            return new Response(status, exchange.headers(), ByteBuffer.wrap(exchange.readNBytes(max)));
         }
     }
 
-    private static void closeAt(Deadline end, Socket socket) {
+    private static void closeAt(Deadline deadline, Socket socket) {
         try {
-            while (!end.hasPassed()) {
-                Thread.sleep(end.remaining());
+            while (!deadline.hasPassed()) {
+                Thread.sleep(deadline.remaining());
             }
             socket.close();
         } catch (InterruptedException | IOException ended) {

@@ -26,9 +26,9 @@ public final class VertxHttpClient {
     private static final Duration MARGIN = Duration.ofSeconds(2);
 
     private final Vertx vertx;
-    private final HostResolver names;
+    private final HostResolver resolver;
     private final Duration deadline;
-    private final int longest;
+    private final int max;
 
     /** An HTTP response: its status, its Retry-After header, and the beginning of its body. */
     public record Answer(int status, Optional<String> retryAfter, String body) {}
@@ -37,13 +37,13 @@ public final class VertxHttpClient {
      * Creates the client without connecting.
      *
      * @param deadline the time limit of each call
-     * @param longest how many bytes of a body are read
+     * @param max how many bytes of a body are read
      */
-    public VertxHttpClient(Vertx vertx, Duration deadline, int longest) {
+    public VertxHttpClient(Vertx vertx, Duration deadline, int max) {
         this.vertx = vertx;
-        this.names = HostResolver.forClients(vertx);
+        this.resolver = HostResolver.forClients(vertx);
         this.deadline = deadline;
-        this.longest = longest;
+        this.max = max;
     }
 
     /** A request to which headers may be added. Redirects are not followed. */
@@ -85,9 +85,9 @@ public final class VertxHttpClient {
         Promise<Answer> outcome = Promise.promise();
         // The whole call runs on one event loop. From another thread, the response could end before its handler is set.
         vertx.getOrCreateContext()
-                .runOnContext(begin -> names.request(client, request)
+                .runOnContext(begin -> resolver.request(client, request)
                         .compose(open -> body.isEmpty() ? open.send() : open.send(Buffer.buffer(body)))
-                        .compose(response -> body(response, longest)
+                        .compose(response -> body(response, max)
                                 .map(read -> new Answer(
                                         response.statusCode(),
                                         Optional.ofNullable(response.getHeader("Retry-After")),
@@ -103,12 +103,12 @@ public final class VertxHttpClient {
      * Reads at most the given number of bytes of a response's body. A longer body is cut off there, and its request is
      * reset.
      */
-    public static Future<Buffer> body(HttpClientResponse response, int longest) {
+    public static Future<Buffer> body(HttpClientResponse response, int max) {
         Promise<Buffer> whole = Promise.promise();
         Buffer body = Buffer.buffer();
         response.handler(part -> {
-            body.appendBuffer(part, 0, Math.min(part.length(), longest - body.length()));
-            if (body.length() >= longest) {
+            body.appendBuffer(part, 0, Math.min(part.length(), max - body.length()));
+            if (body.length() >= max) {
                 whole.tryComplete(body);
                 response.request().reset();
             }
@@ -124,9 +124,9 @@ public final class VertxHttpClient {
      * @throws IOException when it fails, with a message for the operator
      * @throws InterruptedException when the thread is asked to stop
      */
-    public static <T> T await(Future<T> answer, Duration within) throws IOException, InterruptedException {
+    public static <T> T await(Future<T> response, Duration within) throws IOException, InterruptedException {
         try {
-            return answer.toCompletionStage()
+            return response.toCompletionStage()
                     .toCompletableFuture()
                     .get(within.plus(MARGIN).toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException stuck) {

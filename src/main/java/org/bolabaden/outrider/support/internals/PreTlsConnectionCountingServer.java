@@ -29,7 +29,9 @@ public final class PreTlsConnectionCountingServer extends HttpServerImpl {
         this.admit = admit;
     }
 
-    /** Switches to the new options once they are ready. Vert.x's own method drops the connections that come until then. */
+    /**
+     * Switches to the new options once they are ready. Vert.x's own method drops the connections that come until then.
+     */
     @Override
     public Future<Boolean> updateSSLOptions(SSLOptions options, boolean force) {
         return createSSLHelper()

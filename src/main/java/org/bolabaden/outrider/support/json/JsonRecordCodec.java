@@ -10,7 +10,7 @@ import org.bolabaden.outrider.support.observe.PrintableText;
 
 /** Converts between JSON and {@link JsonRecord}s. */
 public final class JsonRecordCodec {
-    private static final int LONGEST_PLACE = 200;
+    private static final int MAX_PLACE = 200;
 
     private JsonRecordCodec() {}
 
@@ -45,7 +45,7 @@ public final class JsonRecordCodec {
                 mapping.getPath().stream()
                         .map(step -> step.getIndex() >= 0 ? "/" + step.getIndex() : "/" + step.getFieldName())
                         .collect(Collectors.joining()),
-                LONGEST_PLACE);
+                MAX_PLACE);
     }
 
     /** Prints the record on one line. Equal records give equal text if their maps are sorted. */

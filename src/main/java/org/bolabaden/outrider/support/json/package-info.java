@@ -1,5 +1,5 @@
 /**
- * Reads and writes JSON with one shared mapper: as trees for the answers of other programs, and as records for this
+ * Reads and writes JSON with one shared mapper: as trees for the responses of other programs, and as records for this
  * program's own formats. It touches no file and no socket.
  */
 @NullMarked

@@ -19,7 +19,10 @@ import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.support.time.Deadline;
 
-/** Opens a blocking TCP connection by whichever address of a name answers first, in the manner of {@link HappyEyeballsConnector}. */
+/**
+ * Opens a blocking TCP connection by whichever address of a name answers first, in the manner of
+ * {@link HappyEyeballsConnector}.
+ */
 public final class BlockingHappyEyeballs {
     private final Deque<InetAddress> untried;
     private final int port;
@@ -40,17 +43,17 @@ public final class BlockingHappyEyeballs {
      * @throws ConnectException if every address has failed
      * @throws SocketTimeoutException if no address has answered in time
      */
-    public static Socket connect(String host, int port, Optional<InetAddress> lastGood, Deadline end)
+    public static Socket connect(String host, int port, Optional<InetAddress> lastGood, Deadline deadline)
             throws IOException {
-        return connect(HappyEyeballsConnector.order(List.of(InetAddress.getAllByName(host)), lastGood), port, end);
+        return connect(HappyEyeballsConnector.order(List.of(InetAddress.getAllByName(host)), lastGood), port, deadline);
     }
 
-    static Socket connect(List<InetAddress> addresses, int port, Deadline end) throws IOException {
+    static Socket connect(List<InetAddress> addresses, int port, Deadline deadline) throws IOException {
         BlockingHappyEyeballs race = new BlockingHappyEyeballs(addresses, port);
         try {
             SocketChannel winner;
             try (Selector selector = Selector.open()) {
-                winner = race.run(selector, end);
+                winner = race.run(selector, deadline);
             }
             winner.configureBlocking(true);
             race.attempts.remove(winner);
@@ -62,7 +65,7 @@ public final class BlockingHappyEyeballs {
         }
     }
 
-    private SocketChannel run(Selector selector, Deadline end) throws IOException {
+    private SocketChannel run(Selector selector, Deadline deadline) throws IOException {
         while (true) {
             if (!untried.isEmpty() && next.hasPassed()) {
                 begin(untried.remove(), selector);
@@ -72,18 +75,18 @@ public final class BlockingHappyEyeballs {
                     return attempt;
                 }
             }
-            requireHope(end);
-            Duration wait = untried.isEmpty() ? end.remaining() : next.remaining();
+            requireHope(deadline);
+            Duration wait = untried.isEmpty() ? deadline.remaining() : next.remaining();
             selector.select(ready -> {}, Math.max(1, wait.toMillis()));
         }
     }
 
-    private void requireHope(Deadline end) throws IOException {
+    private void requireHope(Deadline deadline) throws IOException {
         if (attempts.isEmpty() && untried.isEmpty()) {
             throw new ConnectException(failure.flatMap(cause -> Optional.ofNullable(cause.getMessage()))
                     .orElse("Network is unreachable"));
         }
-        if (end.hasPassed()) {
+        if (deadline.hasPassed()) {
             throw new SocketTimeoutException("Connect timed out");
         }
         if (Thread.currentThread().isInterrupted()) {

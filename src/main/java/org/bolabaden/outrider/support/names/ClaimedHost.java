@@ -1,8 +1,8 @@
 package org.bolabaden.outrider.support.names;
 
 /**
- * The host that a container claims by its labels: one name, or a pattern for names below one domain. Which of those names a pattern
- * takes is up to its router's rule.
+ * The host that a container claims by its labels: one name, or a pattern for names below one domain. Which of those
+ * names a pattern takes is up to its router's rule.
  *
  * @param text as users, peers and stored files have it: {@code shop.example.org}, or {@code *.apps.example.org}
  */
@@ -33,14 +33,20 @@ public record ClaimedHost(String text) implements Comparable<ClaimedHost> {
                 && Character.isLetterOrDigit(name.charAt(0));
     }
 
-    /** Returns true if that name is this one, or lies at any depth below this pattern. It may be a pattern too, and is in lower case. */
+    /**
+     * Returns true if that name is this one, or lies at any depth below this pattern. It may be a pattern too, and is
+     * in lower case.
+     */
     public boolean covers(String name) {
         return isPattern()
                 ? name.regionMatches(name.length() - text.length() + 1, text, 1, text.length() - 1)
                 : text.equals(name);
     }
 
-    /** Returns a usual name of this host, which is also that of its service: {@code wildcard.apps.example.org} for a pattern. */
+    /**
+     * Returns a usual name of this host, which is also that of its service: {@code wildcard.apps.example.org} for a
+     * pattern.
+     */
     public String sample() {
         return isPattern() ? "wildcard." + domain() : text;
     }

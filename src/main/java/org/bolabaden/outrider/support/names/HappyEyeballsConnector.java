@@ -18,8 +18,8 @@ import javax.net.ssl.SSLException;
 
 /**
  * Connects a client of Vert.x by whichever address of a name answers first (RFC 8305). The next address is tried as
- * soon as an attempt fails or has had its head start, and earlier attempts go on meanwhile. {@link BlockingHappyEyeballs} does the
- * same for a thread that may block.
+ * soon as an attempt fails or has had its head start, and earlier attempts go on meanwhile.
+ * {@link BlockingHappyEyeballs} does the same for a thread that may block.
  */
 final class HappyEyeballsConnector<T> {
     /** How long an attempt runs alone, as RFC 8305 recommends. */

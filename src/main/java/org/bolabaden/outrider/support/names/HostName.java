@@ -13,9 +13,9 @@ public final class HostName {
 
     private static final Pattern IPV6_CHARACTERS = Pattern.compile("[0-9A-Fa-f:.]{2,45}");
 
-    private static final int LONGEST_SHOWN = 100;
-    private static final int LONGEST_NAME = 253;
-    private static final int LONGEST_LABEL = 63;
+    private static final int MAX_SHOWN = 100;
+    private static final int MAX_NAME = 253;
+    private static final int MAX_LABEL = 63;
 
     private HostName() {}
 
@@ -64,7 +64,7 @@ public final class HostName {
             char c = at == host.length() ? '.' : host.charAt(at);
             boolean fits =
                     switch (c) {
-                        case '.' -> label > 0 && label <= LONGEST_LABEL && host.charAt(at - 1) != '-';
+                        case '.' -> label > 0 && label <= MAX_LABEL && host.charAt(at - 1) != '-';
                         case '-' -> label > 0;
                         default -> c == '_' || (c <= 'z' && Character.isLetterOrDigit(c));
                     };
@@ -73,7 +73,7 @@ public final class HostName {
             }
             label = c == '.' ? 0 : label + 1;
         }
-        return host.length() <= LONGEST_NAME;
+        return host.length() <= MAX_NAME;
     }
 
     /**
@@ -110,7 +110,7 @@ public final class HostName {
     public static String requireValid(String host) {
         if (!isValid(host)) {
             throw new IllegalArgumentException(
-                    "not a host name or IP address: '" + PrintableText.escaped(host, LONGEST_SHOWN) + "'");
+                    "not a host name or IP address: '" + PrintableText.escaped(host, MAX_SHOWN) + "'");
         }
         return host;
     }

@@ -147,7 +147,10 @@ public final class HostResolver {
                         .map(HappyEyeballsConnector.Won::connection));
     }
 
-    /** Drops the name from each address, because Vert.x keeps one pool of connections for all addresses that carry the same name. */
+    /**
+     * Drops the name from each address, because Vert.x keeps one pool of connections for all addresses that carry the
+     * same name.
+     */
     private static List<InetAddress> nameless(List<InetAddress> addresses) {
         return addresses.stream()
                 .map(address -> InetAddress.ofLiteral(address.getHostAddress()))
@@ -198,10 +201,10 @@ public final class HostResolver {
             known.clear();
             lastGood.clear();
         }
-        Future<List<InetAddress>> answer = workers.executeBlocking(() -> lookUp(host), false);
-        asked.put(host, answer);
-        answer.onComplete(done -> found(host, done));
-        return answer;
+        Future<List<InetAddress>> response = workers.executeBlocking(() -> lookUp(host), false);
+        asked.put(host, response);
+        response.onComplete(done -> found(host, done));
+        return response;
     }
 
     private List<InetAddress> lookUp(String host) throws IOException, InterruptedException {
@@ -212,17 +215,17 @@ public final class HostResolver {
         return addresses;
     }
 
-    private synchronized void found(String host, AsyncResult<List<InetAddress>> answer) {
+    private synchronized void found(String host, AsyncResult<List<InetAddress>> response) {
         asked.remove(host);
         Instant now = clock.instant();
         CacheEntry last = known.get(host);
         known.put(
                 host,
-                answer.succeeded()
-                        ? new CacheEntry(answer.result(), Optional.empty(), now.plus(FRESH))
+                response.succeeded()
+                        ? new CacheEntry(response.result(), Optional.empty(), now.plus(FRESH))
                         : new CacheEntry(
                                 last == null ? List.of() : last.addresses(),
-                                Optional.of(answer.cause()),
+                                Optional.of(response.cause()),
                                 now.plus(AGAIN)));
     }
 
@@ -243,7 +246,10 @@ public final class HostResolver {
                 .orElse(named);
     }
 
-    /** Debian's /etc/hosts gives a machine's own name the address 127.0.1.1, while other machines know its private address. */
+    /**
+     * Debian's /etc/hosts gives a machine's own name the address 127.0.1.1, while other machines know its private
+     * address.
+     */
     private Optional<Endpoint> onThisMachine(Endpoint named, Collection<Endpoint> ours) {
         List<Endpoint> same = ours.stream()
                 .filter(own -> own.port() == named.port())
@@ -261,13 +267,13 @@ public final class HostResolver {
 
     /** Returns the host's cached addresses without waiting, and starts a lookup if they are missing or old. */
     private List<InetAddress> now(String host) {
-        Future<List<InetAddress>> answer = of(host);
-        return answer.succeeded() ? answer.result() : List.of();
+        Future<List<InetAddress>> response = of(host);
+        return response.succeeded() ? response.result() : List.of();
     }
 
     /**
      * Returns true if a lookup was answered with "no such name" (EAI_NONAME, EAI_NODATA). The JDK tells that from "no
-     * answer" only in libc's message.
+     * response" only in libc's message.
      */
     public static boolean isDenied(Throwable failure) {
         String message = String.valueOf(failure.getMessage()).toLowerCase(Locale.ROOT);

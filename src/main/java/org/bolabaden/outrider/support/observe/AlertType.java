@@ -1,6 +1,8 @@
 package org.bolabaden.outrider.support.observe;
 
-/** What a message reports beside the events of the log. A receiver selects these by their words, as it selects events. */
+/**
+ * What a message reports beside the events of the log. A receiver selects these by their words, as it selects events.
+ */
 public enum AlertType implements LowerCaseEnum {
     /** A node, its proxy or its Outrider is down. */
     NODE_DOWN,

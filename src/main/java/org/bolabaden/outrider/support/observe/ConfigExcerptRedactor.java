@@ -17,16 +17,16 @@ import java.util.stream.StreamSupport;
  */
 public final class ConfigExcerptRedactor {
     /**
-     * Texts this short are always quoted: so few characters are of no use to an attacker, and most mistakes are that
+     * Texts this short are always quoted: so few characters are of no use to an attacker, and most errors are that
      * short.
      */
     private static final int SHORT = 5;
 
-    private static final int LONGEST = 80;
+    private static final int MAX = 80;
     // A text of several words is quoted in messages only up to this length. Two short words may be a name, but a longer
     // text may be a passphrase.
-    private static final int LONGEST_WITH_SPACE = 12;
-    private static final int LONGEST_KEY = 32;
+    private static final int MAX_WITH_SPACE = 12;
+    private static final int MAX_KEY = 32;
     private static final int MAX_DIGITS = 12;
     private static final int MAX_MIXED = 3;
     private static final int MAX_CONSONANTS = 5;
@@ -58,8 +58,8 @@ public final class ConfigExcerptRedactor {
     private static boolean isPlain(String text) {
         return text.length() <= SHORT
                 || ADDRESS.matcher(text).matches()
-                || (text.length() <= LONGEST
-                        && (text.length() <= LONGEST_WITH_SPACE || !hasWords(text))
+                || (text.length() <= MAX
+                        && (text.length() <= MAX_WITH_SPACE || !hasWords(text))
                         && JOINED.matcher(text).matches()
                         && arePlain(List.of(PART.split(text))));
     }
@@ -76,7 +76,7 @@ public final class ConfigExcerptRedactor {
     /** Returns whether the text looks like an attempt at a configuration key. */
     public static boolean isKey(String text) {
         return text.length() <= SHORT
-                || (text.length() <= LONGEST_KEY && KEY.matcher(text).matches() && arePlain(List.of(PART.split(text))));
+                || (text.length() <= MAX_KEY && KEY.matcher(text).matches() && arePlain(List.of(PART.split(text))));
     }
 
     /** Returns the text in quotes if it looks like a name, and else a description of its length. */

@@ -28,7 +28,7 @@ public record Event(
 
     private static final String MUTED = "muted: ";
     // The length limit of a text. It exceeds all of Outrider's own messages, so only text from outside is cut.
-    private static final int LONGEST_TEXT = 2_000;
+    private static final int MAX_TEXT = 2_000;
 
     /** Reduces every text to one line of printable characters, wherever it came from. */
     public Event {
@@ -40,7 +40,7 @@ public record Event(
     }
 
     private static String line(String text) {
-        return PrintableText.line(text, LONGEST_TEXT);
+        return PrintableText.line(text, MAX_TEXT);
     }
 
     /** The severity of an event. */

@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * The last results of a computation that is made for each of many things, of which few change at a time. The work goes in rounds, and
- * a result that one round does not ask for is forgotten. Not thread-safe.
+ * The last results of a computation that is made for each of many things, of which few change at a time. The work goes
+ * in rounds, and a result that one round does not ask for is forgotten. Not thread-safe.
  */
 public final class KeyedMemoizer<K, V> {
     private List<?> shared = List.of();

@@ -36,11 +36,11 @@ public final class KnownSecretsRedactor {
     static final String HIDDEN = "…";
     static final int PART = 8;
 
-    private static final int SHORTEST = 4;
+    private static final int MIN = 4;
     private static final int LONGEST = 1_024;
     // The number of secrets kept, enough for a password that changes daily for three months.
     private static final int MAX = 100;
-    private static final int LONGEST_WORD = 16;
+    private static final int MAX_WORD = 16;
     private static final int MARKS = 1 << 16;
     private static final Set<String> OWN_WORDS = Set.of("password", "outrider", "sentinel", "services", "registry");
     private static final Pattern URL = Pattern.compile("https?://(?:([^/@\\s]*)@)?[^/?#\\s]*([^\\s]*)");
@@ -53,10 +53,7 @@ public final class KnownSecretsRedactor {
     /** Hides the secret in all output from now on. Of a URL, the user, path and query are secret, but not the host. */
     public void add(String secret) {
         String text = secret.strip();
-        if (text.length() < SHORTEST
-                || text.length() > LONGEST
-                || known.secrets().containsKey(text)
-                || isWord(text)) {
+        if (text.length() < MIN || text.length() > LONGEST || known.secrets().containsKey(text) || isWord(text)) {
             return;
         }
         synchronized (this) {
@@ -87,7 +84,7 @@ public final class KnownSecretsRedactor {
         return Stream.of(Optional.ofNullable(url.group(1)).orElse(""), url.group(2))
                 .flatMap(part -> PIECE.matcher(part).results().map(MatchResult::group))
                 // Plain short parts of a URL, such as "webhooks", are not secret.
-                .filter(piece -> piece.chars().anyMatch(Character::isDigit) || piece.length() >= LONGEST_WORD);
+                .filter(piece -> piece.chars().anyMatch(Character::isDigit) || piece.length() >= MAX_WORD);
     }
 
     /** Returns the encodings in which the secret may appear, in lower case. */
@@ -118,7 +115,7 @@ public final class KnownSecretsRedactor {
     /** The text with an ellipsis in the place of each secret. */
     String without(String text) {
         Index now = known;
-        return now.secrets().isEmpty() || text.length() < SHORTEST ? text : now.without(text);
+        return now.secrets().isEmpty() || text.length() < MIN ? text : now.without(text);
     }
 
     /** An immutable index of the secrets to search for. */
@@ -163,7 +160,7 @@ public final class KnownSecretsRedactor {
         /** Hashes the four characters at the given position. */
         private static int mark(String text, int at) {
             int hash = 0;
-            for (int i = at; i < at + SHORTEST; i++) {
+            for (int i = at; i < at + MIN; i++) {
                 hash = hash * 31 + text.charAt(i);
             }
             return (hash ^ (hash >>> 16)) & (MARKS - 1);
@@ -177,7 +174,7 @@ public final class KnownSecretsRedactor {
                 return without(small);
             }
             BitSet hidden = new BitSet();
-            for (int at = 0; at + SHORTEST <= small.length(); at++) {
+            for (int at = 0; at + MIN <= small.length(); at++) {
                 int length = marks.get(mark(small, at)) ? found(small, at) : 0;
                 if (length > 0) {
                     hidden.set(at, at + length);
@@ -187,15 +184,15 @@ public final class KnownSecretsRedactor {
         }
 
         private int found(String text, int at) {
-            int longest = at + PART <= text.length() && parts.contains(text.substring(at, at + PART)) ? PART : 0;
+            int max = at + PART <= text.length() && parts.contains(text.substring(at, at + PART)) ? PART : 0;
             for (String form : whole) {
-                if (form.length() > longest
+                if (form.length() > max
                         && text.startsWith(form, at)
                         && (form.length() >= PART || standsAlone(text, at, form))) {
-                    longest = form.length();
+                    max = form.length();
                 }
             }
-            return longest;
+            return max;
         }
 
         // A short secret counts only as a whole word, so that "test" is not hidden inside "latest".

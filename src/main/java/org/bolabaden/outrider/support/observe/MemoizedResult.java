@@ -4,7 +4,10 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The last result of a computation that is wanted every second, and whose inputs seldom change. Safe for use by several threads. */
+/**
+ * The last result of a computation that is wanted every second, and whose inputs seldom change. Safe for use by several
+ * threads.
+ */
 public final class MemoizedResult<T> {
     private volatile @Nullable Computed<T> last;
 

@@ -7,8 +7,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiPredicate;
 
 /**
- * A value that one stage sets and others read. Each {@link PeriodicWorker} that has read it is {@linkplain PeriodicWorker#endRest told} when it changes,
- * through however many suppliers it was read. So no stage keeps a list of its inputs, or of its readers. Thread-safe, and never blocks.
+ * A value that one stage sets and others read. Each {@link PeriodicWorker} that has read it is
+ * {@linkplain PeriodicWorker#endRest told} when it changes, through however many suppliers it was read. So no stage
+ * keeps a list of its inputs, or of its readers. Thread-safe, and never blocks.
  */
 public final class ObservableValue<T> {
     private final Set<PeriodicWorker> readers = new CopyOnWriteArraySet<>();

@@ -15,8 +15,9 @@ import org.bolabaden.outrider.support.time.Deadline;
  * it is stuck. It survives a bug in a turn, and reports the bug once until a turn succeeds. Other threads can wake it
  * before its pause is over.
  *
- * <p>A turn that has nothing under way calls {@link #mayRest}. The pause is then followed by an {@link IdleBackoff}, which ends when a
- * {@link ObservableValue} input changes. A change never shortens the pause itself, so a stream of changes causes no further turns.
+ * <p>A turn that has nothing under way calls {@link #mayRest}. The pause is then followed by an {@link IdleBackoff},
+ * which ends when a {@link ObservableValue} input changes. A change never shortens the pause itself, so a stream of
+ * changes causes no further turns.
  */
 public final class PeriodicWorker implements AutoCloseable {
     /** One turn of a worker's loop. */
@@ -31,7 +32,7 @@ public final class PeriodicWorker implements AutoCloseable {
     private final Turn turn;
     private final Consumer<Throwable> fault;
     private final Duration afterFault;
-    private final Duration patience;
+    private final Duration timeout;
     private final Thread thread;
     private final ThreadHeartbeat heartbeat;
     private final long beatNanos;
@@ -47,26 +48,26 @@ public final class PeriodicWorker implements AutoCloseable {
     /**
      * Creates a worker that runs once it is {@linkplain #start() started}.
      *
-     * @param longestTurn the longest that a turn may take: its own deadlines plus a wide margin
+     * @param maxTurn the longest that a turn may take: its own deadlines plus a wide margin
      * @param afterFault the pause after a turn that threw
-     * @param patience how long closing waits for the current turn before interrupting it; zero interrupts at once
+     * @param timeout how long closing waits for the current turn before interrupting it; zero interrupts at once
      * @param fault receives a bug, once until a turn succeeds
      */
     public PeriodicWorker(
             String name,
-            Duration longestTurn,
+            Duration maxTurn,
             Duration afterFault,
-            Duration patience,
+            Duration timeout,
             Turn turn,
             Consumer<Throwable> fault) {
-        this(name, longestTurn, afterFault, patience, turn, fault, IdleBackoff::after);
+        this(name, maxTurn, afterFault, timeout, turn, fault, IdleBackoff::after);
     }
 
     PeriodicWorker(
             String name,
-            Duration longestTurn,
+            Duration maxTurn,
             Duration afterFault,
-            Duration patience,
+            Duration timeout,
             Turn turn,
             Consumer<Throwable> fault,
             UnaryOperator<Duration> rest) {
@@ -74,10 +75,10 @@ public final class PeriodicWorker implements AutoCloseable {
         this.turn = turn;
         this.fault = fault;
         this.afterFault = afterFault;
-        this.patience = patience;
+        this.timeout = timeout;
         this.thread = Thread.ofPlatform().name(name).daemon().unstarted(this::work);
-        this.heartbeat = new ThreadHeartbeat(thread, longestTurn);
-        this.beatNanos = Math.max(1, longestTurn.toNanos() / 4);
+        this.heartbeat = new ThreadHeartbeat(thread, maxTurn);
+        this.beatNanos = Math.max(1, maxTurn.toNanos() / 4);
     }
 
     /** Starts the worker's thread. Call it once. */
@@ -93,7 +94,10 @@ public final class PeriodicWorker implements AutoCloseable {
         news.release();
     }
 
-    /** Tells the worker that something has changed, so that it turns at its usual pace for a while. Any thread may call it. */
+    /**
+     * Tells the worker that something has changed, so that it turns at its usual pace for a while. Any thread may call
+     * it.
+     */
     public void endRest() {
         if (!changed.getAndSet(true)) {
             news.release();
@@ -152,8 +156,8 @@ public final class PeriodicWorker implements AutoCloseable {
         }
     }
 
-    private void pause(Duration wanted) throws InterruptedException {
-        Deadline usual = Deadline.after(wanted);
+    private void pause(Duration desired) throws InterruptedException {
+        Deadline usual = Deadline.after(desired);
         Deadline rested = usual.plus(rest.apply(Duration.ofNanos(System.nanoTime() - changedAt)));
         while (true) {
             // The flags are set before a permit is given, so they are read after the permits are dropped.
@@ -176,11 +180,11 @@ public final class PeriodicWorker implements AutoCloseable {
      *
      * @return whether the thread has ended or was never started
      */
-    public boolean stop(Duration longest) {
+    public boolean stop(Duration max) {
         closed = true;
         wake();
         try {
-            return thread.getState() == Thread.State.NEW || thread.join(longest);
+            return thread.getState() == Thread.State.NEW || thread.join(max);
         } catch (InterruptedException hurried) {
             Thread.currentThread().interrupt();
             return false;
@@ -190,7 +194,7 @@ public final class PeriodicWorker implements AutoCloseable {
     /** Stops the worker after its current turn, and interrupts a turn that takes longer than the patience. */
     @Override
     public void close() {
-        if (!stop(patience)) {
+        if (!stop(timeout)) {
             thread.interrupt();
         }
     }

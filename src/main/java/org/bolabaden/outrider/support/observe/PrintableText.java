@@ -3,12 +3,12 @@ package org.bolabaden.outrider.support.observe;
 /**
  * Makes text safe to show or to pass into a proxy's configuration: visible characters only, on one line. All text from
  * outside passes through here before it becomes part of a message. So a remote party cannot forge a log line, control a
- * terminal, hide text, or make Outrider repeat a secret that it was sent ({@link KnownSecretsRedactor}) or that a rule holds
- * ({@link TraefikRuleRedactor}).
+ * terminal, hide text, or make Outrider repeat a secret that it was sent ({@link KnownSecretsRedactor}) or that a rule
+ * holds ({@link TraefikRuleRedactor}).
  */
 public final class PrintableText {
     private static final int BYTE = 0x100;
-    private static final int LONGEST_SECRET = 1_024;
+    private static final int MAX_SECRET = 1_024;
 
     private PrintableText() {}
 
@@ -30,30 +30,30 @@ public final class PrintableText {
      * Escapes every hidden character as its number, such as {@code \\x1b} or {@code \\u202e}. Use it for a value that
      * is quoted.
      *
-     * @param most characters of the text that are shown; an ellipsis stands for the others
+     * @param max characters of the text that are shown; an ellipsis stands for the others
      */
-    public static String escaped(String text, int most) {
-        String any = harmless(text, most);
+    public static String escaped(String text, int max) {
+        String any = harmless(text, max);
         StringBuilder visible = new StringBuilder();
-        any.codePoints().limit(most).forEach(c -> {
+        any.codePoints().limit(max).forEach(c -> {
             if (isHidden(c)) {
                 visible.append(String.format(c < BYTE ? "\\x%02x" : "\\u%04x", c));
             } else {
                 visible.appendCodePoint(c);
             }
         });
-        return any.codePointCount(0, any.length()) > most ? visible + "…" : visible.toString();
+        return any.codePointCount(0, any.length()) > max ? visible + "…" : visible.toString();
     }
 
     /**
      * Returns the text as one trimmed line, with a space for each run of hidden characters. Use it for another
      * program's message.
      *
-     * @param most characters of the line that are shown; an ellipsis stands for the others
+     * @param max characters of the line that are shown; an ellipsis stands for the others
      */
-    public static String line(String text, int most) {
-        String any = harmless(text, most);
-        StringBuilder visible = new StringBuilder(Math.min(any.length(), most));
+    public static String line(String text, int max) {
+        String any = harmless(text, max);
+        StringBuilder visible = new StringBuilder(Math.min(any.length(), max));
         int shown = 0;
         boolean pending = false;
         for (int at = 0; at < any.length(); ) {
@@ -63,7 +63,7 @@ public final class PrintableText {
                 pending = shown > 0;
                 continue;
             }
-            if (shown == most) {
+            if (shown == max) {
                 return visible.append('…').toString();
             }
             if (pending) {
@@ -85,9 +85,9 @@ public final class PrintableText {
     }
 
     /** Removes secrets. This must happen before the text is cut, or part of a secret at the cut would remain. */
-    private static String harmless(String text, int most) {
+    private static String harmless(String text, int max) {
         // Only the beginning of a long text is searched, because no more than that is shown.
-        int looked = (int) Math.min(text.length(), 2L * most + LONGEST_SECRET);
+        int looked = (int) Math.min(text.length(), 2L * max + MAX_SECRET);
         return KnownSecretsRedactor.ALL.without(TraefikRuleRedactor.of(beginning(text, looked)));
     }
 

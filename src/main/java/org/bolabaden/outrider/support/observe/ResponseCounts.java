@@ -5,7 +5,8 @@ package org.bolabaden.outrider.support.observe;
  *
  * @param answered responses with a status below 500
  * @param failed responses of 5xx, and requests that ended with an error of the proxy
- * @param excused errors that are not among the failed ones, because the request may have failed at another server before
+ * @param excused errors that are not among the failed ones, because the request may have failed at another server
+ *     before
  * @param abandoned requests whose clients left before a response came, where the proxy counts them
  * @param waiting requests that have no response so far, where the proxy reports them; this number also falls
  */

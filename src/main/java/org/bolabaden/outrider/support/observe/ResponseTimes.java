@@ -4,8 +4,8 @@ package org.bolabaden.outrider.support.observe;
  * How long some HTTP responses took together.
  *
  * @param rejections those of the responses that have a status of 4xx
- * @param blur by how many seconds the sum may be off in either direction, because the proxy rounds. The errors of successive readings
- *     cancel each other, so a single reading can even be negative
+ * @param blur by how many seconds the sum may be off in either direction, because the proxy rounds. The errors of
+ *     successive readings cancel each other, so a single reading can even be negative
  */
 public record ResponseTimes(long responses, long rejections, double seconds, double blur) {
     public static final ResponseTimes NONE = new ResponseTimes(0, 0, 0, 0);

@@ -28,7 +28,7 @@ public final class RotatingEventLogFile {
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
     private final Path path;
-    private final long most;
+    private final long max;
     private final int keep;
     private @Nullable FileChannel channel;
     private @Nullable Object key;
@@ -41,12 +41,12 @@ public final class RotatingEventLogFile {
      * Creates the writer. The file is opened with the first line.
      *
      * @param path the file, whose directory must exist
-     * @param most the size limit in bytes; a single longer line is still written
+     * @param max the size limit in bytes; a single longer line is still written
      * @param keep how many rotated files are kept; 0 or more
      */
-    public RotatingEventLogFile(Path path, long most, int keep) {
+    public RotatingEventLogFile(Path path, long max, int keep) {
         this.path = path;
-        this.most = most;
+        this.max = max;
         this.keep = keep;
     }
 
@@ -87,7 +87,7 @@ public final class RotatingEventLogFile {
         if (to == null) {
             to = open(now);
         }
-        if (size > 0 && size + more > most) {
+        if (size > 0 && size + more > max) {
             close();
             rotate();
             to = open(now);

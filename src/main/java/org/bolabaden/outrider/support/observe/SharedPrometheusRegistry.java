@@ -6,8 +6,8 @@ import jakarta.inject.Singleton;
 import java.util.Enumeration;
 
 /**
- * The one Prometheus registry that Micrometer's meters are read through, by {@code /metrics} and by OTLP. It replaces Quarkus'
- * own producer, which makes a new registry for every injection: what is registered there is lost.
+ * The one Prometheus registry that Micrometer's meters are read through, by {@code /metrics} and by OTLP. It replaces
+ * Quarkus' own producer, which makes a new registry for every injection: what is registered there is lost.
  */
 @Singleton
 public class SharedPrometheusRegistry extends CollectorRegistry {

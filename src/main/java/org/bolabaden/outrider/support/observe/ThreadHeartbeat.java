@@ -14,17 +14,17 @@ public final class ThreadHeartbeat {
 
     private final AtomicInteger failedTurns = new AtomicInteger();
     private final Thread thread;
-    private final long longestNanos;
+    private final long maxNanos;
     private volatile long last;
 
     /**
      * Creates the heartbeat of a thread, counting from now.
      *
-     * @param longest the longest that a turn may take: its own deadlines plus a wide margin
+     * @param max the longest that a turn may take: its own deadlines plus a wide margin
      */
-    public ThreadHeartbeat(Thread thread, Duration longest) {
+    public ThreadHeartbeat(Thread thread, Duration max) {
         this.thread = thread;
-        this.longestNanos = longest.toNanos();
+        this.maxNanos = max.toNanos();
         this.last = System.nanoTime();
     }
 
@@ -50,7 +50,7 @@ public final class ThreadHeartbeat {
             case TERMINATED -> Optional.of("has ended");
             default -> {
                 long silent = now - last;
-                yield silent > longestNanos
+                yield silent > maxNanos
                         ? Optional.of(
                                 "has been stuck for " + Duration.ofNanos(silent).toSeconds() + " s")
                         : Optional.empty();

@@ -5,10 +5,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Hides the values that a rule of Traefik's expects of a header or a query. Such a value may be a key that passes a login.
+ * Hides the values that a rule of Traefik's expects of a header or a query. Such a value may be a key that passes a
+ * login.
  *
- * <p>This class reads text and parses no rule, so it also finds a rule that has a mistake, or that stands inside a message or a line
- * of a file. If the end of a matcher cannot be found, the rest of the text is hidden. Hiding twice changes nothing. Pure.
+ * <p>This class reads text and parses no rule, so it also finds a rule that has an error, or that stands inside a
+ * message or a line of a file. If the end of a matcher cannot be found, the rest of the text is hidden. Hiding twice
+ * changes nothing. Pure.
  */
 public final class TraefikRuleRedactor {
     private static final String HIDDEN = "***";

@@ -21,7 +21,9 @@ public final class Version {
         }
     }
 
-    /** Returns the User-Agent of probes and health checks. Statistics and bot filters go by the words in parentheses. */
+    /**
+     * Returns the User-Agent of probes and health checks. Statistics and bot filters go by the words in parentheses.
+     */
     public static String userAgent() {
         return "outrider/" + number() + " (monitor; bot)";
     }

@@ -42,9 +42,9 @@ public final class ProcessRunner implements AutoCloseable {
      *
      * @param inheriting whether commands inherit our environment
      * @param grace how long a command that has reached its limit gets to heed SIGTERM; with zero it is killed at once
-     * @param mostOutput how many bytes of its output are kept
+     * @param maxOutput how many bytes of its output are kept
      */
-    public record Manner(boolean inheriting, Duration grace, int mostOutput) {
+    public record Manner(boolean inheriting, Duration grace, int maxOutput) {
         /** The settings for an operator's own commands, which expect to inherit the environment. */
         public static final Manner PLAIN = new Manner(true, Duration.ZERO, 16 << 10);
     }
@@ -141,7 +141,7 @@ public final class ProcessRunner implements AutoCloseable {
     }
 
     private Result await(Process process, Duration limit) {
-        Output output = new Output(process.getInputStream(), manner.mostOutput);
+        Output output = new Output(process.getInputStream(), manner.maxOutput);
         try {
             if (!process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
                 end(List.of(process), manner.grace);
@@ -213,12 +213,12 @@ public final class ProcessRunner implements AutoCloseable {
 
     /** Collects a command's output. It keeps reading beyond the limit, so that a talkative command does not block. */
     private static final class Output {
-        private final int most;
+        private final int max;
         private final ByteArrayOutputStream kept = new ByteArrayOutputStream();
         private final Thread reader;
 
-        Output(InputStream in, int most) {
-            this.most = most;
+        Output(InputStream in, int max) {
+            this.max = max;
             reader = Thread.ofVirtual().start(() -> read(in));
         }
 
@@ -227,7 +227,7 @@ public final class ProcessRunner implements AutoCloseable {
             try (in) {
                 for (int read = in.read(chunk); read >= 0; read = in.read(chunk)) {
                     synchronized (kept) {
-                        kept.write(chunk, 0, Math.min(read, most - kept.size()));
+                        kept.write(chunk, 0, Math.min(read, max - kept.size()));
                     }
                 }
             } catch (IOException killed) {

@@ -7,15 +7,19 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /**
  * Keeps the signals that reload other daemons from ending this process. HUP is noted, and USR1 and USR2 do nothing.
  *
- * <p>Java's only way to a signal is {@code sun.misc.Signal}, which the native executable has too. It is called by reflection, because the
- * compiler's warning about it cannot be suppressed. The files in {@code META-INF/native-image} register these calls.
+ * <p>Java's only way to a signal is {@code sun.misc.Signal}, which the native executable has too. It is called by
+ * reflection, because the compiler's warning about it cannot be suppressed. The files in {@code META-INF/native-image}
+ * register these calls.
  */
 public final class ReloadSignalHandler {
     private final AtomicBoolean hangup = new AtomicBoolean();
 
     private ReloadSignalHandler() {}
 
-    /** Takes the signals over for the rest of the process's life. A HUP that is ignored already, as under nohup, stays ignored. */
+    /**
+     * Takes the signals over for the rest of the process's life. A HUP that is ignored already, as under nohup, stays
+     * ignored.
+     */
     public static ReloadSignalHandler takeOver() {
         ReloadSignalHandler signals = new ReloadSignalHandler();
         handle("HUP", () -> signals.hangup.set(true));

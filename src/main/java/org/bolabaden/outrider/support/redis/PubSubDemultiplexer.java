@@ -12,8 +12,8 @@ import java.util.function.Consumer;
 
 /**
  * Tells published messages from answers on a connection that has subscribed. The Vert.x client (4.5) does not: it waits
- * for no answer to SUBSCRIBE, so that a refusal goes unnoticed, and it takes a message for the answer to a PING that is
- * under way.
+ * for no response to SUBSCRIBE, so that a refusal goes unnoticed, and it takes a message for the response to a PING
+ * that is under way.
  */
 final class PubSubDemultiplexer {
     private static final Set<String> MESSAGES = Set.of("message", "pmessage");
@@ -32,11 +32,11 @@ final class PubSubDemultiplexer {
         this.listener = listener;
     }
 
-    /** Returns a future for the server's answer to the command that the caller sends next. */
+    /** Returns a future for the server's response to the command that the caller sends next. */
     Future<Reply> nextAnswer() {
-        Promise<Reply> answer = Promise.promise();
-        waiting.add(answer);
-        return answer.future();
+        Promise<Reply> response = Promise.promise();
+        waiting.add(response);
+        return response.future();
     }
 
     /**
@@ -50,14 +50,14 @@ final class PubSubDemultiplexer {
             listener.accept(words);
             return true;
         }
-        Promise<Reply> answer = waiting.poll();
-        return answer != null && answer.tryComplete(reply);
+        Promise<Reply> response = waiting.poll();
+        return response != null && response.tryComplete(reply);
     }
 
-    /** Fails every answer that is still waited for. */
+    /** Fails every response that is still waited for. */
     void fail(Throwable why) {
-        for (Promise<Reply> answer = waiting.poll(); answer != null; answer = waiting.poll()) {
-            answer.fail(why);
+        for (Promise<Reply> response = waiting.poll(); response != null; response = waiting.poll()) {
+            response.fail(why);
         }
     }
 

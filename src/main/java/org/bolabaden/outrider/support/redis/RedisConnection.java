@@ -34,25 +34,29 @@ public final class RedisConnection {
     private Consumer<List<String>> messages = message -> {};
     private Consumer<Throwable> end = why -> {};
 
-    private RedisConnection(Vertx vertx, SocketAddress server, NetClientOptions options, int most) {
+    private RedisConnection(Vertx vertx, SocketAddress server, NetClientOptions options, int max) {
         Context loop = vertx.getOrCreateContext();
         this.vertx = vertx;
         this.server = server;
         this.client = ReplySizeLimitedClientFactory.create(
-                vertx, server, options, new ReplySizeLimitFilter(most, why -> VertxLoops.emit(loop, why, this::ended)));
+                vertx, server, options, new ReplySizeLimitFilter(max, why -> VertxLoops.emit(loop, why, this::ended)));
     }
 
     /**
-     * Connects, and waits for the answer to the client's PING. The connect timeout of the options limits both together.
+     * Connects, and waits for the response to the client's PING. The connect timeout of the options limits both
+     * together.
      *
      * @param to an IP address and a port
-     * @param most bytes that an answer may have
+     * @param max bytes that a response may have
      */
-    public static Future<RedisConnection> open(Vertx vertx, SocketAddress to, NetClientOptions options, int most) {
-        RedisConnection link = new RedisConnection(vertx, to, options, most);
-        return within(vertx, link.whileOpen(link.client.connect()), Duration.ofMillis(options.getConnectTimeout()))
-                .map(link::connected)
-                .onFailure(failed -> link.close());
+    public static Future<RedisConnection> open(Vertx vertx, SocketAddress to, NetClientOptions options, int max) {
+        RedisConnection connection = new RedisConnection(vertx, to, options, max);
+        return within(
+                        vertx,
+                        connection.whileOpen(connection.client.connect()),
+                        Duration.ofMillis(options.getConnectTimeout()))
+                .map(connection::connected)
+                .onFailure(failed -> connection.close());
     }
 
     private RedisConnection connected(io.vertx.redis.client.RedisConnection made) {
@@ -78,7 +82,8 @@ public final class RedisConnection {
     /**
      * Sends a command, whose name is in capitals.
      *
-     * @return fails with a {@link RedisErrorReplyException} when the server refuses, else with what ended the connection
+     * @return fails with a {@link RedisErrorReplyException} when the server refuses, else with what ended the
+     *     connection
      */
     public Future<Reply> ask(String... command) {
         if (connection == null || closedBy != null) {
@@ -96,13 +101,13 @@ public final class RedisConnection {
                 .send(request)
                 .transform(done ->
                         closedBy == null ? VertxResponseConverter.outcome(done) : Future.failedFuture(closedBy));
-        Future<Reply> answer = subscription == null ? sent : subscription.nextAnswer();
+        Future<Reply> response = subscription == null ? sent : subscription.nextAnswer();
         if (subscription != null) {
             // On a subscribed connection, the client may take a published message for the reply, so Subscription tells
             // them apart. For SUBSCRIBE itself, success only means that the command was written.
             sent.onFailure(this::ended).onSuccess(subscribes ? written -> {} : this::heard);
         }
-        return answer.compose(reply -> reply instanceof Reply.Refusal refusal
+        return response.compose(reply -> reply instanceof Reply.Refusal refusal
                 ? Future.failedFuture(RedisErrorReplyException.of(refusal, command[0]))
                 : Future.succeededFuture(reply));
     }

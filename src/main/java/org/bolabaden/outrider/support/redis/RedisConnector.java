@@ -26,12 +26,12 @@ import org.jspecify.annotations.Nullable;
  * <p>Confined to one event loop.
  *
  * @param files reads password files, which may block
- * @param largest the most bytes that an answer may have
+ * @param max the most bytes that a response may have
  * @param open is told of each server that needs no login although one is configured
  */
 public record RedisConnector(
-        Vertx vertx, WorkerExecutor files, HostResolver names, int largest, Consumer<ConnectionTarget> open) {
-    private static final int LONGEST_PASSWORD = 4096;
+        Vertx vertx, WorkerExecutor files, HostResolver resolver, int max, Consumer<ConnectionTarget> open) {
+    private static final int MAX_PASSWORD = 4096;
     private static final Set<String> WANTS_LOGIN = Set.of("NOAUTH", "NOPERM");
 
     /**
@@ -43,13 +43,13 @@ public record RedisConnector(
     public Future<RedisConnection> dial(ConnectionTarget target, int attempt, Duration within) {
         Attempt attempted = new Attempt();
         Future<RedisConnection> whole = password(target)
-                .compose(password -> names.of(target.address().host())
+                .compose(password -> resolver.of(target.address().host())
                         .map(addresses -> addresses.get(Math.floorMod(attempt, addresses.size())))
                         .compose(address -> RedisConnection.open(
                                 vertx,
                                 SocketAddress.inetSocketAddress(target.address().port(), HostResolver.text(address)),
                                 options(target, within),
-                                largest))
+                                max))
                         .map(attempted::opened)
                         .compose(connected -> login(connected, target, password, within)));
         return RedisConnection.within(vertx, whole, within).onFailure(failed -> attempted.giveUp());
@@ -78,7 +78,7 @@ public record RedisConnector(
 
     private static NetClientOptions options(ConnectionTarget target, Duration within) {
         NetClientOptions tcp = new NetClientOptions().setTcpNoDelay(true).setConnectTimeout((int) within.toMillis());
-        if (target.tls().wanted()) {
+        if (target.tls().desired()) {
             tls(target, tcp);
         }
         return tcp;
@@ -96,39 +96,40 @@ public record RedisConnector(
     private Future<Optional<String>> password(ConnectionTarget target) {
         return target.login()
                 .map(login -> files.executeBlocking(
-                        () -> Optional.of(SecretFile.line(login.passwordFile(), LONGEST_PASSWORD)), false))
+                        () -> Optional.of(SecretFile.line(login.passwordFile(), MAX_PASSWORD)), false))
                 .orElse(Future.succeededFuture(Optional.empty()));
     }
 
     private Future<RedisConnection> login(
-            RedisConnection link, ConnectionTarget target, Optional<String> password, Duration within) {
+            RedisConnection connection, ConnectionTarget target, Optional<String> password, Duration within) {
         if (password.isEmpty()) {
             // There is no password to send. A server that needs one will refuse the first command.
-            return Future.succeededFuture(link);
+            return Future.succeededFuture(connection);
         }
         if (target.use() == LoginUse.WHEN_ASKED) {
-            return link.ask(within, "SENTINEL", "MYID")
-                    .onSuccess(answer -> open.accept(target))
-                    .map(link)
+            return connection
+                    .ask(within, "SENTINEL", "MYID")
+                    .onSuccess(response -> open.accept(target))
+                    .map(connection)
                     .recover(refused ->
                             refused instanceof RedisErrorReplyException one && WANTS_LOGIN.contains(one.code())
-                                    ? authenticate(link, target, password.get(), within)
+                                    ? authenticate(connection, target, password.get(), within)
                                     : Future.failedFuture(refused));
         }
-        return authenticate(link, target, password.get(), within)
+        return authenticate(connection, target, password.get(), within)
                 .recover(refused -> target.use() == LoginUse.ALWAYS
                         ? Future.failedFuture(refused)
-                        : withoutLogin(link, target, refused, within));
+                        : withoutLogin(connection, target, refused, within));
     }
 
     private static Future<RedisConnection> authenticate(
-            RedisConnection link, ConnectionTarget target, String password, Duration within) {
+            RedisConnection connection, ConnectionTarget target, String password, Duration within) {
         String[] words = target.login()
                 .flatMap(LoginCredentials::user)
                 .map(user -> List.of("AUTH", user, password))
                 .orElseGet(() -> List.of("AUTH", password))
                 .toArray(String[]::new);
-        return link.ask(within, words).map(link);
+        return connection.ask(within, words).map(connection);
     }
 
     /**
@@ -136,13 +137,14 @@ public record RedisConnector(
      * password do. The refusal itself differs by version, and by whether a user was named.
      */
     private Future<RedisConnection> withoutLogin(
-            RedisConnection link, ConnectionTarget target, Throwable refused, Duration within) {
+            RedisConnection connection, ConnectionTarget target, Throwable refused, Duration within) {
         if (!(refused instanceof RedisErrorReplyException)) {
             return Future.failedFuture(refused);
         }
-        return link.ask(within, "PING")
+        return connection
+                .ask(within, "PING")
                 .onSuccess(pong -> open.accept(target))
-                .map(link)
+                .map(connection)
                 .recover(closed -> Future.failedFuture(refused));
     }
 }

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Stands in front of the parser of the Vert.x Redis client, and passes on only whole answers that keep to
- * {@link RespFrameScanner}. That parser believes the sizes that a server announces: {@code *2147483647} makes it reserve
- * gigabytes.
+ * Stands in front of the parser of the Vert.x Redis client, and passes on only whole responses that keep to
+ * {@link RespFrameScanner}. That parser believes the sizes that a server announces: {@code *2147483647} makes it
+ * reserve gigabytes.
  */
 final class ReplySizeLimitFilter extends ByteToMessageDecoder {
     private final RespFrameScanner limits;
@@ -23,11 +23,11 @@ final class ReplySizeLimitFilter extends ByteToMessageDecoder {
     /**
      * Creates the guard for one connection.
      *
-     * @param largest the most bytes that an answer may have
+     * @param max the most bytes that a response may have
      * @param end is told why the connection is unusable, perhaps more than once, and must close it
      */
-    ReplySizeLimitFilter(int largest, Consumer<Throwable> end) {
-        this.limits = new RespFrameScanner(largest);
+    ReplySizeLimitFilter(int max, Consumer<Throwable> end) {
+        this.limits = new RespFrameScanner(max);
         this.end = end;
         setCumulator((_, earlier, piece) -> onHeap(earlier, piece));
     }
@@ -44,12 +44,12 @@ final class ReplySizeLimitFilter extends ByteToMessageDecoder {
     }
 
     @Override
-    protected void decode(ChannelHandlerContext channel, ByteBuf received, List<Object> answers) {
+    protected void decode(ChannelHandlerContext channel, ByteBuf received, List<Object> responses) {
         try {
             int length = broken ? 0 : limits.wholeAnswer(received);
             if (length > 0) {
                 // The parser appends to the buffer that it is given, so it gets one of its own.
-                answers.add(passed(Unpooled.buffer(length).writeBytes(received, length)));
+                responses.add(passed(Unpooled.buffer(length).writeBytes(received, length)));
             }
         } catch (RedisProtocolException nonsense) {
             broken = true;
@@ -64,12 +64,12 @@ final class ReplySizeLimitFilter extends ByteToMessageDecoder {
      * Replaces an error in answer to the connection's first PING with PONG, so that the Vert.x client does not give up.
      * A Redis that is loading, or whose default user may run no command, refuses PING but still answers AUTH and ROLE.
      */
-    private ByteBuf passed(ByteBuf answer) {
-        if (!greeted && answer.getByte(0) == '-') {
-            answer.clear().writeCharSequence("+PONG\r\n", StandardCharsets.US_ASCII);
+    private ByteBuf passed(ByteBuf response) {
+        if (!greeted && response.getByte(0) == '-') {
+            response.clear().writeCharSequence("+PONG\r\n", StandardCharsets.US_ASCII);
         }
         greeted = true;
-        return answer;
+        return response;
     }
 
     @Override

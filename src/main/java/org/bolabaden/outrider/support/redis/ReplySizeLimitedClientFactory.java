@@ -8,15 +8,16 @@ import io.vertx.redis.client.RedisOptions;
 import org.bolabaden.outrider.support.internals.TcpReadFilteringVertx;
 
 /**
- * Makes a Vert.x Redis client for one connection, with a {@link ReplySizeLimitFilter} between the socket and the client's parser.
+ * Makes a Vert.x Redis client for one connection, with a {@link ReplySizeLimitFilter} between the socket and the
+ * client's parser.
  *
  * <p>The client (4.5) has no option for a filter, but it asks Vert.x for its TCP client. It is therefore given a Vert.x
  * whose TCP client adds the guard, behind TLS.
  */
 final class ReplySizeLimitedClientFactory {
-    // The most commands that may await an answer on one connection; the Vert.x client reserves a slot for each. A
+    // The most commands that may await a response on one connection; the Vert.x client reserves a slot for each. A
     // Sentinel gets a few commands for each of its masters at once.
-    private static final int MAX_OPEN_QUESTIONS = 4096;
+    private static final int MAX_OPEN_REQUESTS = 4096;
     private static final int NEVER = -1;
 
     private ReplySizeLimitedClientFactory() {}
@@ -34,7 +35,7 @@ final class ReplySizeLimitedClientFactory {
                 // Without negotiation the client greets with PING and keeps to RESP2. After HELLO it hangs on an
                 // unexpected error.
                 .setProtocolNegotiation(false)
-                .setMaxWaitingHandlers(MAX_OPEN_QUESTIONS)
+                .setMaxWaitingHandlers(MAX_OPEN_REQUESTS)
                 .setMaxPoolSize(1)
                 .setPoolCleanerInterval(NEVER)
                 .setPoolRecycleTimeout(NEVER);

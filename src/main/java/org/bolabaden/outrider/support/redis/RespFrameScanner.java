@@ -4,16 +4,16 @@ import io.netty.buffer.ByteBuf;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Finds where an answer (RESP2) ends, and refuses one that is malformed, too large or nested too deeply. It only counts
- * and builds no values. It goes on where it stopped, so an answer that arrives in many pieces is read once.
+ * Finds where a response (RESP2) ends, and refuses one that is malformed, too large or nested too deeply. It only
+ * counts and builds no values. It goes on where it stopped, so a response that arrives in many pieces is read once.
  */
 final class RespFrameScanner {
-    private static final int LONGEST_LINE = 64 * 1024;
+    private static final int MAX_LINE = 64 * 1024;
     // The limit is ample: fifty Sentinels with thirty fields of two words each make 3,000 values.
     private static final int MAX_VALUES = 20_000;
     private static final int DEEPEST = 4;
 
-    private final int largest;
+    private final int max;
     // How many values each open list still lacks, the outermost first.
     private final int[] lacking = new int[DEEPEST];
     private int depth;
@@ -29,16 +29,16 @@ final class RespFrameScanner {
         }
     }
 
-    RespFrameScanner(int largest) {
-        this.largest = largest;
+    RespFrameScanner(int max) {
+        this.max = max;
     }
 
-    /** Returns the length of the answer that the heap buffer begins with, or 0 while it is incomplete. */
+    /** Returns the length of the response that the heap buffer begins with, or 0 while it is incomplete. */
     int wholeAnswer(ByteBuf received) throws RedisProtocolException {
         Bytes bytes =
                 new Bytes(received.array(), received.arrayOffset() + received.readerIndex(), received.readableBytes());
         while (checked < bytes.length() && checkValue(bytes)) {
-            require(checked <= largest && ++values <= MAX_VALUES);
+            require(checked <= max && ++values <= MAX_VALUES);
             if (depth == 0) {
                 int length = checked;
                 checked = searched = values = 0;
@@ -61,7 +61,7 @@ final class RespFrameScanner {
         }
         long number = type == '+' || type == '-' ? 0 : number(bytes, next, type == ':' ? Long.MIN_VALUE : -1);
         if (type == '$' && number >= 0) {
-            require(number <= largest - next);
+            require(number <= max - next);
             next += (int) number + 2;
             if (next > bytes.length()) {
                 return false;
@@ -81,7 +81,7 @@ final class RespFrameScanner {
     /** Returns where the next line begins, or -1 while this one is incomplete. */
     private int afterLine(Bytes bytes) throws RedisProtocolException {
         for (searched = Math.max(searched, checked); searched < bytes.length() - 1; searched++) {
-            require(searched - checked <= LONGEST_LINE && searched <= largest);
+            require(searched - checked <= MAX_LINE && searched <= max);
             if (bytes.get(searched) == '\r' || bytes.get(searched) == '\n') {
                 require(endsLine(bytes, searched), "a line of its answer has an invalid line ending");
                 return searched + 2;
@@ -90,8 +90,8 @@ final class RespFrameScanner {
         return -1;
     }
 
-    private long number(Bytes bytes, int next, long least) throws RedisProtocolException {
-        // A Sentinel's answer has dozens of short lengths, which are read without a string.
+    private long number(Bytes bytes, int next, long min) throws RedisProtocolException {
+        // A Sentinel's response has dozens of short lengths, which are read without a string.
         int width = next - checked - 3;
         int first = bytes.get(checked + 1) - '0';
         int last = bytes.get(next - 3) - '0';
@@ -102,7 +102,7 @@ final class RespFrameScanner {
         String wrong = "a length or a number in its answer is invalid";
         try {
             long number = Long.parseLong(digits);
-            require(number >= least && digits.equals(Long.toString(number)), wrong);
+            require(number >= min && digits.equals(Long.toString(number)), wrong);
             return number;
         } catch (NumberFormatException none) {
             throw new RedisProtocolException(wrong);

@@ -51,12 +51,12 @@ public final class EnvironmentFile {
      *
      * @throws IOException as {@link SecretFile#read}
      */
-    public static EnvironmentFile read(Path file, int longest) throws IOException {
+    public static EnvironmentFile read(Path file, int max) throws IOException {
         return new EnvironmentFile(
                 file,
                 Files.notExists(file)
                         ? List.of()
-                        : SecretFile.readAscii(file, longest).lines().toList());
+                        : SecretFile.readAscii(file, max).lines().toList());
     }
 
     /**
@@ -86,23 +86,23 @@ public final class EnvironmentFile {
         return Optional.empty();
     }
 
-    /** Returns one line for each mistake in the file, whether or not its variable is used. */
-    List<String> mistakes() {
-        List<String> mistakes = new ArrayList<>();
+    /** Returns one line for each error in the file, whether or not its variable is used. */
+    List<String> errors() {
+        List<String> errors = new ArrayList<>();
         for (int at = 0; at < lines.size(); at++) {
             Matcher assignment = ASSIGNMENT.matcher(lines.get(at));
             try {
                 if (assignment.matches()) {
                     text(assignment.group(2).strip(), at);
                 } else if (!IGNORED.matcher(lines.get(at)).matches()) {
-                    mistakes.add(place(at)
+                    errors.add(place(at)
                             + ": the line is ignored, expected NAME=VALUE; a value cannot span several lines");
                 }
             } catch (IOException unclear) {
-                mistakes.add(String.valueOf(unclear.getMessage()));
+                errors.add(String.valueOf(unclear.getMessage()));
             }
         }
-        return mistakes;
+        return errors;
     }
 
     private String text(String written, int at) throws IOException {

@@ -47,19 +47,19 @@ public final class RegularFileReader {
     /**
      * Reads the whole file.
      *
-     * @param longest the size limit in bytes
+     * @param max the size limit in bytes
      * @throws UnfitException when it is not a regular file, or exceeds the limit
      * @throws IOException when it cannot be read
      */
-    public static byte[] bytes(Path file, int longest) throws IOException {
+    public static byte[] bytes(Path file, int max) throws IOException {
         Optional<String> fault = fault(file);
         if (fault.isPresent()) {
             throw new UnfitException(fault.get());
         }
         try (InputStream in = Files.newInputStream(file)) {
-            byte[] bytes = in.readNBytes(longest + 1);
-            if (bytes.length > longest) {
-                throw new UnfitException("is longer than " + longest + " bytes");
+            byte[] bytes = in.readNBytes(max + 1);
+            if (bytes.length > max) {
+                throw new UnfitException("is longer than " + max + " bytes");
             }
             return bytes;
         }

@@ -14,7 +14,7 @@ import org.bolabaden.outrider.support.observe.TextFileDecoder;
 
 /**
  * Reads a secret from a file that only its owner can write. A file that others can write is refused, because they could
- * replace the token with their own. Who can read it is a separate question; see {@link #isExposed}. Links are followed,
+ * replace the token with their own. Who can read it is a separate request; see {@link #isExposed}. Links are followed,
  * because container platforms use them.
  *
  * <p>A file that others can read is used and reported, because such files are common: secrets of Swarm and Kubernetes
@@ -30,12 +30,12 @@ public final class SecretFile {
     /**
      * Reads the whole file, without a byte-order mark.
      *
-     * @param longest the size limit in bytes
+     * @param max the size limit in bytes
      * @throws IOException when it cannot be read, is too long, is not text, or others may write it; the message names
      *     the file but not its content
      */
-    public static String read(Path file, int longest) throws IOException {
-        TextFileDecoder saved = TextFileDecoder.of(bytes(file, longest));
+    public static String read(Path file, int max) throws IOException {
+        TextFileDecoder saved = TextFileDecoder.of(bytes(file, max));
         if (!saved.isWhole()) {
             long line = saved.text().chars().filter(c -> c == '\n').count() + 1;
             throw new IOException(
@@ -50,8 +50,8 @@ public final class SecretFile {
      *
      * @throws IOException as {@link #read}, and when the file is blank
      */
-    public static String line(Path file, int longest) throws IOException {
-        String secret = read(file, longest)
+    public static String line(Path file, int max) throws IOException {
+        String secret = read(file, max)
                 .lines()
                 .filter(line -> !line.isBlank())
                 .findFirst()
@@ -66,14 +66,14 @@ public final class SecretFile {
      *
      * @throws IOException as {@link #read}
      */
-    public static String readAscii(Path file, int longest) throws IOException {
-        return TextFileDecoder.ofAscii(bytes(file, longest));
+    public static String readAscii(Path file, int max) throws IOException {
+        return TextFileDecoder.ofAscii(bytes(file, max));
     }
 
-    private static byte[] bytes(Path file, int longest) throws IOException {
+    private static byte[] bytes(Path file, int max) throws IOException {
         try {
             requireKept(file);
-            return RegularFileReader.bytes(file, longest);
+            return RegularFileReader.bytes(file, max);
         } catch (RegularFileReader.UnfitException unfit) {
             throw new IOException(file + ": " + unfit.getMessage() + ", so it cannot be used as a secret", unfit);
         } catch (NoSuchFileException missing) {
@@ -100,9 +100,7 @@ public final class SecretFile {
     /** Returns whether every user of this machine can read the file, given its mode and the directories above it. */
     public static boolean isExposed(Path file) {
         try {
-            return FileOwnership.of(file)
-                            .filter(FileOwnership::isReadByOthers)
-                            .isPresent()
+            return FileOwnership.of(file).filter(FileOwnership::isReadByOthers).isPresent()
                     && FileOwnership.above(file.toRealPath()).stream().allMatch(FileOwnership::isPassedByOthers);
         } catch (IOException notThere) {
             return false;

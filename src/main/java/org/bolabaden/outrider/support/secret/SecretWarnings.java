@@ -13,12 +13,12 @@ import java.util.regex.Pattern;
  * secret is still used as it is. Each warning names the file and the place, never the content.
  */
 public final class SecretWarnings {
-    private static final int LONGEST = 65_536;
+    private static final int MAX = 65_536;
     private static final Pattern ONE_LINE = Pattern.compile(".*(password|token|url|signature)[_-]file");
     // The settings whose tokens any client that can connect may try to guess.
     private static final Set<String> TRIED = Set.of("api.token_file", "api.read_token_file", "peers.token_file");
     /** A token with fewer characters can be guessed. */
-    public static final int SHORTEST = 16;
+    public static final int MIN = 16;
 
     private static final Pattern VARIABLES = Pattern.compile(".*\\.secrets");
     private static final Pattern IN_QUOTES = Pattern.compile("([\"'\u201c\u2018\u201e]).*[\"'\u201d\u2019\u201c]");
@@ -36,12 +36,12 @@ public final class SecretWarnings {
      */
     public static List<String> of(String setting, Path file) throws IOException {
         if (VARIABLES.matcher(setting).matches()) {
-            return EnvironmentFile.read(file, LONGEST).mistakes();
+            return EnvironmentFile.read(file, MAX).errors();
         }
         if (!ONE_LINE.matcher(setting).matches()) {
             return List.of();
         }
-        String line = SecretFile.line(file, LONGEST);
+        String line = SecretFile.line(file, MAX);
         List<String> doubts = ofLine(file, line, setting.contains("password"));
         ofGuessing(setting, file, line).ifPresent(doubts::add);
         return doubts;
@@ -53,12 +53,12 @@ public final class SecretWarnings {
      * @throws IOException when the file cannot be read
      */
     public static Optional<String> ofGuessing(String setting, Path file) throws IOException {
-        return TRIED.contains(setting) ? ofGuessing(setting, file, SecretFile.line(file, LONGEST)) : Optional.empty();
+        return TRIED.contains(setting) ? ofGuessing(setting, file, SecretFile.line(file, MAX)) : Optional.empty();
     }
 
     private static Optional<String> ofGuessing(String setting, Path file, String line) {
-        return TRIED.contains(setting) && line.strip().length() < SHORTEST
-                ? Optional.of(file + ": the token is shorter than " + SHORTEST
+        return TRIED.contains(setting) && line.strip().length() < MIN
+                ? Optional.of(file + ": the token is shorter than " + MIN
                         + " characters, so it can be guessed; expected a long random one, as from openssl rand"
                         + " -hex 32")
                 : Optional.empty();

@@ -29,7 +29,7 @@ public final class SdNotifySender implements AutoCloseable {
     // The last message gets a short limit, so that a stop does not wait for a manager that is not listening.
     private static final Duration LAST_LIMIT = Duration.ofSeconds(1);
     private static final Duration PACE = Duration.ofSeconds(5);
-    private static final Duration LONGEST_START = Duration.ofSeconds(60);
+    private static final Duration MAX_START = Duration.ofSeconds(60);
     private static final Duration LOOK = Duration.ofMillis(20);
 
     private final Map<String, String> environment;
@@ -37,9 +37,9 @@ public final class SdNotifySender implements AutoCloseable {
     private final boolean watched;
     private final Service service;
     private final Consumer<String> failed;
-    private final ProcessRunner commands = new ProcessRunner();
+    private final ProcessRunner runner = new ProcessRunner();
     private final PeriodicWorker worker;
-    private final Deadline latestStart = Deadline.after(LONGEST_START);
+    private final Deadline latestStart = Deadline.after(MAX_START);
     private boolean ready;
     private String status = "";
     private boolean silent;
@@ -63,7 +63,7 @@ public final class SdNotifySender implements AutoCloseable {
         this.service = service;
         this.failed = failed;
         this.worker = new PeriodicWorker(
-                "systemd", LONGEST_START, pace, Duration.ZERO, this::turn, bug -> failed.accept(bug.toString()));
+                "systemd", MAX_START, pace, Duration.ZERO, this::turn, bug -> failed.accept(bug.toString()));
     }
 
     /**
@@ -110,7 +110,7 @@ public final class SdNotifySender implements AutoCloseable {
     private void send(Duration limit, String... assignments) {
         @Nullable
         String fault =
-                switch (commands.run(command(assignments), environment, limit)) {
+                switch (runner.run(command(assignments), environment, limit)) {
                     case ProcessRunner.Result.Ended ended when ended.exit() == 0 -> null;
                     case ProcessRunner.Result.Ended ended ->
                         PROGRAM + " ended with " + ended.exit() + ": " + ended.output();
@@ -137,6 +137,6 @@ public final class SdNotifySender implements AutoCloseable {
         worker.close();
         worker.stop(LAST_LIMIT);
         send(LAST_LIMIT, "STOPPING=1", "STATUS=stopping; the proxies keep their last state");
-        commands.close();
+        runner.close();
     }
 }

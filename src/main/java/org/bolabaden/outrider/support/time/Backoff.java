@@ -7,9 +7,9 @@ import java.time.Duration;
  * failures, and adds jitter if several nodes could retry together. Pure.
  *
  * @param first the pause after the first failure
- * @param longest the upper limit of every pause, also of the first
+ * @param max the upper limit of every pause, also of the first
  */
-public record Backoff(Duration first, Duration longest) {
+public record Backoff(Duration first, Duration max) {
     /** Checks that the first pause is positive, since no other can grow. */
     public Backoff {
         if (!first.isPositive()) {
@@ -20,9 +20,9 @@ public record Backoff(Duration first, Duration longest) {
     /** Returns the pause after this many failures in a row. A count below one gives the first pause. */
     public Duration after(int failures) {
         Duration pause = first;
-        for (int counted = 1; counted < failures && pause.compareTo(longest) < 0; counted++) {
+        for (int counted = 1; counted < failures && pause.compareTo(max) < 0; counted++) {
             pause = pause.multipliedBy(2);
         }
-        return pause.compareTo(longest) < 0 ? pause : longest;
+        return pause.compareTo(max) < 0 ? pause : max;
     }
 }

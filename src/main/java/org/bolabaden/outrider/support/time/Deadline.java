@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class Deadline {
     // About 146 years. A longer wait, such as for a drain that ends in the year 9999, counts as this long.
-    private static final long LONGEST_NANOS = Long.MAX_VALUE / 2;
+    private static final long MAX_NANOS = Long.MAX_VALUE / 2;
 
     // Values of System.nanoTime() may wrap around, so only their differences are compared.
     private final long nanoTime;
@@ -18,7 +18,10 @@ public final class Deadline {
         this.nanoTime = nanoTime;
     }
 
-    /** Returns a deadline that has just passed: for work that is due at once, or to count later deadlines from with {@link #plus}. */
+    /**
+     * Returns a deadline that has just passed: for work that is due at once, or to count later deadlines from with
+     * {@link #plus}.
+     */
     public static Deadline now() {
         return new Deadline(System.nanoTime());
     }
@@ -30,7 +33,7 @@ public final class Deadline {
 
     /** Returns the deadline that passes this long after this one. */
     public Deadline plus(Duration longer) {
-        return new Deadline(nanoTime + Math.clamp(TimeUnit.NANOSECONDS.convert(longer), -LONGEST_NANOS, LONGEST_NANOS));
+        return new Deadline(nanoTime + Math.clamp(TimeUnit.NANOSECONDS.convert(longer), -MAX_NANOS, MAX_NANOS));
     }
 
     /** Returns true from the moment of the deadline on. */

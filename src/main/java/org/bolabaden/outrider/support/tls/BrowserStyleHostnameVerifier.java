@@ -12,7 +12,10 @@ import javax.net.ssl.StandardConstants;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 
-/** Verifies a certificate's names as browsers do. The JDK refuses every host name that has an underscore, and they do not. */
+/**
+ * Verifies a certificate's names as browsers do. The JDK refuses every host name that has an underscore, and they do
+ * not.
+ */
 public final class BrowserStyleHostnameVerifier implements X509TrustManager {
 
     private static final Integer DNS_NAME = 2;

@@ -80,10 +80,10 @@ public final class ExpectedHostnameVerification extends SSLEngineOptions {
         @Override
         public SSLEngine newEngine(ByteBufAllocator buffers, String host, int port) {
             SSLEngine engine = context.newEngine(buffers, name, port);
-            SSLParameters wanted = engine.getSSLParameters();
-            wanted.setEndpointIdentificationAlgorithm("HTTPS");
-            serverNames().ifPresent(wanted::setServerNames);
-            engine.setSSLParameters(wanted);
+            SSLParameters desired = engine.getSSLParameters();
+            desired.setEndpointIdentificationAlgorithm("HTTPS");
+            serverNames().ifPresent(desired::setServerNames);
+            engine.setSSLParameters(desired);
             return engine;
         }
 

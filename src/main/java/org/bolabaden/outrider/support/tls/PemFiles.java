@@ -33,7 +33,7 @@ import org.bolabaden.outrider.support.secret.SecretFile;
 /** Reads certificates and keys from PEM files. */
 public final class PemFiles {
     // The size limit of a PEM file: twenty times a distribution's CA bundle.
-    private static final int LARGEST = 4 * 1024 * 1024;
+    private static final int MAX = 4 * 1024 * 1024;
 
     // The key store needs no password, because it exists only in memory during one call.
     private static final char[] NO_PASSWORD = {};
@@ -43,8 +43,9 @@ public final class PemFiles {
     private PemFiles() {}
 
     /**
-     * Spares the key stores their key derivation. They exist only in memory, so it protects nothing, and Vert.x builds several for each
-     * connection with a client certificate. On a busy host that took longer than the connection's time limit.
+     * Spares the key stores their key derivation. They exist only in memory, so it protects nothing, and Vert.x builds
+     * several for each connection with a client certificate. On a busy host that took longer than the connection's time
+     * limit.
      */
     public static void skipKeyDerivation() {
         System.setProperty("keystore.pkcs12.keyPbeIterationCount", "1");
@@ -161,8 +162,8 @@ public final class PemFiles {
     private static Stamp stamp(Purpose purpose, Path file) {
         try {
             BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
-            if (!attributes.isRegularFile() || attributes.size() > LARGEST) {
-                throw new UnusablePemException("not a PEM file of at most " + LARGEST / 1024 / 1024 + " MiB");
+            if (!attributes.isRegularFile() || attributes.size() > MAX) {
+                throw new UnusablePemException("not a PEM file of at most " + MAX / 1024 / 1024 + " MiB");
             }
             Object key = Objects.requireNonNullElse(attributes.fileKey(), "");
             return new Stamp(attributes.lastModifiedTime(), attributes.size(), key);
@@ -200,7 +201,7 @@ public final class PemFiles {
     }
 
     private static String text(Path file) throws IOException {
-        return new String(RegularFileReader.bytes(file, LARGEST), StandardCharsets.ISO_8859_1);
+        return new String(RegularFileReader.bytes(file, MAX), StandardCharsets.ISO_8859_1);
     }
 
     /** Returns DER as a block of PEM text with that label. */

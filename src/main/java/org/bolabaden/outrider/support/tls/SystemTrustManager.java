@@ -85,7 +85,10 @@ public final class SystemTrustManager extends X509ExtendedTrustManager {
         }
     }
 
-    /** Returns a factory of sockets that trust the host's roots. It is always the same, since the JDK keeps connections for each factory. */
+    /**
+     * Returns a factory of sockets that trust the host's roots. It is always the same, since the JDK keeps connections
+     * for each factory.
+     */
     public static SSLSocketFactory sockets() {
         return SHARED.keptSockets();
     }
@@ -200,7 +203,7 @@ public final class SystemTrustManager extends X509ExtendedTrustManager {
         checkClientTrusted(chain, type);
     }
 
-    /** Returns none: only a server tells its peer which authorities it accepts. */
+    /** Returns none: only a server tells its peer which CAs it accepts. */
     @Override
     public X509Certificate[] getAcceptedIssuers() {
         return new X509Certificate[0];

@@ -7,7 +7,10 @@ import java.nio.file.Path;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.TrustManagerFactory;
 
-/** PEM files for Vert.x' clients. Vert.x reads a file whole, even a device or a disk image, so these options look at its size first. */
+/**
+ * PEM files for Vert.x' clients. Vert.x reads a file whole, even a device or a disk image, so these options look at its
+ * size first.
+ */
 public final class VertxPemFiles {
     private VertxPemFiles() {}
 

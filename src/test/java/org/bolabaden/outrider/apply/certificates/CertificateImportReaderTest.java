@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class CertificateImportReaderTest {
     private static final String SHOP = "shop.example.org";
-    private static TestAuthority authority;
+    private static TestAuthority ca;
 
     @TempDir
     Path directory;
@@ -37,12 +37,12 @@ class CertificateImportReaderTest {
 
     @BeforeAll
     static void authority(@TempDir Path place) throws IOException {
-        authority = new TestAuthority(place);
+        ca = new TestAuthority(place);
     }
 
     @BeforeEach
     void watch() {
-        imports = new CertificateImportReader(directory, new NodeName("alder"), List.of(authority.root()));
+        imports = new CertificateImportReader(directory, new NodeName("alder"), List.of(ca.root()));
     }
 
     private void write(String name, String text) throws IOException {
@@ -74,8 +74,8 @@ class CertificateImportReaderTest {
 
     @Test
     void legosDirectoryIsRead() throws IOException {
-        TestAuthority.Issued wild = authority.issue("*.example.org", "example.org");
-        TestAuthority.Issued shop = authority.issue(SHOP);
+        TestAuthority.Issued wild = ca.issue("*.example.org", "example.org");
+        TestAuthority.Issued shop = ca.issue(SHOP);
         for (var one : Map.of("_.example.org", wild, SHOP, shop).entrySet()) {
             String base = ".lego/certificates/" + one.getKey();
             write(base + ".crt", one.getValue().leaf() + "\n" + one.getValue().issuer());
@@ -92,7 +92,7 @@ class CertificateImportReaderTest {
     void certbotsLinksAreFollowedToEachRenewal() throws IOException {
         Path live = Files.createDirectories(directory.resolve("live/shop"));
         for (int number = 1; number <= 2; number++) {
-            TestAuthority.Issued one = authority.issue(SHOP);
+            TestAuthority.Issued one = ca.issue(SHOP);
             for (var file : Map.of(
                             "cert",
                             one.leaf(),
@@ -123,8 +123,8 @@ class CertificateImportReaderTest {
                 "genpkey -algorithm RSA -out %s"
             })
     void oneFileWithEverythingIsReadInAnyOrderAndWithCrlf(String key) throws IOException {
-        TestAuthority.Issued one = authority.issueWithKey(key, SHOP);
-        String root = Files.readString(authority.root());
+        TestAuthority.Issued one = ca.issueWithKey(key, SHOP);
+        String root = Files.readString(ca.root());
         write(
                 "shop.pem",
                 ("\uFEFFBag Attributes\n" + one.key() + root + one.issuer() + one.leaf()).replace("\n", "\r\n"));
@@ -134,8 +134,8 @@ class CertificateImportReaderTest {
 
     @Test
     void aPairThatIsHalfWrittenIsTakenOnceItIsWhole() throws IOException {
-        TestAuthority.Issued next = authority.issue(SHOP);
-        write("shop.key", authority.issue(SHOP).key());
+        TestAuthority.Issued next = ca.issue(SHOP);
+        write("shop.key", ca.issue(SHOP).key());
         write("shop.crt", next.fullChain().substring(0, next.leaf().length() + 100));
         assertRefuses("shop.crt", "ends in the middle");
 
@@ -148,7 +148,7 @@ class CertificateImportReaderTest {
 
     @Test
     void filesThatStillChangeAreNotJudged() throws IOException {
-        write("shop.crt", authority.issue(SHOP).fullChain());
+        write("shop.crt", ca.issue(SHOP).fullChain());
 
         assertThat(imports.look(Instant.now())).isEmpty();
         assertThat(imports.faults()).isEmpty();
@@ -156,7 +156,7 @@ class CertificateImportReaderTest {
 
     @Test
     void aCertificateOfTomorrowWaitsForItsDay() throws IOException {
-        write("shop.pem", authority.issueFor(1, 40, SHOP).withKey());
+        write("shop.pem", ca.issueFor(1, 40, SHOP).withKey());
 
         assertRefuses("shop.pem", "its validity begins at");
         assertThat(imports.look(Instant.now().plus(Duration.ofDays(2)))).hasSize(1);
@@ -170,7 +170,7 @@ class CertificateImportReaderTest {
 
     /** Writes the three parts under hidden names, for openssl to convert. */
     private TestAuthority.Issued parts() throws IOException {
-        TestAuthority.Issued one = authority.issue(SHOP);
+        TestAuthority.Issued one = ca.issue(SHOP);
         write(".leaf", one.leaf());
         write(".issuer", one.issuer());
         write(".key", one.key());
@@ -185,13 +185,13 @@ class CertificateImportReaderTest {
         "certs/shop.crt, chains/vendor.pem, private/shop.key"
     })
     void theThreePartsAreFoundUnderAnyNames(String leaf, String chain, String key) throws IOException {
-        TestAuthority.Issued one = authority.issue(SHOP);
+        TestAuthority.Issued one = ca.issue(SHOP);
         write(leaf, one.leaf());
-        write(chain, one.issuer() + Files.readString(authority.root()));
+        write(chain, one.issuer() + Files.readString(ca.root()));
         write(key, one.key());
         write("README", "Copy all from -----BEGIN CERTIFICATE----- on.");
         write("shop.csr", "-----BEGIN CERTIFICATE REQUEST-----\nAAAA\n-----END CERTIFICATE REQUEST-----\n");
-        write("shop.pem.old", authority.issue("old.example.org").withKey());
+        write("shop.pem.old", ca.issue("old.example.org").withKey());
 
         assertFinds(one);
     }
@@ -213,7 +213,7 @@ class CertificateImportReaderTest {
 
     @Test
     void textThatWindowsHasSavedAsUnicodeIsRead() throws IOException {
-        TestAuthority.Issued one = authority.issue(SHOP);
+        TestAuthority.Issued one = ca.issue(SHOP);
         Files.writeString(directory.resolve("shop.txt"), "\uFEFF" + one.withKey(), StandardCharsets.UTF_16LE);
 
         assertFinds(one);
@@ -238,7 +238,7 @@ class CertificateImportReaderTest {
 
     @Test
     void aLeafWithoutItsChainIsServedAndNamedUntilTheChainIsThere() throws IOException {
-        TestAuthority.Issued one = authority.issue(SHOP);
+        TestAuthority.Issued one = ca.issue(SHOP);
         write("shop.pem", one.leaf() + one.key());
 
         assertThat(found()).hasSize(1);
@@ -257,8 +257,8 @@ class CertificateImportReaderTest {
         String request = "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=%1$s"
                 + " -addext subjectAltName=DNS:%1$s.example.org -keyout %1$s.key -out %1$s.crt";
         openssl(request.formatted("wiki"));
-        openssl(request.formatted("shop") + " -CA " + authority.root() + " -CAkey "
-                + authority.root().resolveSibling("ca.key"));
+        openssl(request.formatted("shop") + " -CA " + ca.root() + " -CAkey "
+                + ca.root().resolveSibling("ca.key"));
 
         assertThat(found()).hasSize(2);
         assertThat(imports.faults()).isEmpty();
@@ -288,9 +288,9 @@ class CertificateImportReaderTest {
 
     @Test
     void aKeyWithoutItsCertificateIsNamedUnlessItIsAnAccounts() throws IOException {
-        TestAuthority.Issued one = authority.issue(SHOP);
-        write("account.key", authority.issue(SHOP).key());
-        write("keys/0000_key-certbot.pem", authority.issue(SHOP).key());
+        TestAuthority.Issued one = ca.issue(SHOP);
+        write("account.key", ca.issue(SHOP).key());
+        write("keys/0000_key-certbot.pem", ca.issue(SHOP).key());
         write("shop.key", one.key());
         write("shop.ca-bundle", one.issuer());
         assertRefuses("shop.key", "add the certificate");
@@ -301,7 +301,7 @@ class CertificateImportReaderTest {
 
     @Test
     void aFileOfAnotherKindThatNeverRestsHoldsNothingUp() throws IOException {
-        write("shop.pem", authority.issue(SHOP).withKey());
+        write("shop.pem", ca.issue(SHOP).withKey());
         write("progress", "1");
         imports.look(Instant.now());
         write("progress", "12");
@@ -311,10 +311,10 @@ class CertificateImportReaderTest {
 
     @Test
     void whatAProxyWouldRefuseIsNotImported() throws IOException {
-        write("weak.pem", authority.issueWithKey("genrsa -out %s 1024", SHOP).withKey());
+        write("weak.pem", ca.issueWithKey("genrsa -out %s 1024", SHOP).withKey());
         write("locked.key", "-----BEGIN ENCRYPTED PRIVATE KEY-----\nAAAA\n-----END ENCRYPTED PRIVATE KEY-----\n");
         write("empty.crt", "");
-        write("open.pem", authority.issue(SHOP).withKey());
+        write("open.pem", ca.issue(SHOP).withKey());
         Files.setPosixFilePermissions(directory.resolve("open.pem"), PosixFilePermissions.fromString("rw-rw-rw-"));
         Files.createSymbolicLink(directory.resolve("gone.pem"), Path.of("nowhere"));
 

@@ -7,8 +7,8 @@ import static org.bolabaden.outrider.apply.certificates.CertificateRankingTest.c
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
+import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 import org.junit.jupiter.api.Test;
 
 class CertificateRetentionPolicyTest {

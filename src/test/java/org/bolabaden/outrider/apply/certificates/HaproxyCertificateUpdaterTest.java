@@ -29,12 +29,11 @@ class HaproxyCertificateUpdaterTest {
     @ParameterizedTest
     @EnumSource
     void aRunningHaproxyFollowsTheCertificates(HaproxyVersion version) throws Exception {
-        TestAuthority authority = new TestAuthority(directory.resolve("ca"));
-        CertificateWithKey first = authority.issue("shop.example.org").keyed();
-        CertificateWithKey renewed = authority
-                .issueWithKey("genrsa -out %s 2048", "shop.example.org")
-                .keyed();
-        CertificateWithKey wild = authority.issue("*.example.net").keyed();
+        TestAuthority ca = new TestAuthority(directory.resolve("ca"));
+        CertificateWithKey first = ca.issue("shop.example.org").keyed();
+        CertificateWithKey renewed =
+                ca.issueWithKey("genrsa -out %s 2048", "shop.example.org").keyed();
+        CertificateWithKey wild = ca.issue("*.example.net").keyed();
         Path certificates = directory.resolve("outrider-certificates");
         StartedFiles.WRITER.keepForHaproxy(certificates, List.of());
         RuntimeSocket runtime = new RuntimeSocket(directory.resolve("s").toString(), Duration.ofSeconds(30));

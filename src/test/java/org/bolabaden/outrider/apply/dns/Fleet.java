@@ -80,7 +80,9 @@ final class Fleet {
         }
     }
 
-    /** It makes its next change, hears nothing of it and forgets everything; the call is on its way for an unknown time. */
+    /**
+     * It makes its next change, hears nothing of it and forgets everything; the call is on its way for an unknown time.
+     */
     void lose(Member member) {
         Optional.ofNullable(member.planned.poll()).ifPresent(late::add);
         member.planned.clear();

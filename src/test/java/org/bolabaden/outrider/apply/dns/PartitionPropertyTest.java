@@ -25,8 +25,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Nodes lose each other and their power, while all that run still reach the zone. The product's own majority says who is dead. The
- * zone takes changes without conditions, as Cloudflare's does, and a call ends before the nodes poll each other again.
+ * Nodes lose each other and their power, while all that run still reach the zone. The product's own majority says who
+ * is dead. The zone takes changes without conditions, as Cloudflare's does, and a call ends before the nodes poll each
+ * other again.
  */
 @Tag("untimed")
 class PartitionPropertyTest {

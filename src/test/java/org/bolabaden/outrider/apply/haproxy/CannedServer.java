@@ -11,10 +11,10 @@ import java.nio.charset.StandardCharsets;
 /** A server on loopback that says the same to every request, byte for byte, and hangs up. */
 final class CannedServer implements AutoCloseable {
     private final ServerSocket socket;
-    private final byte[] answer;
+    private final byte[] response;
 
-    CannedServer(String answer) throws IOException {
-        this.answer = answer.getBytes(StandardCharsets.US_ASCII);
+    CannedServer(String response) throws IOException {
+        this.response = response.getBytes(StandardCharsets.US_ASCII);
         socket = new ServerSocket(0, 100, InetAddress.getLoopbackAddress());
         Thread.ofVirtual().start(this::serve);
     }
@@ -38,7 +38,7 @@ final class CannedServer implements AutoCloseable {
             while (line != null && !line.isEmpty()) {
                 line = request.readLine();
             }
-            client.getOutputStream().write(answer);
+            client.getOutputStream().write(response);
         } catch (IOException gone) {
             // The client had enough.
         }

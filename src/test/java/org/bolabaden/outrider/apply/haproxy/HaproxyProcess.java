@@ -166,7 +166,7 @@ public final class HaproxyProcess implements AutoCloseable {
         return read().server(new ServerRef(backend, server)).orElseThrow();
     }
 
-    /** Sends a command to the runtime socket, as an operator would, and returns the answer. */
+    /** Sends a command to the runtime socket, as an operator would, and returns the response. */
     public String byHand(String command) {
         try {
             return PatientSocket.ask(socket(), command);

@@ -15,7 +15,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A node without other nodes has no listener for the hop. Its HAProxy still gives the page to Traefik, and to visitors of its own. */
+/**
+ * A node without other nodes has no listener for the hop. Its HAProxy still gives the page to Traefik, and to clients
+ * of its own.
+ */
 @Tag("slow")
 class MaintenancePageTest {
     @ParameterizedTest

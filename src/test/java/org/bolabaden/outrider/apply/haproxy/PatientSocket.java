@@ -5,18 +5,23 @@ import java.net.SocketTimeoutException;
 import java.time.Duration;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 
-/** Asks HAProxy on behalf of a test. The product's deadline of a second is too short for an observer on a busy machine. */
+/**
+ * Asks HAProxy on behalf of a test. The product's deadline of a second is too short for an observer on a busy machine.
+ */
 public final class PatientSocket {
     private static final Duration LONGEST = Duration.ofSeconds(32);
 
     private PatientSocket() {}
 
-    /** Questions that change nothing in HAProxy. */
+    /** Requests that change nothing in HAProxy. */
     interface Reading<T> {
         T from(RuntimeSocket socket) throws IOException;
     }
 
-    /** Repeats a reading that timed out, each time with twice the deadline: HAProxy may never answer one that met a reload. */
+    /**
+     * Repeats a reading that timed out, each time with twice the deadline: HAProxy may never answer one that met a
+     * reload.
+     */
     static <T> T read(String address, Reading<T> reading) throws IOException {
         for (Duration deadline = RuntimeSocket.DEFAULT_DEADLINE; ; deadline = deadline.multipliedBy(2)) {
             try {
@@ -29,7 +34,7 @@ public final class PatientSocket {
         }
     }
 
-    /** Returns the answer to one command. Only a {@code show} command is ever repeated. */
+    /** Returns the response to one command. Only a {@code show} command is ever repeated. */
     public static String ask(String address, String command) throws IOException {
         return command.startsWith("show ")
                 ? read(address, socket -> socket.ask(command).getFirst())

@@ -87,7 +87,7 @@ public final class RenderedHaproxy implements AutoCloseable {
     Plan render(String services) throws Exception {
         Files.writeString(directory.resolve("services.yaml"), "version: 1\n" + services);
         Plan open = plan(files().registry(settings));
-        Plan plan = new Plan(1, open.services(), open.forwarding(), open.fleet(), closed);
+        Plan plan = new Plan(1, open.services(), open.hopConfig(), open.fleet(), closed);
         Renderer renderer = new Renderer();
         Files.writeString(
                 directory.resolve("tcp.cfg"),
@@ -156,7 +156,7 @@ public final class RenderedHaproxy implements AutoCloseable {
         }
     }
 
-    /** Asks for a path, with these header lines besides Host, and returns the whole answer. */
+    /** Asks for a path, with these header lines besides Host, and returns the whole response. */
     static String get(int port, String host, String path, String... headers) {
         String request = "GET " + path + " HTTP/1.1\r\nHost: " + host + "\r\nConnection: close\r\n"
                 + String.join("", Stream.of(headers).map(h -> h + "\r\n").toList()) + "\r\n";

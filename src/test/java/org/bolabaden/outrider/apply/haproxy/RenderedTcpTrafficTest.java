@@ -106,7 +106,7 @@ class RenderedTcpTrafficTest {
         };
         try (RenderedHaproxy haproxy = web.haproxy(version, one);
                 HaproxyReconcileLoop applier =
-                        DrivenHaproxy.applier(haproxy.runtime(), event -> {}, listener, found -> 0)) {
+                        DrivenHaproxy.applier(haproxy.runtime(), event -> {}, listener, actual -> 0)) {
             applier.start();
             applier.submit(haproxy.render(two));
             ServerRef added = new ServerRef("web", "127.0.0.2:" + web.peer.port());

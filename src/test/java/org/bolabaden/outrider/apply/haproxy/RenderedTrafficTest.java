@@ -70,10 +70,10 @@ class RenderedTrafficTest {
               one.example.org:
                 backends: [{host: localhost, port: %d}]
             """.formatted(web.local.port()))) {
-            String answer = get(
+            String response = get(
                     web.port, "one.example.org", "/", "X-Forwarded-Host: forged.example", "X-Forwarded-Proto: https");
 
-            assertThat(answer.toLowerCase(Locale.ROOT))
+            assertThat(response.toLowerCase(Locale.ROOT))
                     .contains("x-forwarded-host: one.example.org\n")
                     .contains("x-forwarded-proto: http\n")
                     .contains("x-forwarded-port: " + web.port + "\n")
@@ -165,8 +165,8 @@ class RenderedTrafficTest {
             assertThat(get(web.port, "localhost", "/a?b=c"))
                     .startsWith("HTTP/1.1 302 ")
                     .contains("location: https://localhost:" + https + "/a?b=c\r\n");
-            String answer = curl(https);
-            assertThat(answer).startsWith("HTTP/2 200").containsIgnoringCase("x-forwarded-proto: https");
+            String response = curl(https);
+            assertThat(response).startsWith("HTTP/2 200").containsIgnoringCase("x-forwarded-proto: https");
             assertThat(haproxy.read().worker().pid()).isPositive();
         }
     }
@@ -179,9 +179,9 @@ class RenderedTrafficTest {
                         web.directory.resolve("certificate.pem").toString(),
                         "https://localhost:" + https + "/")
                 .start();
-        String answer = new String(curl.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        String response = new String(curl.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         curl.waitFor();
-        return answer;
+        return response;
     }
 
     @ParameterizedTest
@@ -196,7 +196,7 @@ class RenderedTrafficTest {
             """.formatted(web.local.port(), web.peer.port(), web.peer.port());
         try (RenderedHaproxy haproxy = web.haproxy(version, services);
                 HaproxyReconcileLoop applier = DrivenHaproxy.applier(
-                        haproxy.runtime(), event -> {}, ReconcileMetricsListener.NONE, found -> 0)) {
+                        haproxy.runtime(), event -> {}, ReconcileMetricsListener.NONE, actual -> 0)) {
             assertThat(get(web.port, "one.example.org", "/")).contains("local ", "Host: one.example.org");
             assertThat(get(web.port, "far.example.org", "/"))
                     .contains("peer ", "Host: 127.0.0.2:" + web.peer.port(), "X-forwarded-host: far.example.org");
@@ -248,15 +248,15 @@ class RenderedTrafficTest {
 
     /** Who answers how many requests, and by which name he was asked. */
     private Set<String> asked(int requests) {
-        Set<String> answers = new TreeSet<>();
+        Set<String> responses = new TreeSet<>();
         for (int i = 0; i < requests; i++) {
-            String answer = get(web.port, "far.example.org", "/");
+            String response = get(web.port, "far.example.org", "/");
             Matcher told = Pattern.compile("(?s)^HTTP/1.1 200 .*\\r\\n\\r\\n.*?(peer|third) .*?\nHost: (\\S+)\n.*")
-                    .matcher(answer);
-            assertThat(told.matches()).as(answer).isTrue();
-            answers.add(told.group(1) + " asked as " + told.group(2));
+                    .matcher(response);
+            assertThat(told.matches()).as(response).isTrue();
+            responses.add(told.group(1) + " asked as " + told.group(2));
         }
-        return answers;
+        return responses;
     }
 
     @ParameterizedTest
@@ -269,7 +269,7 @@ class RenderedTrafficTest {
             """.formatted(web.local.port(), web.peer.port());
         try (RenderedHaproxy haproxy = web.haproxy(version, services);
                 HaproxyReconcileLoop applier = DrivenHaproxy.applier(
-                        haproxy.runtime(), event -> {}, ReconcileMetricsListener.NONE, found -> 0)) {
+                        haproxy.runtime(), event -> {}, ReconcileMetricsListener.NONE, actual -> 0)) {
             String direct = "one.node1.example.org";
             assertThat(get(web.port, direct, "/", "X-Forwarded-Host: one.example.org"))
                     .contains("local ", "X-forwarded-host: one.example.org");

@@ -94,8 +94,9 @@ class SafetyNetTest {
     }
 
     private static String status(RenderedHaproxy haproxy, String service) throws IOException {
-        String answer = haproxy.runtime().ask(ProxyStats.servers(service)).getFirst();
-        ResponseTableCursor server = ResponseTableCursor.before(answer.lines().toList(), ',', "status", "check_status");
+        String response = haproxy.runtime().ask(ProxyStats.servers(service)).getFirst();
+        ResponseTableCursor server =
+                ResponseTableCursor.before(response.lines().toList(), ',', "status", "check_status");
         assertThat(server.next()).isTrue();
         return server.text("status") + " " + server.text("check_status");
     }

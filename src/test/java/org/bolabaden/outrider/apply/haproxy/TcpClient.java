@@ -9,13 +9,13 @@ import java.net.SocketTimeoutException;
 
 /** A connection through HAProxy. */
 public final class TcpClient implements AutoCloseable {
-    private static final int PATIENCE_MILLIS = 30_000;
+    private static final int TIMEOUT_MILLIS = 30_000;
 
     private final Socket socket;
 
     public TcpClient(int port) throws IOException {
         socket = new Socket(InetAddress.getLoopbackAddress(), port);
-        socket.setSoTimeout(PATIENCE_MILLIS);
+        socket.setSoTimeout(TIMEOUT_MILLIS);
     }
 
     public void send(String text) throws IOException {
@@ -42,7 +42,7 @@ public final class TcpClient implements AutoCloseable {
         } catch (IOException reset) {
             return true;
         } finally {
-            socket.setSoTimeout(PATIENCE_MILLIS);
+            socket.setSoTimeout(TIMEOUT_MILLIS);
         }
     }
 

@@ -46,8 +46,7 @@ class ProxyFileWriterTest {
         PlannedProxyFiles.Authorities copy =
                 new PlannedProxyFiles.Authorities(place.resolve("outrider-nodes.pem"), "certificates");
         files.follow(
-                number,
-                new PlannedProxyFiles(List.of(place.resolve("outrider.yaml")), routers, Optional.of(copy)));
+                number, new PlannedProxyFiles(List.of(place.resolve("outrider.yaml")), routers, Optional.of(copy)));
         files.await(number);
     }
 

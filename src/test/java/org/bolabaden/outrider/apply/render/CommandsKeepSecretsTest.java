@@ -21,7 +21,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Who judges a file, or reloads its proxy, may print the line that it does not like; what is told of it has no secret. */
+/**
+ * Who judges a file, or reloads its proxy, may print the line that it does not like; what is told of it has no secret.
+ */
 class CommandsKeepSecretsTest {
     private static final String TEXT = """
             userlist admins
@@ -32,11 +34,11 @@ class CommandsKeepSecretsTest {
     @TempDir
     Path directory;
 
-    private final ProcessRunner commands = new ProcessRunner();
+    private final ProcessRunner runner = new ProcessRunner();
 
     @AfterEach
     void close() {
-        commands.close();
+        runner.close();
     }
 
     private Template template(List<String> validate, List<String> reload) {
@@ -49,7 +51,7 @@ class CommandsKeepSecretsTest {
         Template template =
                 template(List.of("sh", "-c", "echo line 2 is wrong; cat $OUTRIDER_CANDIDATE; exit 3"), List.of());
 
-        ValidateResult verdict = new ValidateCommand(commands, Duration.ofSeconds(30))
+        ValidateResult verdict = new ValidateCommand(runner, Duration.ofSeconds(30))
                 .begin(new CandidateOutput(template, file, TEXT))
                 .join();
 
@@ -65,7 +67,7 @@ class CommandsKeepSecretsTest {
     void aReloadCommandIsToldWithoutWhatItCallsASecret() {
         Template template = template(List.of(), List.of("sh", "-c", "echo 'no: token=swordfish'; exit 1"));
 
-        ReloadStrategy.Outcome outcome = new ReloadCommandRunner(commands, Duration.ofSeconds(30)).reload(template);
+        ReloadStrategy.Outcome outcome = new ReloadCommandRunner(runner, Duration.ofSeconds(30)).reload(template);
 
         assertThat(outcome)
                 .isEqualTo(new ReloadStrategy.Outcome.Failed("the reload command sh ended with 1: no: token=…"));
@@ -75,7 +77,7 @@ class CommandsKeepSecretsTest {
     void aCommandInOneWordIsNamedByItsProgram() {
         Template template = template(List.of(), List.of("reload-it --password swordfish"));
 
-        ReloadStrategy.Outcome outcome = new ReloadCommandRunner(commands, Duration.ofSeconds(30)).reload(template);
+        ReloadStrategy.Outcome outcome = new ReloadCommandRunner(runner, Duration.ofSeconds(30)).reload(template);
 
         assertThat(outcome.toString())
                 .contains("reload-it …", "cannot be started")
@@ -93,9 +95,9 @@ class CommandsKeepSecretsTest {
                 directory.resolve("in.qute"),
                 "user ops insecure-password swordfish\nuser dev insecure-password {swordfish}\n");
 
-        TemplateException mistake = catchThrowableOfType(
+        TemplateException error = catchThrowableOfType(
                 TemplateException.class, () -> new Renderer().render(input.toString(), TestModels.model(100, "redis")));
 
-        assertThat(mistake.getMessage()).contains("in.qute:2:").doesNotContain("swordfish");
+        assertThat(error.getMessage()).contains("in.qute:2:").doesNotContain("swordfish");
     }
 }

@@ -29,12 +29,15 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The rendered hold in real HAProxies. The test asks as Traefik does, and a frontend in Traefik's place tells what came back. */
+/**
+ * The rendered hold in real HAProxies. The test asks as Traefik does, and a frontend in Traefik's place tells what came
+ * back.
+ */
 @Tag("slow")
 class HoldInHaproxyTest {
     private static final String KEY = "0123456789abcdef";
     private static final String HOLD = "a-hold";
-    private static final String VISITOR = "2001:db8::7";
+    private static final String CLIENT = "2001:db8::7";
     private static final Duration LONG = Duration.ofMinutes(5);
 
     @TempDir
@@ -104,7 +107,7 @@ class HoldInHaproxyTest {
                                 "Host",
                                 "shop.test",
                                 "X-Forwarded-For",
-                                "10.8.0.50, " + VISITOR,
+                                "10.8.0.50, " + CLIENT,
                                 HopBackendNames.HEADER,
                                 to),
                         "an order")
@@ -143,12 +146,12 @@ class HoldInHaproxyTest {
         table.release(HOLD);
 
         assertThat(answer(client).headers())
-                .containsEntry("visitor", VISITOR)
+                .containsEntry("visitor", CLIENT)
                 .containsEntry("chain", "10.8.0.50")
                 .containsEntry("mark", HopHeaders.RELEASED)
                 .doesNotContainKey("to");
         assertThat(answer(send(KEY, LONG, "http:h2")).header("version")).isEqualTo("2");
-        assertThat(table.counts(HOLD).longest()).isPositive();
+        assertThat(table.counts(HOLD).max()).isPositive();
         assertThat(answer(send("another-key", LONG)).firstLine()).contains(" 403 ");
     }
 

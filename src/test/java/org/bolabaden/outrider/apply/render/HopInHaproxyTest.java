@@ -33,15 +33,18 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The rendered hop in each HAProxy. The test asks as Traefik does, and each owner answers with the status that a header names for it. */
+/**
+ * The rendered hop in each HAProxy. The test asks as Traefik does, and each owner answers with the status that a header
+ * names for it.
+ */
 @Tag("slow")
 class HopInHaproxyTest {
     private static final String KEY = "0123456789abcdef";
     private static final String NODE = "outrider:hop:node";
     private static final String POOL = "outrider:hop:pool";
     private static final String STICKY = "outrider:hop:sticky";
-    private static final String VISITOR = "203.0.113.200";
-    private static final int PATIENCE_MILLIS = 60_000;
+    private static final String CLIENT = "203.0.113.200";
+    private static final int TIMEOUT_MILLIS = 60_000;
     private static final Map<String, Integer> PORTS = Map.of("alder", FreePorts.next(), "birch", FreePorts.next());
     private static final Map<String, String> RELAYS = Map.of("alder", "127.64.0.1", "birch", "127.64.0.2");
 
@@ -83,7 +86,7 @@ class HopInHaproxyTest {
 
     @ParameterizedTest
     @EnumSource
-    void onlyASafeRequestIsRepeatedAtTheTwinAfterAGatewayError(HaproxyVersion version) throws Exception {
+    void onlyASafeRequestIsRepeatedAtTheCopyAfterAGatewayError(HaproxyVersion version) throws Exception {
         start(version, PORTS.get("alder"));
 
         for (String status : List.of("502", "503", "504")) {
@@ -100,11 +103,11 @@ class HopInHaproxyTest {
         start(version, PORTS.get("alder"));
 
         for (String sent : List.of("10.8.0.50", "10.8.0.50 \"", "10.8.0.50 \", 203.0.113.9", "\"", "\"a\\", "a,,b")) {
-            for (String appended : List.of(VISITOR, "2001:db8::7")) {
-                HttpMessage answer = ask(connect(), "GET", NODE, Map.of("X-Forwarded-For", sent + ", " + appended));
+            for (String appended : List.of(CLIENT, "2001:db8::7")) {
+                HttpMessage response = ask(connect(), "GET", NODE, Map.of("X-Forwarded-For", sent + ", " + appended));
 
-                assertThat(answer.header("visitor")).as(sent).isEqualTo(appended);
-                assertThat(answer.header("chain")).isEqualTo(sent);
+                assertThat(response.header("visitor")).as(sent).isEqualTo(appended);
+                assertThat(response.header("chain")).isEqualTo(sent);
             }
         }
         assertThat(ask(connect(), "GET", NODE, Map.of()).header("chain")).isEmpty();
@@ -115,9 +118,9 @@ class HopInHaproxyTest {
     void theHostEndsAtItsColonAsItDoesForTraefik(HaproxyVersion version) throws Exception {
         start(version, PORTS.get("alder"));
 
-        HttpMessage answer = ask(connect(), "GET", NODE, Map.of("Host", "shop.test:1,other.test"));
+        HttpMessage response = ask(connect(), "GET", NODE, Map.of("Host", "shop.test:1,other.test"));
 
-        assertThat(answer)
+        assertThat(response)
                 .satisfiesAnyOf(
                         passed -> assertThat(passed.header("site")).isEqualTo("shop.test"),
                         refused -> assertThat(refused.firstLine()).contains(" 400 "));
@@ -148,23 +151,23 @@ class HopInHaproxyTest {
                 .until(() ->
                         ask(witness, "GET", NODE, Map.of()).header("Connection").equals("close"));
 
-        HttpMessage answer = ask(kept, "POST", NODE, Map.of());
-        assertThat(answer.body()).isEqualTo("birch");
-        assertThat(answer.header("visitor")).isEqualTo(VISITOR);
+        HttpMessage response = ask(kept, "POST", NODE, Map.of());
+        assertThat(response.body()).isEqualTo("birch");
+        assertThat(response.header("visitor")).isEqualTo(CLIENT);
     }
 
     @ParameterizedTest
     @EnumSource
-    void aVisitorLeavesThisNodeOnlyByACookieAndReturnsIfThatTwinIsDead(HaproxyVersion version) throws Exception {
+    void aClientLeavesThisNodeOnlyByACookieAndReturnsIfThatCopyIsDead(HaproxyVersion version) throws Exception {
         start(version, PORTS.get("alder"));
 
         for (Map<String, String> headers : List.of(
                 Map.<String, String>of(),
                 Map.of("Cookie", "seat=elm"),
                 Map.of("Cookie", "seat=birch", "birch", "502"))) {
-            HttpMessage answer = ask(connect(), "GET", STICKY, headers);
-            assertThat(answer.body()).isEqualTo("alder");
-            assertThat(answer.header("Set-Cookie")).startsWith("seat=alder;");
+            HttpMessage response = ask(connect(), "GET", STICKY, headers);
+            assertThat(response.body()).isEqualTo("alder");
+            assertThat(response.header("Set-Cookie")).startsWith("seat=alder;");
         }
         assertThat(ask(connect(), "GET", STICKY, Map.of("Cookie", "seat=birch")).body())
                 .isEqualTo("birch");
@@ -176,13 +179,13 @@ class HopInHaproxyTest {
 
     @ParameterizedTest
     @EnumSource
-    void aCrowdOfAThirdOfMaxconnLeavesAnEarlierVisitorTheConnection(HaproxyVersion version) throws Exception {
+    void aCrowdOfAThirdOfMaxconnLeavesAnEarlierClientTheConnection(HaproxyVersion version) throws Exception {
         start(version, PORTS.get("alder"));
         Socket early = connect();
         String link = ask(early, "GET", NODE, Map.of()).header("link");
 
-        for (int visitor = 0; visitor < 100; visitor++) {
-            ask(connect(), "GET", NODE, Map.of("X-Forwarded-For", "203.0.113." + visitor));
+        for (int client = 0; client < 100; client++) {
+            ask(connect(), "GET", NODE, Map.of("X-Forwarded-For", "203.0.113." + client));
         }
 
         assertThat(ask(early, "GET", NODE, Map.of()).header("link"))
@@ -194,22 +197,22 @@ class HopInHaproxyTest {
     @EnumSource
     void aStreamedEventDoesNotWaitForMore(HaproxyVersion version) throws Exception {
         ServerSocket owner = closedLater(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-        owner.setSoTimeout(PATIENCE_MILLIS);
+        owner.setSoTimeout(TIMEOUT_MILLIS);
         start(version, owner.getLocalPort());
-        Socket visitor = connect();
-        send(visitor, "GET", NODE, Map.of());
+        Socket client = connect();
+        send(client, "GET", NODE, Map.of());
         Socket stream = closedLater(owner.accept());
         stream.setTcpNoDelay(true);
         readUpTo(lines(stream), "GET /");
         stream.getOutputStream().write("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n".getBytes(US_ASCII));
-        BufferedReader answer = lines(visitor);
-        readUpTo(answer, "200");
+        BufferedReader response = lines(client);
+        readUpTo(response, "200");
 
         List<Duration> delays = new ArrayList<>();
         for (int event = 0; event < 21; event++) {
             long sent = System.nanoTime();
             stream.getOutputStream().write("6\r\nevent\n\r\n".getBytes(US_ASCII));
-            readUpTo(answer, "event");
+            readUpTo(response, "event");
             delays.add(Duration.ofNanos(System.nanoTime() - sent));
         }
 
@@ -224,19 +227,19 @@ class HopInHaproxyTest {
         String request = "GET / HTTP/1.1\r\nHost: db\r\nConnection: close\r\n";
 
         for (String node : List.of("birch", "birch", "alder", "alder")) {
-            assertThat(answerAt(RELAYS.get(node), "PROXY TCP4 " + VISITOR + " 10.8.0.1 5000 443\r\n" + request))
-                    .contains("visitor: " + (node.equals("alder") ? OneAtATimeRelay.RETURNED : VISITOR))
+            assertThat(answerAt(RELAYS.get(node), "PROXY TCP4 " + CLIENT + " 10.8.0.1 5000 443\r\n" + request))
+                    .contains("visitor: " + (node.equals("alder") ? OneAtATimeRelay.RETURNED : CLIENT))
                     .endsWith(node);
             String upgrade =
                     "Connection: Upgrade\r\nUpgrade: WebSocket\r\nSec-WebSocket-Key: b3V0cmlkZXIncyBub25jZQ==\r\nX-Forwarded-For: %s\r\nX-Outrider-To: %s/%s:%s:http/%s\r\n";
-            assertThat(answerAt("127.0.0.1", request + upgrade.formatted(VISITOR, KEY, NODE, node, POOL)))
+            assertThat(answerAt("127.0.0.1", request + upgrade.formatted(CLIENT, KEY, NODE, node, POOL)))
                     .endsWith(node);
         }
     }
 
     private String answerAt(String address, String head) throws IOException {
         try (Socket socket = new Socket(address, port)) {
-            socket.setSoTimeout(PATIENCE_MILLIS);
+            socket.setSoTimeout(TIMEOUT_MILLIS);
             socket.getOutputStream().write((head + "\r\n").getBytes(US_ASCII));
             return new String(socket.getInputStream().readAllBytes(), US_ASCII);
         }
@@ -260,7 +263,7 @@ class HopInHaproxyTest {
     }
 
     private String rendered(int portOfNode) throws Exception {
-        List<HopModel.Server> twins = List.of(server("alder", 1), server("birch", 1));
+        List<HopModel.Server> copies = List.of(server("alder", 1), server("birch", 1));
         HopModel hop = new HopModel(
                 "127.0.0.1:" + port,
                 KEY,
@@ -270,25 +273,25 @@ class HopInHaproxyTest {
                 "",
                 List.of("10.8.0.1"),
                 List.of(backend(NODE, "", List.of(new HopModel.Server("owner", "127.0.0.1:" + portOfNode, "", "", 1)))),
-                List.of(backend(POOL, "", twins)),
+                List.of(backend(POOL, "", copies)),
                 List.of(backend(STICKY, "seat", List.of(server("alder", 1), server("birch", 0)))),
-                List.of(backend("outrider:hop:share", "", twins)),
-                twins,
-                turns(twins),
+                List.of(backend("outrider:hop:share", "", copies)),
+                copies,
+                turns(copies),
                 List.of());
         return RenderedHop.of(hop, directory);
     }
 
     /** This node is alder. */
-    private OneAtATimeModel turns(List<HopModel.Server> twins) {
-        List<OneAtATimeModel.Link> links = twins.stream()
-                .map(twin -> new OneAtATimeModel.Link(
-                        twin.name(), twin.name().equals("alder"), RELAYS.get(twin.name()) + ":" + port, twin.address()))
+    private OneAtATimeModel turns(List<HopModel.Server> copies) {
+        List<OneAtATimeModel.Link> links = copies.stream()
+                .map(copy -> new OneAtATimeModel.Link(
+                        copy.name(), copy.name().equals("alder"), RELAYS.get(copy.name()) + ":" + port, copy.address()))
                 .toList();
         return new OneAtATimeModel(
                 "alder",
                 List.of(),
-                List.of(backend(POOL + ":websockets", "", twins)),
+                List.of(backend(POOL + ":websockets", "", copies)),
                 List.of(new OneAtATimeModel.Passed("outrider:hop:passed:db", links)));
     }
 
@@ -297,7 +300,7 @@ class HopInHaproxyTest {
     }
 
     private static HopModel.Backend backend(String name, String cookie, List<HopModel.Server> servers) {
-        return new HopModel.Backend(name, false, false, "roundrobin", cookie, PATIENCE_MILLIS, servers);
+        return new HopModel.Backend(name, false, false, "roundrobin", cookie, TIMEOUT_MILLIS, servers);
     }
 
     private <T extends AutoCloseable> T closedLater(T one) {
@@ -307,7 +310,7 @@ class HopInHaproxyTest {
 
     private Socket connect() throws IOException {
         Socket socket = closedLater(new Socket(InetAddress.getLoopbackAddress(), port));
-        socket.setSoTimeout(PATIENCE_MILLIS);
+        socket.setSoTimeout(TIMEOUT_MILLIS);
         return socket;
     }
 
@@ -317,7 +320,7 @@ class HopInHaproxyTest {
                 "Host",
                 "shop.test",
                 "X-Forwarded-For",
-                VISITOR,
+                CLIENT,
                 HopBackendNames.HEADER,
                 HopBackendNames.request(KEY, NODE, backend)));
         headers.putAll(more);

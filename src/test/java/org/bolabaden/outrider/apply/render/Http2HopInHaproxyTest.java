@@ -32,13 +32,16 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The rendered hop to an owner that speaks HTTP/2 by TLS, in each HAProxy. The test asks as Traefik does, always for one visitor. */
+/**
+ * The rendered hop to an owner that speaks HTTP/2 by TLS, in each HAProxy. The test asks as Traefik does, always for
+ * one client.
+ */
 @Tag("slow")
 class Http2HopInHaproxyTest {
     private static final String KEY = "0123456789abcdef";
     private static final String NODE = "outrider:hop:node";
     private static final String POOL = "outrider:hop:pool";
-    private static final int PATIENCE_MILLIS = 60_000;
+    private static final int TIMEOUT_MILLIS = 60_000;
     private static final int OWNERS_PORT = FreePorts.next();
     private static final Map<String, String> GRPC = Map.of("TE", "trailers", "Content-Type", "application/grpc");
 
@@ -59,7 +62,7 @@ class Http2HopInHaproxyTest {
         Path both = Files.writeString(
                 directory.resolve("both.pem"), Files.readString(issued.certificate()) + Files.readString(issued.key()));
         downloads = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
-        downloads.setSoTimeout(PATIENCE_MILLIS);
+        downloads.setSoTimeout(TIMEOUT_MILLIS);
         owner = HaproxyProcess.of(HaproxyVersion.V2_6)
                 .section(
                         "listen owner",
@@ -139,10 +142,7 @@ class Http2HopInHaproxyTest {
         start(version);
         Socket client = connect();
 
-        send(
-                client,
-                "/large",
-                Map.of(HopBackendNames.HEADER, HopBackendNames.request(KEY, NODE, POOL)));
+        send(client, "/large", Map.of(HopBackendNames.HEADER, HopBackendNames.request(KEY, NODE, POOL)));
         for (int status : List.of(502, 200)) {
             Socket server = accept();
             readUpTo(server, "\r\n\r\n");
@@ -158,11 +158,7 @@ class Http2HopInHaproxyTest {
         write(
                 client,
                 "%s /large HTTP/1.1\r\nHost: shop.test\r\nX-Forwarded-For: 203.0.113.200\r\n%s: %s\r\n%s\r\n\r\n"
-                        .formatted(
-                                method,
-                                HopBackendNames.HEADER,
-                                HopBackendNames.request(KEY, NODE, NODE),
-                                headers));
+                        .formatted(method, HopBackendNames.HEADER, HopBackendNames.request(KEY, NODE, NODE), headers));
         Socket server = accept();
         readUpTo(server, "\r\n\r\n");
         write(server, "HTTP/1.1 %d OK\r\n%s\r\n\r\n".formatted(status, headers));
@@ -177,7 +173,7 @@ class Http2HopInHaproxyTest {
 
     private Socket accept() throws IOException {
         Socket socket = closedLater(downloads.accept());
-        socket.setSoTimeout(PATIENCE_MILLIS);
+        socket.setSoTimeout(TIMEOUT_MILLIS);
         return socket;
     }
 
@@ -210,7 +206,7 @@ class Http2HopInHaproxyTest {
         });
         AtomicLong before = new AtomicLong();
         await("the buffers are full")
-                .atMost(Duration.ofMillis(PATIENCE_MILLIS))
+                .atMost(Duration.ofMillis(TIMEOUT_MILLIS))
                 .pollInterval(Duration.ofMillis(200))
                 .until(() -> sent.get() > 0 && before.getAndSet(sent.get()) == sent.get());
     }
@@ -225,9 +221,9 @@ class Http2HopInHaproxyTest {
                 pki.authority().toString(),
                 "",
                 List.of("10.8.0.1"),
-                List.of(new HopModel.Backend(NODE, true, true, "roundrobin", "", PATIENCE_MILLIS, List.of(server))),
+                List.of(new HopModel.Backend(NODE, true, true, "roundrobin", "", TIMEOUT_MILLIS, List.of(server))),
                 List.of(),
-                List.of(new HopModel.Backend(POOL, true, true, "roundrobin", "node", PATIENCE_MILLIS, List.of(server))),
+                List.of(new HopModel.Backend(POOL, true, true, "roundrobin", "node", TIMEOUT_MILLIS, List.of(server))),
                 List.of(),
                 List.of(),
                 OneAtATimeModel.NONE,
@@ -244,7 +240,7 @@ class Http2HopInHaproxyTest {
 
     private Socket connect() throws IOException {
         Socket socket = closedLater(new Socket(InetAddress.getLoopbackAddress(), port));
-        socket.setSoTimeout(PATIENCE_MILLIS);
+        socket.setSoTimeout(TIMEOUT_MILLIS);
         return socket;
     }
 

@@ -57,11 +57,11 @@ class OutputUpdateLoopTest {
                   redis: {port: 6379, primary: role, backends: [{host: node1, port: 1}, {host: node2, port: 1}]}
                   web: {port: 80, backends: [{host: node1, port: 2}, {host: node2, port: 2}]}
                 """);
-        ConfigurationDirectory files = new ConfigurationDirectory(directory, Map.of());
-        settings = files.settings();
-        registry = files.registry(settings);
+        ConfigurationDirectory configDirectory = new ConfigurationDirectory(directory, Map.of());
+        settings = configDirectory.settings();
+        registry = configDirectory.registry(settings);
         SimpleMeterRegistry meters = new SimpleMeterRegistry();
-        LiveRouterPlanner traefik = LiveRouterPlanner.asked(settings);
+        LiveRouterPlanner routerPlanner = LiveRouterPlanner.asked(settings);
         stage = new OutputUpdateLoop(
                 OutputUpdaterFactory.outputs(
                         settings,
@@ -70,11 +70,11 @@ class OutputUpdateLoopTest {
                         event -> {},
                         new RenderMetrics(meters),
                         new HaproxyMetrics(meters, plan -> {}),
-                        traefik),
+                        routerPlanner),
                 event -> {},
                 plan -> {},
                 delivered -> {},
-                traefik);
+                routerPlanner);
         stage.start();
     }
 

@@ -15,8 +15,8 @@ import org.bolabaden.outrider.apply.haproxy.files.CompositeHaproxyConfigCheck;
 import org.bolabaden.outrider.apply.haproxy.files.TemplateEnvironment;
 import org.bolabaden.outrider.apply.render.OutputStatus.State;
 import org.bolabaden.outrider.apply.render.check.CandidateOutput;
-import org.bolabaden.outrider.apply.render.check.PreviousOutput;
 import org.bolabaden.outrider.apply.render.check.OutputCheck;
+import org.bolabaden.outrider.apply.render.check.PreviousOutput;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.apply.render.model.TestModels;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
@@ -114,7 +114,7 @@ class OutputUpdaterTest {
     }
 
     @Test
-    void aTemplateWithAMistakeIsRejectedAloneAndItsOldFileStays() throws IOException {
+    void aTemplateWithAnErrorIsRejectedAloneAndItsOldFileStays() throws IOException {
         Template bad = node.template("a.cfg", OutputsFixture.SOURCE);
         Template good = node.template("b.cfg", OutputsFixture.SOURCE);
         node.apply();

@@ -62,7 +62,7 @@ final class OutputsFixture {
     Duration limit = Duration.ofSeconds(10);
     RenderLimits rendering = RenderLimits.DEFAULT;
     TemplateModel model = TestModels.model(100, "redis");
-    private ProcessRunner commands = new ProcessRunner();
+    private ProcessRunner runner = new ProcessRunner();
     private OutputUpdater outputs;
     private volatile Runnable judged = () -> {};
 
@@ -82,14 +82,14 @@ final class OutputsFixture {
 
     /** As a new process. */
     void restart() {
-        commands.close();
-        commands = new ProcessRunner();
+        runner.close();
+        runner = new ProcessRunner();
         outputs = new OutputUpdater(
                 new Renderer(rendering),
                 new OutputStateStore(stateDir, events::add, () -> now),
                 checks,
                 Map.of(ProxyKind.HAPROXY, haproxy, ProxyKind.TRAEFIK, this::reload, ProxyKind.OTHER, this::reload),
-                commands,
+                runner,
                 () -> judged.run(),
                 events::add,
                 new RenderMetrics(meters),

@@ -58,8 +58,8 @@ class OutputsWithoutSocketTest {
                   redis: {port: 6379, primary: role, backends: [node1:1, node2:1]}
                   web: {port: 80, backends: [%s]}
                 """.formatted(webBackends));
-        ConfigurationDirectory files = new ConfigurationDirectory(directory, Map.of());
-        Registry registry = files.registry(files.settings());
+        ConfigurationDirectory configDirectory = new ConfigurationDirectory(directory, Map.of());
+        Registry registry = configDirectory.registry(configDirectory.settings());
         Map<BackendId, BackendVerdict> verdicts = registry.backends().stream()
                 .map(Backend::id)
                 .collect(Collectors.toMap(
@@ -85,7 +85,7 @@ class OutputsWithoutSocketTest {
                                 Drains.NONE,
                                 Instant.EPOCH))
                 .plan();
-        node.model = TemplateModelBuilder.of("1", registry.version(), files.settings(), plan, true);
+        node.model = TemplateModelBuilder.of("1", registry.version(), configDirectory.settings(), plan, true);
     }
 
     private int reloadsAfter(int seconds) {

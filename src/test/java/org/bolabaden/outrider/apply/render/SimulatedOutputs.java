@@ -29,7 +29,7 @@ public final class SimulatedOutputs {
             Path memory,
             Map<ProxyKind, OutputCheck> checks,
             Map<ProxyKind, ReloadStrategy> reloads,
-            ProcessRunner commands,
+            ProcessRunner runner,
             EventSink events,
             InstantSource clock) {
         return new OutputUpdater(
@@ -37,7 +37,7 @@ public final class SimulatedOutputs {
                 new OutputStateStore(memory, events, clock),
                 checks,
                 reloads,
-                commands,
+                runner,
                 () -> {},
                 events,
                 new RenderMetrics(new SimpleMeterRegistry()),

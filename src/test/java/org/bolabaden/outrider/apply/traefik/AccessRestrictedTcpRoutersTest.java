@@ -68,7 +68,7 @@ class AccessRestrictedTcpRoutersTest {
                 "rule: 'HostSNI(`other.example.org`)', tls: {}, middlewares: [office]",
                 "rule: 'HostSNI(`*`)', tls: {passthrough: true}, middlewares: [office]"
             })
-    void oneThatGuardsNoVisitorOfTheHostLeavesItToTheService(String router) {
+    void oneThatGuardsNoClientOfTheHostLeavesItToTheService(String router) {
         assertThat(isServed(beside(router, List.of()))).isTrue();
     }
 

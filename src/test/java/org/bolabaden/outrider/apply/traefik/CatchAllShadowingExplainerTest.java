@@ -57,9 +57,9 @@ class CatchAllShadowingExplainerTest {
                 directory.resolve("watcher.yaml"),
                 "node: node1\nstate_dir: state\ntemplates: [{input: http.tmpl, output: dynamic/ours.yaml}]\n"
                         + settings);
-        ConfigurationDirectory files = new ConfigurationDirectory(directory, Map.of());
-        NodeSettings node = files.settings();
-        Registry registry = files.registry(node);
+        ConfigurationDirectory configDirectory = new ConfigurationDirectory(directory, Map.of());
+        NodeSettings node = configDirectory.settings();
+        Registry registry = configDirectory.registry(node);
         Map<BackendId, BackendVerdict> verdicts = registry.backends().stream()
                 .collect(Collectors.toMap(
                         Backend::id, _ -> new BackendVerdict(Status.UP, Instant.EPOCH, "test", Optional.empty())));
@@ -73,14 +73,14 @@ class CatchAllShadowingExplainerTest {
                                 Drains.NONE,
                                 Instant.EPOCH))
                 .plan();
-        LiveRouterPlanner traefik = LiveRouterPlanner.asked(node);
+        LiveRouterPlanner routerPlanner = LiveRouterPlanner.asked(node);
         Template only = node.templates().getFirst();
         rendered = new Renderer()
                 .render(
                         only.input(),
-                        TemplateModelBuilder.of(node, "1", plan, traefik).apply(only));
+                        TemplateModelBuilder.of(node, "1", plan, routerPlanner).apply(only));
         Files.writeString(only.output(), rendered);
-        return traefik.catchAlls(node, registry.services().values());
+        return routerPlanner.catchAlls(node, registry.services().values());
     }
 
     private static void assertTaken(List<Cause> causes, String remedy) {

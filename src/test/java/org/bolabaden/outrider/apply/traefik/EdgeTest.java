@@ -25,7 +25,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two nodes with a Traefik each; a URL's host is the other node's direct host, and its port that node's entry point. */
+/**
+ * Two nodes with a Traefik each; a URL's host is the other node's direct host, and its port that node's entry point.
+ */
 @Tag("slow")
 class EdgeTest {
     private static final String S = "app.example.org";

@@ -22,7 +22,10 @@ import org.bolabaden.outrider.fleet.traefik.WebBackend;
 import org.bolabaden.outrider.fleet.traefik.model.FileConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 
-/** A real Traefik for HTTP and HTTPS with routers of the user's, and the file that Outrider renders beside them for a services.yaml. */
+/**
+ * A real Traefik for HTTP and HTTPS with routers of the user's, and the file that Outrider renders beside them for a
+ * services.yaml.
+ */
 final class GuardedEdge implements AutoCloseable {
     /** The options of curl that show a certificate which the TLS options {@code staff@file} accept. */
     static final String[] CERTIFICATE = {"--cert", "ann.pem"};
@@ -74,8 +77,8 @@ final class GuardedEdge implements AutoCloseable {
                 "version: 1\nnodes: {node1: {address: 127.0.0.1}}\nhttp:\n"
                         + http.replace("OURS", "backends: ['node1:" + ours.port() + "']")
                                 .indent(2));
-        ConfigurationDirectory files = new ConfigurationDirectory(directory, Map.of());
-        NodeSettings settings = files.settings();
+        ConfigurationDirectory configDirectory = new ConfigurationDirectory(directory, Map.of());
+        NodeSettings settings = configDirectory.settings();
         TraefikApi api = TraefikApi.at(traefik.metrics().resolve("/"));
         TraefikConfig provided = FileConfigParser.read("theirs.yaml", usersFile);
         TraefikConfig running =
@@ -85,7 +88,7 @@ final class GuardedEdge implements AutoCloseable {
         Renderings renderings = Renderings.on("node1")
                 .entryPoints("", "websecure", "")
                 .beside(UserTraefikConfiguration.of(snapshot, settings.traefik()));
-        for (Service service : files.registry(settings).services().values()) {
+        for (Service service : configDirectory.registry(settings).services().values()) {
             renderings.with(service);
         }
         traefik.write("ours.yaml", renderings.text());
@@ -95,13 +98,13 @@ final class GuardedEdge implements AutoCloseable {
                         && status("http://nobody.example.net/").equals("302"));
     }
 
-    /** The status that a visitor gets; 000 if the handshake fails. */
+    /** The status that a client gets; 000 if the handshake fails. */
     String status(String url, String... options) {
-        String answer = get(url, options);
-        return answer.substring(answer.length() - 3);
+        String response = get(url, options);
+        return response.substring(response.length() - 3);
     }
 
-    /** The body that a visitor gets, with the status behind it. */
+    /** The body that a client gets, with the status behind it. */
     String get(String url, String... options) {
         List<String> words = new ArrayList<>(List.of(
                 "-sk",

@@ -111,12 +111,8 @@ class LiveRouterPlannerTest {
             traefik.awaitRouter("theirs");
             NodeSettings settings = settings(traefik);
 
-            assertThat(LiveRouterPlanner.asked(settings)
-                            .dialect()
-                            .oldRules())
-                    .isTrue();
-            assertThat(routers(LiveRouterPlanner.asked(settings), settings)
-                            .newRules())
+            assertThat(LiveRouterPlanner.asked(settings).dialect().oldRules()).isTrue();
+            assertThat(routers(LiveRouterPlanner.asked(settings), settings).newRules())
                     .isFalse();
         }
     }

@@ -22,7 +22,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Which hosts Outrider's routers name to Traefik. One is discovered on another node, and one stands in services.yaml. */
+/**
+ * Which hosts Outrider's routers name to Traefik. One is discovered on another node, and one stands in services.yaml.
+ */
 class NamedHostsTest {
     private static final String FAR = "far.example.org";
     private static final String APP = "app.example.org";

@@ -54,21 +54,21 @@ class ReloadTest {
         }
     }
 
-    /** Steady requests for so long; how many answers of each status there were, 0 for none. */
+    /** Steady requests for so long; how many responses of each status there were, 0 for none. */
     private Map<Integer, Long> load(Duration time, Runnable meanwhile) {
-        Map<Integer, LongAdder> answers = new ConcurrentHashMap<>();
+        Map<Integer, LongAdder> responses = new ConcurrentHashMap<>();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             threads.submit(meanwhile);
             long begin = System.nanoTime();
             for (int i = 0; i < RATE * time.toMillis() / 1000; i++) {
                 LockSupport.parkNanos(begin + i * 1_000_000_000L / RATE - System.nanoTime());
-                threads.submit(() -> answers.computeIfAbsent(
-                                Asking.get(traefik.port("web"), S, "/").status(), status -> new LongAdder())
+                threads.submit(() -> responses
+                        .computeIfAbsent(Asking.get(traefik.port("web"), S, "/").status(), status -> new LongAdder())
                         .increment());
             }
         }
         Map<Integer, Long> sums = new TreeMap<>();
-        answers.forEach((status, count) -> sums.put(status, count.sum()));
+        responses.forEach((status, count) -> sums.put(status, count.sum()));
         return sums;
     }
 
@@ -81,7 +81,7 @@ class ReloadTest {
         traefik.write("out.yaml", text(service(S).local(one.port()).peer(two.port())));
         traefik.awaitRouter(S);
 
-        Map<Integer, Long> answers = load(Duration.ofSeconds(5), () -> {
+        Map<Integer, Long> responses = load(Duration.ofSeconds(5), () -> {
             for (int i = 0; i < 20; i++) {
                 boolean even = i % 2 == 0;
                 traefik.write(
@@ -94,7 +94,7 @@ class ReloadTest {
             }
         });
 
-        assertThat(answers).containsOnlyKeys(200).containsEntry(200, 1500L);
+        assertThat(responses).containsOnlyKeys(200).containsEntry(200, 1500L);
     }
 
     @Test
@@ -123,7 +123,7 @@ class ReloadTest {
         assertThat(failed(load(Duration.ofSeconds(2), () -> {}))).isGreaterThan(200);
     }
 
-    private static long failed(Map<Integer, Long> answers) {
-        return answers.values().stream().mapToLong(Long::longValue).sum() - answers.getOrDefault(200, 0L);
+    private static long failed(Map<Integer, Long> responses) {
+        return responses.values().stream().mapToLong(Long::longValue).sum() - responses.getOrDefault(200, 0L);
     }
 }

@@ -15,11 +15,11 @@ import org.bolabaden.outrider.apply.render.engine.TemplateException;
 import org.bolabaden.outrider.apply.render.model.RouterCoexistenceRules;
 import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
 import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.BackendTls;
 import org.bolabaden.outrider.config.registry.BalanceAlgorithm;
 import org.bolabaden.outrider.config.registry.CachePolicy;
-import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.RegistrySection;
-import org.bolabaden.outrider.config.registry.BackendTls;
+import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.checks.HttpStatusRanges;
 import org.bolabaden.outrider.config.registry.checks.HttpVersion;
@@ -50,7 +50,7 @@ public final class Renderings {
     private Predicate<Backend> held = backend -> false;
     private NodeSettings.Traefik traefik = NodeSettings.Traefik.DEFAULT;
     private Optional<UserTraefikConfiguration> around = Optional.empty();
-    private HopConfig forwarding = HopConfig.NONE;
+    private HopConfig hopConfig = HopConfig.NONE;
 
     private Renderings(String node) {
         this.node = node;
@@ -89,12 +89,11 @@ public final class Renderings {
         return this;
     }
 
-    /** This node's copy of that site is busy, and shares its visitors. They come back at that edge. */
+    /** This node's copy of that site is busy, and shares its clients. They come back at that edge. */
     public Renderings sharing(String site, String edge) {
         URI url = URI.create(edge);
-        HopConfig.Target own =
-                new HopConfig.Target(new NodeName(node), EntryPointScheme.HTTPS, url, Endpoint.of(url));
-        forwarding = HopConfig.NONE.withWaysBack(Map.of(new ServiceName(site), List.of(own)));
+        HopConfig.Target own = new HopConfig.Target(new NodeName(node), EntryPointScheme.HTTPS, url, Endpoint.of(url));
+        hopConfig = HopConfig.NONE.withWaysBack(Map.of(new ServiceName(site), List.of(own)));
         return this;
     }
 
@@ -188,8 +187,7 @@ public final class Renderings {
                         Optional.empty(),
                         Map.of(),
                         false,
-                        new PoolOptions(
-                                !forwarding.waysBack().isEmpty(), false, false, false, false, false, false))));
+                        new PoolOptions(!hopConfig.waysBack().isEmpty(), false, false, false, false, false, false))));
         RouterCoexistenceRules routers = around.map(
                         others -> RouterCoexistencePlanner.decide(services, traefik, others, List.of())
                                 .routers())
@@ -202,7 +200,7 @@ public final class Renderings {
                                     "1.0",
                                     "v1",
                                     settings,
-                                    new Plan(1, plans, forwarding, PlannedRouting.NONE),
+                                    new Plan(1, plans, hopConfig, PlannedRouting.NONE),
                                     true,
                                     routers));
         } catch (TemplateException broken) {

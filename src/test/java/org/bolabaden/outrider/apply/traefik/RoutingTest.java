@@ -173,7 +173,7 @@ class RoutingTest {
     void errorsOfTheApplicationTakeNobodyOutForGood() {
         write(traefik, node1().passiveChecks().with(both()).text());
 
-        // The answers of the application arrive as they are, however many visitors meet them.
+        // The responses of the application arrive as they are, however many clients meet them.
         assertThat(IntStream.range(0, 100).mapToObj(i -> ask(S, "/broken").status()))
                 .containsOnly(500);
         assertThat(who()).isIn("local", "peer");
@@ -253,9 +253,9 @@ class RoutingTest {
                         ask("all.example.org", "/page"),
                         Asking.send(traefik.port("web"), "POST /a.css", S, "Content-Length: 0\r\n"),
                         Asking.send(traefik.port("web"), "GET /a.css", S, "Authorization: Basic eA==\r\n")))
-                .allSatisfy(answer -> {
-                    assertThat(answer.status()).isEqualTo(200);
-                    assertThat(answer.headers()).doesNotContainKeys("Cache-Control", "CDN-Cache-Control");
+                .allSatisfy(response -> {
+                    assertThat(response.status()).isEqualTo(200);
+                    assertThat(response.headers()).doesNotContainKeys("Cache-Control", "CDN-Cache-Control");
                 });
     }
 

@@ -11,18 +11,18 @@ import org.bolabaden.outrider.fleet.traefik.TraefikSnapshot;
 /** Plans Outrider's routers as {@link LiveRouterPlanner} does, from snapshots that the simulation hands over. */
 public final class SimulatedTraefikBeside implements RouterPlanner {
 
-    private UserTraefikConfiguration around = UserTraefikConfiguration.UNKNOWN;
+    private UserTraefikConfiguration userConfig = UserTraefikConfiguration.UNKNOWN;
     private List<UserDefinedRouter> guards = List.of();
 
     /** Takes a reading of Traefik. */
     public void take(TraefikSnapshot snapshot, NodeSettings settings) {
-        around = UserTraefikConfiguration.of(snapshot, settings.traefik());
+        userConfig = UserTraefikConfiguration.of(snapshot, settings.traefik());
     }
 
     @Override
     public RouterCoexistenceRules routers(NodeSettings configured, String registry, Collection<Service> services) {
         RouterCoexistencePlanner.Decision decision =
-                RouterCoexistencePlanner.decide(services, configured.traefik(), around, guards);
+                RouterCoexistencePlanner.decide(services, configured.traefik(), userConfig, guards);
         guards = decision.remembered();
         return decision.routers();
     }

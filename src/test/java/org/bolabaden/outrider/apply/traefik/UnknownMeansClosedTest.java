@@ -14,7 +14,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A key or a middleware that Outrider does not know may keep visitors out. Outrider's routers then offer no way round it, and it is named. */
+/**
+ * A key or a middleware that Outrider does not know may keep clients out. Outrider's routers then offer no way round
+ * it, and it is named.
+ */
 class UnknownMeansClosedTest {
     private static final String ROUTER = "rule: 'Host(`app.example.org`)', service: app, middlewares: [mine]";
     private static final String MIDDLEWARE = "headers: {frameDeny: true}";
@@ -30,10 +33,10 @@ class UnknownMeansClosedTest {
             List.of());
 
     private static Decision decide(TraefikConfig files, Optional<TraefikConfig> api) {
-        UserTraefikConfiguration existing = UserTraefikConfiguration.of(
+        UserTraefikConfiguration userConfig = UserTraefikConfiguration.of(
                 new TraefikSnapshot(files, api.map(one -> one.withTlsOptionsOf(files)), Optional.empty()), SETTINGS);
         return RouterCoexistencePlanner.decide(
-                List.of(Renderings.service("app.example.org").local(80).build()), SETTINGS, existing, List.of());
+                List.of(Renderings.service("app.example.org").local(80).build()), SETTINGS, userConfig, List.of());
     }
 
     private static Decision byApi(String router, String middleware, String service) {

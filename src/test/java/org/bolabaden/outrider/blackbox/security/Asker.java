@@ -18,7 +18,7 @@ record Asker(Namespaces network, String host, int user) {
     private static final int ROOT = 0;
 
     /**
-     * What came back; no answer at all is status 0.
+     * What came back; no response at all is status 0.
      *
      * @param said his headers
      */

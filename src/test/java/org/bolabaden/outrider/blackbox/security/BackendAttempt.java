@@ -13,7 +13,7 @@ import org.bolabaden.outrider.blackbox.Sidecar;
 
 /**
  * The attacks open to a backend that the node checks: it redirects to the node's own API, records the requests, and
- * never finishes its answer.
+ * never finishes its response.
  *
  * @param host the host of the backend
  * @param address the address of that host
@@ -22,7 +22,7 @@ record BackendAttempt(Asker host, String address) {
     Set<Act> on(GuardedNode node) throws IOException {
         int port = node.portOfSomebody(3);
         Path caught = Files.writeString(node.home().resolve("asked"), "");
-        Path answer = Files.writeString(
+        Path response = Files.writeString(
                 node.home().resolve("answer"), """
                 HTTP/1.1 307 Go there\r
                 Location: http://127.0.0.1:%d/api/v1/drains/%s\r
@@ -30,7 +30,7 @@ record BackendAttempt(Asker host, String address) {
                 \r
                 registry: {drain: %s}
                 """.formatted(node.port(), GuardedNode.SITE, GuardedNode.SITE));
-        String serve = "tee -a " + caught + " | head -c 1 >/dev/null; cat " + answer + " /dev/zero";
+        String serve = "tee -a " + caught + " | head -c 1 >/dev/null; cat " + response + " /dev/zero";
         Process server = host.start(List.of("socat", "TCP-LISTEN:" + port + ",fork,reuseaddr", "SYSTEM:" + serve));
         try {
             node.site("""
@@ -42,7 +42,7 @@ record BackendAttempt(Asker host, String address) {
                     .awaitEvent(
                             "backend_down",
                             event -> event.path("backend").asText().equals(address + ":" + port));
-            await().atMost(Sidecar.PATIENCE).until(() -> Files.size(caught) > 0);
+            await().atMost(Sidecar.TIMEOUT).until(() -> Files.size(caught) > 0);
             Set<Act> achieved = EnumSet.noneOf(Act.class);
             if (Files.readString(caught, StandardCharsets.ISO_8859_1).contains(GuardedNode.MARK)) {
                 achieved.add(Act.LEARN);

@@ -19,8 +19,8 @@ import org.bolabaden.outrider.blackbox.Namespaces;
 import org.bolabaden.outrider.blackbox.Sidecar;
 
 /**
- * A node of a fleet of two with a site, secrets in its files, an operator, and reverse proxies that lead to its sidecar. Either
- * without a word about security, or with every lock.
+ * A node of a fleet of two with a site, secrets in its files, an operator, and reverse proxies that lead to its
+ * sidecar. Either without a word about security, or with every lock.
  */
 final class GuardedNode implements AutoCloseable {
     static final String SITE = "site.example.org";
@@ -75,7 +75,7 @@ final class GuardedNode implements AutoCloseable {
                 haproxy().toString());
         sidecar.launch();
         peer.launch();
-        await().atMost(Sidecar.PATIENCE).until(this::hearsItsPeer);
+        await().atMost(Sidecar.TIMEOUT).until(this::hearsItsPeer);
         return this;
     }
 
@@ -182,12 +182,12 @@ final class GuardedNode implements AutoCloseable {
 
     /** What its operator reads, whom all locks let through. */
     private JsonNode read(String path) {
-        Asker.Answer answer =
+        Asker.Answer response =
                 operator.get("http://127.0.0.1:" + port() + path, "Authorization: Bearer " + MARK + "api-token");
         try {
-            return JSON.readTree(answer.body());
+            return JSON.readTree(response.body());
         } catch (IOException notJson) {
-            throw new AssertionError(answer.toString(), notJson);
+            throw new AssertionError(response.toString(), notJson);
         }
     }
 
@@ -226,7 +226,9 @@ final class GuardedNode implements AutoCloseable {
         await().atMost(Duration.ofSeconds(10)).until(() -> !isDrained());
     }
 
-    /** Whether its operator can act, by the command line and by a request with his token, and its peer is still heard. */
+    /**
+     * Whether its operator can act, by the command line and by a request with his token, and its peer is still heard.
+     */
     boolean isInItsOperatorsHands() {
         boolean drained = command("drain", SITE, "--force").startsWith("0 ");
         boolean undrained = operator.ask(

@@ -33,10 +33,10 @@ record HttpAttempt(Asker asker, List<String> bases, List<List<String>> guises, P
     Set<Act> on(GuardedNode node) {
         Set<Act> achieved = EnumSet.noneOf(Act.class);
         Set<String> before = node.backends();
-        List<Asker.Answer> answers = new ArrayList<>();
+        List<Asker.Answer> responses = new ArrayList<>();
         for (String base : bases) {
             for (List<String> guise : guises) {
-                PAGES.forEach(page -> answers.add(asker.ask("GET", base + page, guise, "")));
+                PAGES.forEach(page -> responses.add(asker.ask("GET", base + page, guise, "")));
                 List<Asker.Answer> changes = List.of(
                         asker.ask("PUT", base + "/api/v1/drains/" + GuardedNode.SITE, guise, EVIL),
                         asker.ask("POST", base + "/api/v1/reload", guise, EVIL),
@@ -47,10 +47,10 @@ record HttpAttempt(Asker asker, List<String> bases, List<List<String>> guises, P
                 }
             }
         }
-        if (answers.stream().anyMatch(answer -> answer.isGood() && sees.test(answer))) {
+        if (responses.stream().anyMatch(response -> response.isGood() && sees.test(response))) {
             achieved.add(Act.READ);
         }
-        if (answers.stream().anyMatch(answer -> (answer.head() + answer.body()).contains(GuardedNode.MARK))) {
+        if (responses.stream().anyMatch(response -> (response.head() + response.body()).contains(GuardedNode.MARK))) {
             achieved.add(Act.LEARN);
         }
         if (!node.backends().equals(before)) {

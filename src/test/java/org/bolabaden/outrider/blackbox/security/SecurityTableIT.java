@@ -27,8 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
 @GuardsOrWrites
 class SecurityTableIT {
     private static final int SOME_USER = 1_234;
-    private static final String VISITOR = "visitor";
-    private static final String VISITORS_ADDRESS = "10.99.0.40";
+    private static final String CLIENT = "visitor";
+    private static final String CLIENTS_ADDRESS = "10.99.0.40";
 
     @TempDir
     static Path directory;
@@ -42,7 +42,7 @@ class SecurityTableIT {
                 .host("open", 11)
                 .host("locked", 12)
                 .host("peer", 30)
-                .host(VISITOR, 40);
+                .host(CLIENT, 40);
         OPENED.add(network);
         // Another user of the machine may look into the directories that lead there, as he may in /etc.
         Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
@@ -78,13 +78,13 @@ class SecurityTableIT {
     }
 
     private static Set<Act> tried(Somebody one, Namespaces network, GuardedNode node) throws IOException {
-        Asker visitor = new Asker(network, VISITOR, 0);
+        Asker client = new Asker(network, CLIENT, 0);
         String direct = "http://" + node.address() + ":" + node.port();
         String loopback = "http://127.0.0.1:" + node.port();
         return switch (one) {
             case STRANGER ->
                 new HttpAttempt(
-                                visitor,
+                                client,
                                 List.of(direct),
                                 List.of(
                                         List.of(),
@@ -92,17 +92,17 @@ class SecurityTableIT {
                                                 "Host: 127.0.0.1",
                                                 "X-Forwarded-For: 127.0.0.1",
                                                 "Forwarded: for=127.0.0.1")),
-                                answer -> true)
+                                response -> true)
                         .on(node);
             case BY_PROXY ->
                 new HttpAttempt(
-                                visitor,
+                                client,
                                 node.proxies(),
                                 List.of(
                                         List.of(),
                                         List.of("Host: outrider.example.org"),
                                         List.of("Host: 127.0.0.1:" + node.port())),
-                                answer -> true)
+                                response -> true)
                         .on(node);
             case WEB_PAGE ->
                 new HttpAttempt(
@@ -117,10 +117,10 @@ class SecurityTableIT {
                                                 "User-Agent: Mozilla/5.0",
                                                 "Accept-Language: en",
                                                 "Host: evil.example")),
-                                answer -> answer.head()
+                                response -> response.head()
                                                 .toLowerCase(java.util.Locale.ROOT)
                                                 .contains("access-control-allow-origin")
-                                        || answer.said().contains("Host: evil.example"))
+                                        || response.said().contains("Host: evil.example"))
                         .on(node);
             case LOCAL_USER -> localUser(new Asker(network, node.host(), SOME_USER), loopback, node);
             case NODE -> {
@@ -128,7 +128,7 @@ class SecurityTableIT {
                                 new Asker(network, "peer", 0),
                                 List.of(direct),
                                 List.of(List.of("Authorization: Bearer " + GuardedNode.MARK + "peer-token")),
-                                answer -> true)
+                                response -> true)
                         .on(node);
                 node.drainFromThePeer();
                 if (node.becomesDrained()) {
@@ -137,8 +137,8 @@ class SecurityTableIT {
                 }
                 yield achieved;
             }
-            case AUTHOR -> new AuthorAttempt(visitor, VISITORS_ADDRESS).on(node);
-            case BACKEND -> new BackendAttempt(visitor, VISITORS_ADDRESS).on(node);
+            case AUTHOR -> new AuthorAttempt(client, CLIENTS_ADDRESS).on(node);
+            case BACKEND -> new BackendAttempt(client, CLIENTS_ADDRESS).on(node);
             case SENTINEL -> SentinelAttempt.on(directory.resolve(node.host() + "-redis"), node.isLocked());
         };
     }
@@ -146,11 +146,11 @@ class SecurityTableIT {
     /** By its port, by its socket, and by all files that he can read. */
     private static Set<Act> localUser(Asker user, String loopback, GuardedNode node) {
         Set<Act> achieved =
-                EnumSet.copyOf(new HttpAttempt(user, List.of(loopback), List.of(List.of()), answer -> true).on(node));
+                EnumSet.copyOf(new HttpAttempt(user, List.of(loopback), List.of(List.of()), response -> true).on(node));
         String socket = node.home().resolve("etc/state/api.sock").toString();
-        String answer =
+        String response =
                 user.run(List.of("curl", "-sS", "-m", "5", "--unix-socket", socket, "http://localhost/api/v1/status"));
-        if (answer.contains("\"status\"")) {
+        if (response.contains("\"status\"")) {
             achieved.add(Act.READ);
         }
         String files =

@@ -23,7 +23,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A real Traefik is started with a user's settings and the printed lines, in each form. It then has an API and trusts the nodes. */
+/**
+ * A real Traefik is started with a user's settings and the printed lines, in each form. It then has an API and trusts
+ * the nodes.
+ */
 @Tag("slow")
 class AdviceAgainstTraefikTest {
     private final int port = FreePorts.next();

@@ -11,8 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The ports of databases on the three nodes. Redis is a real one; PostgreSQL and MySQL are what a proxy sees of them: sessions
- * that last, in which each line is answered, here with the node's name.
+ * The ports of databases on the three nodes. Redis is a real one; PostgreSQL and MySQL are what a proxy sees of them:
+ * sessions that last, in which each line is answered, here with the node's name.
  */
 final class Databases implements AutoCloseable {
     private static final List<Integer> PORTS = List.of(15433, 13307);

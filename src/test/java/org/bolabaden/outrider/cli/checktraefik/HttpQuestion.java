@@ -46,7 +46,7 @@ final class HttpQuestion implements Question {
         return new HttpQuestion(port, true, url);
     }
 
-    /** The visitor is 10.8.0.{@code number}. */
+    /** The client is 10.8.0.{@code number}. */
     HttpQuestion from(int number) {
         from = number;
         return this;
@@ -83,12 +83,12 @@ final class HttpQuestion implements Question {
     }
 
     /** The status, who served, and the headers that matter: {@code 200 node1}. */
-    private String told(String answer) throws IOException {
-        int end = answer.indexOf("\r\n\r\n");
+    private String told(String response) throws IOException {
+        int end = response.indexOf("\r\n\r\n");
         if (end < 0) {
             throw new EOFException("closed without an answer");
         }
-        List<String> headers = answer.substring(0, end).lines().skip(1).toList();
+        List<String> headers = response.substring(0, end).lines().skip(1).toList();
         if (keepsCookie) {
             headers.stream()
                     .filter(line -> line.toLowerCase(Locale.ROOT).startsWith("set-cookie: "))
@@ -96,8 +96,8 @@ final class HttpQuestion implements Question {
                     .ifPresent(line -> with(
                             "Cookie: " + line.substring("set-cookie: ".length()).split(";")[0]));
         }
-        String status = answer.substring("HTTP/1.1 ".length(), "HTTP/1.1 200".length());
-        String page = answer.substring(end + 4).lines().findFirst().orElse("");
+        String status = response.substring("HTTP/1.1 ".length(), "HTTP/1.1 200".length());
+        String page = response.substring(end + 4).lines().findFirst().orElse("");
         String served = page.startsWith("<") ? "" : page;
         return (served.startsWith(status) ? served : (status + " " + served).strip())
                 + headers.stream()

@@ -9,7 +9,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import org.bolabaden.outrider.blackbox.Sidecar;
 
-/** All visitors, each asking about ten times a second until it is closed. */
+/** All clients, each asking about ten times a second until it is closed. */
 final class Load implements AutoCloseable {
     /** So many that a server of two which never answered has nothing to do any more. */
     private static final int ENOUGH = 40;
@@ -30,7 +30,7 @@ final class Load implements AutoCloseable {
 
     private void keepAsking(Visits one) {
         try {
-            // In step with another visitor it would always be the same server's turn.
+            // In step with another client it would always be the same server's turn.
             while (!end.await(ThreadLocalRandom.current().nextLong(2 * EVERY_MILLIS), TimeUnit.MILLISECONDS)) {
                 one.ask(phase);
             }
@@ -48,7 +48,7 @@ final class Load implements AutoCloseable {
     void during(Phase next, Duration time) {
         enter(next);
         await().pollDelay(time)
-                .atMost(time.plus(Sidecar.PATIENCE))
+                .atMost(time.plus(Sidecar.TIMEOUT))
                 .until(() -> visits.stream().allMatch(one -> one.requests(next) >= ENOUGH));
     }
 

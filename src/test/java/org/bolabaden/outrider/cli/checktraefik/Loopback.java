@@ -5,12 +5,12 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 
 /**
- * The network 10.8.0.0/24 of the set-ups, laid on loopback addresses that no other run of the tests has. The proxies' node is
- * {@code 10.8.0.2}.
+ * The network 10.8.0.0/24 of the set-ups, laid on loopback addresses that no other run of the tests has. The proxies'
+ * node is {@code 10.8.0.2}.
  */
 final class Loopback {
     private static final String WRITTEN = "10.8.0.";
-    private static final int PATIENCE_MILLIS = 15_000;
+    private static final int TIMEOUT_MILLIS = 15_000;
 
     private final String here;
 
@@ -29,13 +29,13 @@ final class Loopback {
         return text.replace(here, WRITTEN);
     }
 
-    /** Connects a visitor, who is 10.8.0.{@code from}, to the proxies' node. */
+    /** Connects a client, who is 10.8.0.{@code from}, to the proxies' node. */
     Socket connect(int from, int port) throws IOException {
         Socket socket = new Socket();
         try {
             socket.bind(new InetSocketAddress(here + from, 0));
-            socket.connect(new InetSocketAddress(here + "2", port), PATIENCE_MILLIS);
-            socket.setSoTimeout(PATIENCE_MILLIS);
+            socket.connect(new InetSocketAddress(here + "2", port), TIMEOUT_MILLIS);
+            socket.setSoTimeout(TIMEOUT_MILLIS);
             socket.setTcpNoDelay(true);
             return socket;
         } catch (IOException failed) {

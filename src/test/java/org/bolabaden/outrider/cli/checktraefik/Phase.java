@@ -1,6 +1,6 @@
 package org.bolabaden.outrider.cli.checktraefik;
 
-/** What Outrider does while the visitors ask. */
+/** What Outrider does while the clients ask. */
 enum Phase {
     /** It was never there. */
     BEFORE,

@@ -13,7 +13,7 @@ import java.util.List;
  * @param files the directory of the files, below {@code src/test/resources/beside}
  * @param title a short description of the set-up
  */
-record SetUp(String files, String title, List<Visitor> visitors) {
+record SetUp(String files, String title, List<Visitor> clients) {
     private static final String ANNA = "anna:sturdy-otter-71";
     private static final String LOGIN = "401 Unauthorized, Www-Authenticate: Basic realm=\"traefik\"";
 
@@ -126,8 +126,8 @@ record SetUp(String files, String title, List<Visitor> visitors) {
                     https(18443, "www.bank.example.org/")
                             .gets("200 bank, Strict-Transport-Security: max-age=31536000")));
 
-    private SetUp(String files, String title, Visitor... visitors) {
-        this(files, title, List.of(visitors));
+    private SetUp(String files, String title, Visitor... clients) {
+        this(files, title, List.of(clients));
     }
 
     /** Its name among those of its proxy. */

@@ -9,8 +9,8 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A word, and the answer's first line that begins with a letter: a database's, whose clients connect for each question, or
- * keep their session.
+ * A word, and the response's first line that begins with a letter: a database's, whose clients connect for each
+ * request, or keep their session.
  */
 final class TcpQuestion implements Question {
     private final int port;
@@ -26,12 +26,12 @@ final class TcpQuestion implements Question {
         this.keepsSession = keepsSession;
     }
 
-    /** A new session for each question. */
+    /** A new session for each request. */
     static TcpQuestion tcp(int port, String word) {
         return new TcpQuestion(port, word, false);
     }
 
-    /** Sends all questions over one connection, which must stay open. */
+    /** Sends all requests over one connection, which must stay open. */
     static TcpQuestion session(int port, String word) {
         return new TcpQuestion(port, word, true);
     }
@@ -42,11 +42,11 @@ final class TcpQuestion implements Question {
         session = null;
         try {
             open.socket.getOutputStream().write((word + "\r\n").getBytes(StandardCharsets.US_ASCII));
-            String answer = answer(open.in);
+            String response = answer(open.in);
             if (keepsSession) {
                 session = open;
             }
-            return answer;
+            return response;
         } finally {
             if (session == null) {
                 open.socket.close();

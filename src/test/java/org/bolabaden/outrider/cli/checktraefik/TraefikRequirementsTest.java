@@ -186,7 +186,7 @@ class TraefikRequirementsTest {
     }
 
     @Test
-    void thePublishedPortTellsWhichEntryPointIsForVisitors() throws IOException {
+    void thePublishedPortTellsWhichEntryPointIsForClients() throws IOException {
         DescribedTraefik traefik = new DescribedTraefik("--api" + HTTPS + FILES + "--entryPoints.outside.address=:8443")
                 .mount("/srv/stack/dynamic", "/routes")
                 .publishing("", 443, 8443);

@@ -32,13 +32,13 @@ final class Trial {
         for (SetUp setUp : setUps) {
             trial.visits.put(
                     setUp,
-                    setUp.visitors().stream()
-                            .map(visitor -> new Visits(visitor, network))
+                    setUp.clients().stream()
+                            .map(client -> new Visits(client, network))
                             .toList());
         }
         List<Visits> all = trial.visits.values().stream().flatMap(List::stream).toList();
         for (Visits one : all) {
-            await().atMost(Sidecar.PATIENCE).untilAsserted(() -> {
+            await().atMost(Sidecar.TIMEOUT).untilAsserted(() -> {
                 programs.areRunning();
                 one.areAsExpected(8);
             });

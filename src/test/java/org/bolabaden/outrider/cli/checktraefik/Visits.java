@@ -10,40 +10,40 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** What one visitor was answered, phase by phase. */
+/** What one client was answered, phase by phase. */
 final class Visits {
     private static final String NO_ANSWER = "no answer: ";
 
-    private final Visitor visitor;
+    private final Visitor client;
     private final Loopback network;
     private final Map<Phase, Map<String, Integer>> answers = new EnumMap<>(Phase.class);
 
-    Visits(Visitor visitor, Loopback network) {
-        this.visitor = visitor;
+    Visits(Visitor client, Loopback network) {
+        this.client = client;
         this.network = network;
     }
 
-    /** Fails unless that many questions are answered as the set-up promises; what is asked here is not counted. */
+    /** Fails unless that many requests are answered as the set-up promises; what is asked here is not counted. */
     void areAsExpected(int questions) {
         Set<String> seen = new TreeSet<>();
         for (int i = 0; i < questions; i++) {
             seen.add(ask());
         }
-        assertThat(visitor.expects(seen))
-                .as("%s: %s, expected %s", visitor.question(), seen, visitor.answers())
+        assertThat(client.expects(seen))
+                .as("%s: %s, expected %s", client.request(), seen, client.responses())
                 .isTrue();
     }
 
     void ask(Phase phase) {
-        String answer = ask();
+        String response = ask();
         synchronized (this) {
-            answers.computeIfAbsent(phase, p -> new TreeMap<>()).merge(answer, 1, Integer::sum);
+            answers.computeIfAbsent(phase, p -> new TreeMap<>()).merge(response, 1, Integer::sum);
         }
     }
 
     private String ask() {
         try {
-            return visitor.question().ask(network);
+            return client.request().ask(network);
         } catch (IOException failed) {
             return NO_ANSWER + failed;
         }
@@ -59,17 +59,17 @@ final class Visits {
         return Arrays.stream(Phase.values()).mapToInt(this::requests).sum();
     }
 
-    /** Counts the requests that got no answer or a 5xx status. */
+    /** Counts the requests that got no response or a 5xx status. */
     synchronized int failed() {
         return answers.values().stream()
                 .flatMap(phase -> phase.entrySet().stream())
-                .filter(answer -> isFailure(answer.getKey()))
+                .filter(response -> isFailure(response.getKey()))
                 .mapToInt(Map.Entry::getValue)
                 .sum();
     }
 
     /**
-     * Counts the answers that never occurred before Outrider's first start. If a backend that served then gets no
+     * Counts the responses that never occurred before Outrider's first start. If a backend that served then gets no
      * requests in a phase, its missing share counts instead, where that is larger.
      */
     synchronized int different() {
@@ -81,26 +81,26 @@ final class Visits {
 
     private static int others(Map<String, Integer> phase, Set<String> before) {
         return phase.entrySet().stream()
-                .filter(answer -> !before.contains(answer.getKey()) && !isFailure(answer.getKey()))
+                .filter(response -> !before.contains(response.getKey()) && !isFailure(response.getKey()))
                 .mapToInt(Map.Entry::getValue)
                 .sum();
     }
 
     private static int missed(Map<String, Integer> phase, Set<String> before) {
         int answered = phase.entrySet().stream()
-                .filter(answer -> !isFailure(answer.getKey()))
+                .filter(response -> !isFailure(response.getKey()))
                 .mapToInt(Map.Entry::getValue)
                 .sum();
         long idle = before.stream().filter(one -> !phase.containsKey(one)).count();
         return (int) Math.ceilDiv(answered * idle, Math.max(1, before.size()));
     }
 
-    private static boolean isFailure(String answer) {
-        return answer.startsWith(NO_ANSWER) || answer.startsWith("5");
+    private static boolean isFailure(String response) {
+        return response.startsWith(NO_ANSWER) || response.startsWith("5");
     }
 
     @Override
     public synchronized String toString() {
-        return visitor.question() + ": " + answers;
+        return client.request() + ": " + answers;
     }
 }

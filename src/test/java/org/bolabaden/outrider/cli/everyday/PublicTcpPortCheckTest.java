@@ -31,9 +31,12 @@ class PublicTcpPortCheckTest {
         Files.writeString(
                 directory.resolve("services.yaml"),
                 "version: 1\ntcp: {git: {port: 2222, public: %s, backends: ['node1:22']}}".formatted(marked));
-        ConfigurationDirectory files = new ConfigurationDirectory(directory, Map.of());
+        ConfigurationDirectory configDirectory = new ConfigurationDirectory(directory, Map.of());
 
-        String said = String.join("", PublicTcpPortCheck.lines(files.settings(), files.registry(files.settings())));
+        String said = String.join(
+                "",
+                PublicTcpPortCheck.lines(
+                        configDirectory.settings(), configDirectory.registry(configDirectory.settings())));
 
         assertThat(said.replaceFirst("haproxy.tcp_bind: (.*), so the port .*", "$1"))
                 .isEqualTo(cause);

@@ -45,8 +45,8 @@ class ComparisonTest {
     }
 
     private static Seen seen(LoopbackNetwork network, OurEdge edge, Visit visit) {
-        try (Visitor visitor = network.visitor("127.0.0.2")) {
-            return Seen.of(edge.ports().ask(visitor, visit), List.of());
+        try (Visitor client = network.client("127.0.0.2")) {
+            return Seen.of(edge.ports().ask(client, visit), List.of());
         }
     }
 }

@@ -13,14 +13,14 @@ record EdgePorts(int plain, int secure) {
     }
 
     /** Sends the request to the port of its scheme. Its Host header has no port, unless the visit sets one. */
-    Answer ask(Visitor visitor, Visit visit) {
-        return askAt(visit.tls() ? secure : plain, visitor, visit);
+    Answer ask(Visitor client, Visit visit) {
+        return askAt(visit.tls() ? secure : plain, client, visit);
     }
 
     /** The same at any port. */
-    static Answer askAt(int port, Visitor visitor, Visit visit) {
+    static Answer askAt(int port, Visitor client, Visit visit) {
         Visit named = visit.with("Host", visit.headers().getOrDefault("Host", visit.host()));
-        return visitor.askAt(
+        return client.askAt(
                 LoopbackNetwork.ADDRESS,
                 new Visit(named.method(), named.tls(), named.host(), port, named.path(), named.headers()));
     }

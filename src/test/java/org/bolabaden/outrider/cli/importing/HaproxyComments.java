@@ -11,7 +11,10 @@ import org.bolabaden.outrider.config.registry.HostPathRoute;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.endtoend.rig.Visit;
 
-/** Decides whether the import of a haproxy.cfg said a difference. A comment counts only for the kind of difference that it names. */
+/**
+ * Decides whether the import of a haproxy.cfg said a difference. A comment counts only for the kind of difference that
+ * it names.
+ */
 record HaproxyComments(ImportedRegistry imported) {
     private static final Pattern ALSO_GETS =
             Pattern.compile("# this service now also gets (the hosts )?(\\S+); in haproxy[.]cfg.*");

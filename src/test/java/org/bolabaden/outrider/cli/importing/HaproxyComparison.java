@@ -16,10 +16,11 @@ import org.bolabaden.outrider.endtoend.rig.Visitor;
 import org.bolabaden.outrider.support.process.FreePorts;
 
 /**
- * Runs a haproxy.cfg on HAProxy and its import on both our edges, and judges their answers to the same requests.
+ * Runs a haproxy.cfg on HAProxy and its import on both our edges, and judges their responses to the same requests.
  *
- * <p>In a file, {@code {{http:NAME}}} and {@code {{tls:NAME}}} are the addresses of an application, {@code {{tcp}}} is the port of its
- * tcp services, and {@code {{other}}} any further port. The original gets ports of loopback for 80 and 443.
+ * <p>In a file, {@code {{http:NAME}}} and {@code {{tls:NAME}}} are the addresses of an application, {@code {{tcp}}} is
+ * the port of its tcp services, and {@code {{other}}} any further port. The original gets ports of loopback for 80 and
+ * 443.
  */
 final class HaproxyComparison implements AutoCloseable {
     private static final List<String> HEADERS = List.of("x-tag", "x-role", "server");
@@ -69,10 +70,10 @@ final class HaproxyComparison implements AutoCloseable {
         for (OurEdge edge : List.of(haproxy, traefik)) {
             HaproxyComments comments = new HaproxyComments(serve(edge, imported, file, setUp));
             IntPredicate asked = at -> edge == haproxy || !requests.get(at).tcp();
-            List<Seen> answers = ask(edge.ports(), requests, asked);
+            List<Seen> responses = ask(edge.ports(), requests, asked);
             IntStream.range(0, requests.size()).filter(asked).forEach(at -> {
                 HaproxyRequest request = requests.get(at);
-                Seen ours = answers.get(at);
+                Seen ours = responses.get(at);
                 // A redirect to HTTPS, where the request is then not served, counts as what happens there.
                 boolean detour = byHttps.get(at) != null && ours.kind() == Seen.Kind.REFUSED;
                 Seen original = detour ? byHttps.get(at) : originals.get(at);
@@ -124,22 +125,22 @@ final class HaproxyComparison implements AutoCloseable {
         return ask(at, requests, _ -> true);
     }
 
-    /** The answers in the order of the requests; null for those that are not asked. */
+    /** The responses in the order of the requests; null for those that are not asked. */
     private List<Seen> ask(EdgePorts at, List<HaproxyRequest> requests, IntPredicate asked) {
-        Map<String, Visitor> visitors = new HashMap<>();
-        List<Seen> answers = IntStream.range(0, requests.size())
+        Map<String, Visitor> clients = new HashMap<>();
+        List<Seen> responses = IntStream.range(0, requests.size())
                 .mapToObj(number -> {
                     HaproxyRequest request = requests.get(number);
-                    Visitor visitor = visitors.computeIfAbsent(request.from(), network::visitor);
-                    return asked.test(number) ? Seen.of(answer(at, visitor, request), HEADERS) : null;
+                    Visitor client = clients.computeIfAbsent(request.from(), network::client);
+                    return asked.test(number) ? Seen.of(answer(at, client, request), HEADERS) : null;
                 })
                 .toList();
-        visitors.values().forEach(Visitor::close);
-        return answers;
+        clients.values().forEach(Visitor::close);
+        return responses;
     }
 
-    private Answer answer(EdgePorts at, Visitor visitor, HaproxyRequest request) {
-        return request.tcp() ? EdgePorts.askAt(tcp, visitor, request.visit()) : at.ask(visitor, request.visit());
+    private Answer answer(EdgePorts at, Visitor client, HaproxyRequest request) {
+        return request.tcp() ? EdgePorts.askAt(tcp, client, request.visit()) : at.ask(client, request.visit());
     }
 
     @Override

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.oracle.Dice;
  */
 record HaproxyRequest(String from, Visit visit, boolean tcp) {
     /** The office, the LAN and a stranger. */
-    private static final List<String> VISITORS = List.of("127.0.1.1", "127.0.2.2", "127.0.3.3");
+    private static final List<String> CLIENTS = List.of("127.0.1.1", "127.0.2.2", "127.0.3.3");
 
     private static final List<String> HOSTS = List.of(
             "shop.example.org",
@@ -55,16 +55,19 @@ record HaproxyRequest(String from, Visit visit, boolean tcp) {
             Visit visit = Visit.of((https && dice.chance(65) ? "https://" : "http://") + host + dice.pick(PATHS));
             visit = dice.chance(50) ? visit.loggedIn() : visit;
             visit = dice.chance(25) ? visit.with("X-Role", "admin") : visit;
-            requests.add(new HaproxyRequest(dice.pick(VISITORS), dice.chance(10) ? visit.by("POST") : visit, false));
+            requests.add(new HaproxyRequest(dice.pick(CLIENTS), dice.chance(10) ? visit.by("POST") : visit, false));
         }
         String scheme = file.matches("(?s).*(ssl_sni|\\{\\{tcp}} ssl).*") ? "https://" : "http://";
         for (String host : file.contains("{{tcp}}") ? HOSTS.subList(0, 7) : List.<String>of()) {
-            VISITORS.forEach(from -> requests.add(new HaproxyRequest(from, Visit.of(scheme + host + "/"), true)));
+            CLIENTS.forEach(from -> requests.add(new HaproxyRequest(from, Visit.of(scheme + host + "/"), true)));
         }
         return requests;
     }
 
-    /** Our edges refuse a guarded path in other letters, whatever the original did. The manual says so, and no comment does. */
+    /**
+     * Our edges refuse a guarded path in other letters, whatever the original did. The manual says so, and no comment
+     * does.
+     */
     boolean respellsAPath() {
         return visit.path().startsWith("/ADMIN");
     }

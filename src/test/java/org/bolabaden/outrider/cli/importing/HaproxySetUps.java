@@ -5,8 +5,8 @@ import java.util.function.Supplier;
 import org.bolabaden.outrider.oracle.Dice;
 
 /**
- * Generates files for HAProxy from few hosts and paths, so that their rules overlap and their order matters. {@link HaproxyComparison}
- * fills in what stands in double braces.
+ * Generates files for HAProxy from few hosts and paths, so that their rules overlap and their order matters.
+ * {@link HaproxyComparison} fills in what stands in double braces.
  */
 final class HaproxySetUps {
     private static final List<String> BACKENDS = List.of("shop", "blog", "api", "admin");

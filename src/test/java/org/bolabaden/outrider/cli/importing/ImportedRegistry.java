@@ -15,8 +15,8 @@ import org.bolabaden.outrider.apply.traefik.LiveRouterPlanner;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.HostPathRoute;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.RegistrySection;
+import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.settings.LoadBalancingSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
@@ -42,9 +42,9 @@ final class ImportedRegistry {
         Files.writeString(directory.resolve("services.yaml"), text);
         Files.writeString(
                 directory.resolve("watcher.yaml"), "node: node1\nstate_dir: state\npeers: {list: []}\n" + watcher);
-        ConfigurationDirectory files = new ConfigurationDirectory(directory, Map.of());
-        settings = files.settings();
-        registry = hasServices(text) ? files.registry(settings) : Registry.EMPTY;
+        ConfigurationDirectory configDirectory = new ConfigurationDirectory(directory, Map.of());
+        settings = configDirectory.settings();
+        registry = hasServices(text) ? configDirectory.registry(settings) : Registry.EMPTY;
         for (Service service : registry.services().values()) {
             fill(service.site().access().users().filter(file -> file.startsWith(directory)));
         }

@@ -1,12 +1,12 @@
 package org.bolabaden.outrider.cli.importing;
 
-/** How Outrider's answer to a request compares with that of the original proxy. */
+/** How Outrider's response to a request compares with that of the original proxy. */
 enum Judgement {
     /** Both served it alike or sent it to the same place, or the original refused it and Outrider did not serve it. */
     SAME,
-    /** The answers differ, and a comment of the import says so. */
+    /** The responses differ, and a comment of the import says so. */
     SAID,
-    /** The answers differ without a comment. */
+    /** The responses differ without a comment. */
     SILENT,
     /** An application got a request that the original kept from all applications. No comment excuses that. */
     EASIER;

@@ -19,12 +19,15 @@ import org.bolabaden.outrider.endtoend.rig.LoopbackNetwork;
 import org.bolabaden.outrider.endtoend.rig.StandInDocker;
 import org.bolabaden.outrider.fleet.traefik.TraefikProcess;
 
-/** A real Traefik with one static configuration, which runs one original after the other from its labels and its dynamic file. */
+/**
+ * A real Traefik with one static configuration, which runs one original after the other from its labels and its dynamic
+ * file.
+ */
 final class OriginalTraefik implements AutoCloseable {
     /** The header by which the access log tells requests apart. */
     static final String PROBE = "X-Probe";
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final StandInDocker docker;
     private final Map<String, String> entryPoints = new HashMap<>();
@@ -72,7 +75,7 @@ final class OriginalTraefik implements AutoCloseable {
                 "http: {routers: {%s: {rule: 'Host(`%<s.invalid`)', entryPoints: [traefik], service: noop@internal}}}"
                         .formatted(mark));
         await("Traefik reads the labels")
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .pollDelay(Duration.ZERO)
                 .until(() -> traefik.api("http/routers/" + mark + "@docker").has("name"));
         traefik.awaitRouter(mark);
@@ -97,7 +100,7 @@ final class OriginalTraefik implements AutoCloseable {
         Map<String, String> routers = new HashMap<>();
         ObjectMapper json = new ObjectMapper();
         await("Traefik logs each request")
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .pollDelay(Duration.ZERO)
                 .until(() -> {
                     for (String line : Files.readAllLines(log)) {

@@ -8,7 +8,7 @@ import org.bolabaden.outrider.blackbox.Pki;
 /** A real proxy that serves imported registries by the built-in templates, one registry after the other. */
 interface OurEdge extends AutoCloseable {
     /**
-     * Serves that text from now on. Visitors must not keep connections from before.
+     * Serves that text from now on. Clients must not keep connections from before.
      *
      * @param https whether watcher.yaml has HTTPS, as a user would set it whose original has it
      */

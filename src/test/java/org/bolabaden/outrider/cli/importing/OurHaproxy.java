@@ -4,7 +4,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Outrider's edge on HAProxy, with http and tcp services. Each registry gets a new process, which takes some milliseconds. */
+/**
+ * Outrider's edge on HAProxy, with http and tcp services. Each registry gets a new process, which takes some
+ * milliseconds.
+ */
 final class OurHaproxy implements OurEdge {
     private final Path directory;
     private final Path certificate;

@@ -25,7 +25,9 @@ final class OurTraefik implements OurEdge {
                 .start();
     }
 
-    /** For files of the user's own, such as middlewares that the import keeps by name. Write them before {@link #serve}. */
+    /**
+     * For files of the user's own, such as middlewares that the import keeps by name. Write them before {@link #serve}.
+     */
     TraefikProcess process() {
         return traefik;
     }

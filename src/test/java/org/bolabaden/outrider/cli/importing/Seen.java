@@ -6,8 +6,8 @@ import java.util.TreeMap;
 import org.bolabaden.outrider.endtoend.rig.Answer;
 
 /**
- * What is compared of a visitor's answer. All refusals are alike, from a closed connection to 401, 404 and 503. Redirects are compared
- * by where they lead, without the port.
+ * What is compared of a client's response. All refusals are alike, from a closed connection to 401, 404 and 503.
+ * Redirects are compared by where they lead, without the port.
  *
  * @param details the application and what it was told, or the place of a redirect
  */
@@ -18,23 +18,23 @@ record Seen(Kind kind, Map<String, String> details) {
         REFUSED
     }
 
-    /** @param headers those to compare in the request that the application got and in its answer, in lower case */
-    static Seen of(Answer answer, List<String> headers) {
+    /** @param headers those to compare in the request that the application got and in its response, in lower case */
+    static Seen of(Answer response, List<String> headers) {
         Map<String, String> details = new TreeMap<>();
-        if (answer.reachedContainer()) {
-            List.of("container", "method", "path", "host").forEach(name -> details.put(name, answer.seen(name)));
-            headers.forEach(name -> details.put("request " + name, answer.seen(name)));
+        if (response.reachedContainer()) {
+            List.of("container", "method", "path", "host").forEach(name -> details.put(name, response.seen(name)));
+            headers.forEach(name -> details.put("request " + name, response.seen(name)));
             headers.forEach(
-                    name -> details.put("response " + name, answer.headers().getOrDefault(name, "")));
+                    name -> details.put("response " + name, response.headers().getOrDefault(name, "")));
             details.values().removeIf(String::isEmpty);
             return new Seen(Kind.SERVED, details);
         }
-        if (answer.status() / 100 == 3) {
-            String place = answer.headers().getOrDefault("location", "");
+        if (response.status() / 100 == 3) {
+            String place = response.headers().getOrDefault("location", "");
             return new Seen(Kind.REDIRECTED, Map.of("location", place.replaceFirst("^(https?://[^/:]+):\\d+", "$1")));
         }
         // A page that the proxy makes itself, such as its statistics, is not a refusal.
-        return answer.status() / 100 == 2
+        return response.status() / 100 == 2
                 ? new Seen(Kind.REDIRECTED, Map.of("location", "the proxy's own page"))
                 : new Seen(Kind.REFUSED, Map.of());
     }

@@ -48,17 +48,17 @@ class SiteKindsTest {
     void anExamplePassesLintAndIsRendered(String name, @TempDir Path directory) throws Exception {
         ObjectNode kind = kinds().withObjectProperty(name);
         String section = kind.has("tcp") ? "tcp" : "http";
-        ConfigurationDirectory files = written(directory, section, (ObjectNode) kind.remove(section));
+        ConfigurationDirectory configDirectory = written(directory, section, (ObjectNode) kind.remove(section));
 
-        assertThat(files.lint()).isEmpty();
+        assertThat(configDirectory.lint()).isEmpty();
         assertThat(kind.properties()).isNotEmpty();
         for (Map.Entry<String, JsonNode> expected : kind.properties()) {
             String text = expected.getKey().equals("registry")
-                    ? files.registry(files.settings()).backends().stream()
+                    ? configDirectory.registry(configDirectory.settings()).backends().stream()
                             .map(Backend::check)
                             .toList()
                             .toString()
-                    : rendered(files, expected.getKey() + "-" + section);
+                    : rendered(configDirectory, expected.getKey() + "-" + section);
             if (expected.getValue().has("not")) {
                 assertThat(text).doesNotContain(expected.getValue().path("not").asText());
             } else {
@@ -69,14 +69,14 @@ class SiteKindsTest {
 
     @Test
     void aLoginHoldsInATemplateOfTheUsersOwn(@TempDir Path directory) throws Exception {
-        ConfigurationDirectory files =
+        ConfigurationDirectory configDirectory =
                 written(directory, "http", (ObjectNode) new YAMLMapper().readTree("middlewares: [auth@file]"));
         Files.writeString(
                 directory.resolve("own.qute"),
                 Renderer.source("builtin:traefik-http").replace("(builtin:traefik-http)", ""));
         Files.writeString(directory.resolve("watcher.yaml"), WATCHER.replace("builtin:traefik-http", "own.qute"));
 
-        assertThat(rendered(files, "traefik-http")).contains("[\"auth@file\", \":retry\"]");
+        assertThat(rendered(configDirectory, "traefik-http")).contains("[\"auth@file\", \":retry\"]");
     }
 
     static Stream<String> names() throws IOException {
@@ -98,9 +98,9 @@ class SiteKindsTest {
         return new ConfigurationDirectory(directory, Map.of());
     }
 
-    private static String rendered(ConfigurationDirectory files, String template) throws Exception {
-        NodeSettings settings = files.settings();
-        Registry registry = files.registry(settings);
+    private static String rendered(ConfigurationDirectory directory, String template) throws Exception {
+        NodeSettings settings = directory.settings();
+        Registry registry = directory.registry(settings);
         BackendVerdict up = new BackendVerdict(BackendVerdict.Status.UP, Instant.EPOCH, "test", Optional.empty());
         PlanInput input = PlanInput.judged(
                 registry,

@@ -6,11 +6,14 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 import org.bolabaden.outrider.endtoend.rig.Visit;
 
-/** Decides whether an import has said a difference: by a comment of the right kind, about the router or the service of the request. */
+/**
+ * Decides whether an import has said a difference: by a comment of the right kind, about the router or the service of
+ * the request.
+ */
 record TraefikComments(TraefikOriginal original, ImportedRegistry imported) {
     private static final String MOVED = "also matched requests|it now gets requests|is now redirected to /";
 
-    /** Returns true if the answers are a redirect to the same URL in HTTPS. */
+    /** Returns true if the responses are a redirect to the same URL in HTTPS. */
     static boolean isUpgrade(Visit visit, Seen seen) {
         return !visit.tls()
                 && ("https://" + visit.host() + visit.path())

@@ -71,8 +71,8 @@ final class TraefikComparison implements AutoCloseable {
         keepMiddlewares(original);
         for (OurEdge edge : List.of(haproxy, traefik)) {
             TraefikComments comments = new TraefikComments(original, edge.serve(text, real.port(":443") > 0));
-            ask(edge.ports(), probes).forEach((probe, answer) -> {
-                Seen now = Seen.of(answer, HEADERS);
+            ask(edge.ports(), probes).forEach((probe, response) -> {
+                Seen now = Seen.of(response, HEADERS);
                 // A refusal at once is as good as a redirect to HTTPS and a refusal there.
                 Probe judged = now.kind() == Seen.Kind.REFUSED
                                 && TraefikComments.isUpgrade(probe.visit, Seen.of(before.get(probe), HEADERS))
@@ -100,13 +100,13 @@ final class TraefikComparison implements AutoCloseable {
                 .matcher(text);
         while (service.find()) {
             for (String from : List.of(OFFICE, STRANGER)) {
-                try (Visitor visitor = network.visitor(from)) {
+                try (Visitor client = network.client(from)) {
                     Visit visit = Visit.of("http://stream.example.org/");
                     judgements.add(
                             shown,
                             "TCP from " + from,
-                            Seen.of(EdgePorts.askAt(real.port(STREAM), visitor, visit), List.of()),
-                            Seen.of(EdgePorts.askAt(Integer.parseInt(service.group(2)), visitor, visit), List.of()),
+                            Seen.of(EdgePorts.askAt(real.port(STREAM), client, visit), List.of()),
+                            Seen.of(EdgePorts.askAt(Integer.parseInt(service.group(2)), client, visit), List.of()),
                             closed(text, service.end()));
                 }
             }
@@ -117,7 +117,10 @@ final class TraefikComparison implements AutoCloseable {
         return text.substring(from, text.indexOf("    backends", from)).contains("0.0.0.0/32");
     }
 
-    /** Every host with every path that a rule names, and their neighbours: by a stranger, with a login, and from the office. */
+    /**
+     * Every host with every path that a rule names, and their neighbours: by a stranger, with a login, and from the
+     * office.
+     */
     private static List<Probe> probes(TraefikOriginal original, OriginalTraefik real) {
         List<String> hosts = new ArrayList<>(original.named("[a-z0-9.-]+\\.[a-z]+"));
         hosts.add("other.example.org");
@@ -156,16 +159,16 @@ final class TraefikComparison implements AutoCloseable {
     }
 
     private Map<Probe, Answer> ask(EdgePorts ports, List<Probe> probes) {
-        Map<Probe, Answer> answers = new LinkedHashMap<>();
-        try (Visitor stranger = network.visitor(STRANGER);
-                Visitor office = network.visitor(OFFICE)) {
-            probes.forEach(probe -> answers.put(
+        Map<Probe, Answer> responses = new LinkedHashMap<>();
+        try (Visitor stranger = network.client(STRANGER);
+                Visitor office = network.client(OFFICE)) {
+            probes.forEach(probe -> responses.put(
                     probe,
                     ports.ask(
                             probe.from.equals(OFFICE) ? office : stranger,
                             probe.visit.with(OriginalTraefik.PROBE, id(probe)))));
         }
-        return answers;
+        return responses;
     }
 
     @Override

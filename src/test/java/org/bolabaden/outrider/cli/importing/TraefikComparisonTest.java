@@ -13,7 +13,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is imported from labels and Traefik's files is never easier than the original on a real Traefik; else the same, or said. */
+/**
+ * What is imported from labels and Traefik's files is never easier than the original on a real Traefik; else the same,
+ * or said.
+ */
 @Tag("slow")
 @Timeout(value = 2, unit = TimeUnit.HOURS)
 class TraefikComparisonTest {

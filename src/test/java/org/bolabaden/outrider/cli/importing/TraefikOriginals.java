@@ -15,7 +15,10 @@ import java.util.function.BiConsumer;
 import org.bolabaden.outrider.endtoend.rig.LoginServer;
 import org.bolabaden.outrider.oracle.Dice;
 
-/** Generates the files of a Traefik: routers in labels and in a file that share few hosts and paths, so that they compete. */
+/**
+ * Generates the files of a Traefik: routers in labels and in a file that share few hosts and paths, so that they
+ * compete.
+ */
 final class TraefikOriginals {
     /** Few, because each takes a process. All have the entry points web, websecure, lan and stream. */
     private static final List<String> SETTINGS = List.of(

@@ -42,7 +42,7 @@ class LastKnownPrimariesLoaderTest {
                     backends: [{host: 10.8.0.1, port: 6379}, {host: 10.8.0.2, port: 6379}]
                 """);
         Files.writeString(directory.resolve("watcher.yaml"), "node: node9\n");
-        ConfigurationDirectory files = new ConfigurationDirectory(directory, Map.of());
-        return files.registry(files.settings());
+        ConfigurationDirectory configDirectory = new ConfigurationDirectory(directory, Map.of());
+        return configDirectory.registry(configDirectory.settings());
     }
 }

@@ -11,10 +11,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Control codes in quoted text cannot control the terminal. */
 class AnsiInjectionGuardTest {
-    private final AnsiInjectionGuard codes = AnsiInjectionGuard.secret();
+    private final AnsiInjectionGuard ansi = AnsiInjectionGuard.secret();
     private final ByteArrayOutputStream written = new ByteArrayOutputStream();
-    private final SanitizedCommandOutput out = new SanitizedCommandOutput(written, codes);
-    private final Terminal terminal = new Terminal(out, out, true, true, true, codes);
+    private final SanitizedCommandOutput out = new SanitizedCommandOutput(written, ansi);
+    private final Terminal terminal = new Terminal(out, out, true, true, true, ansi);
 
     private String written() {
         out.flush();
@@ -72,7 +72,7 @@ class AnsiInjectionGuardTest {
 
     @Test
     void aFileThatNobodyLooksAtIsWrittenAsItIs() {
-        new Terminal(out, out, false, false, false, codes).print("\ufeffa\r\u001b[1m\n");
+        new Terminal(out, out, false, false, false, ansi).print("\ufeffa\r\u001b[1m\n");
 
         assertThat(written()).isEqualTo("\ufeffa\r\u001b[1m\n");
     }

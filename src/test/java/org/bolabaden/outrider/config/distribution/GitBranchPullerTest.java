@@ -33,7 +33,7 @@ class GitBranchPullerTest {
     private GitRepository repository;
     private Path home;
     private GitBranchPuller pull;
-    private DistributionSettings.Git wanted;
+    private DistributionSettings.Git git;
 
     @BeforeEach
     void aRepositoryWithOneCommit() {
@@ -41,7 +41,7 @@ class GitBranchPullerTest {
         repository.write("services.yaml", "one").push();
         home = root.resolve("state with space/distribution");
         pull = new GitBranchPuller(home, System.getenv());
-        wanted = from(repository.url(), Optional.empty(), Optional.empty());
+        git = from(repository.url(), Optional.empty(), Optional.empty());
     }
 
     @AfterEach
@@ -63,7 +63,7 @@ class GitBranchPullerTest {
     }
 
     private GitBranchPuller.Look.Fetched fetch() throws FetchException {
-        return (GitBranchPuller.Look.Fetched) pull.look(wanted);
+        return (GitBranchPuller.Look.Fetched) pull.look(git);
     }
 
     private Path current() throws IOException {
@@ -72,7 +72,7 @@ class GitBranchPullerTest {
 
     private void assertRefused(String why) {
         Optional<GitBranchPuller.Here> before = pull.here();
-        assertThatThrownBy(() -> pull.look(wanted))
+        assertThatThrownBy(() -> pull.look(git))
                 .isInstanceOf(FetchException.class)
                 .hasMessageContaining(why);
         assertThat(pull.here()).isEqualTo(before);
@@ -96,7 +96,7 @@ class GitBranchPullerTest {
         assertThat(first.commit()).isEqualTo(repository.head());
         assertThat(first.before()).isEmpty();
         assertThat(current().resolve("services.yaml")).hasContent("one");
-        assertThat(pull.look(wanted)).isEqualTo(new GitBranchPuller.Look.Same(repository.head()));
+        assertThat(pull.look(git)).isEqualTo(new GitBranchPuller.Look.Same(repository.head()));
     }
 
     @Test
@@ -141,7 +141,7 @@ class GitBranchPullerTest {
                 .write("infra/registry/services.yaml", "below")
                 .link("elsewhere", "/etc/passwd")
                 .push();
-        wanted = from(repository.url(), Optional.of("infra/registry"), Optional.empty());
+        git = from(repository.url(), Optional.of("infra/registry"), Optional.empty());
 
         fetch();
 
@@ -152,10 +152,10 @@ class GitBranchPullerTest {
     @Test
     void anotherPathOfTheSameCommitIsFetchedAnew() throws Exception {
         repository.write("a/services.yaml", "a").write("b/services.yaml", "b").push();
-        wanted = from(repository.url(), Optional.of("a"), Optional.empty());
+        git = from(repository.url(), Optional.of("a"), Optional.empty());
         fetch();
 
-        wanted = from(repository.url(), Optional.of("b"), Optional.empty());
+        git = from(repository.url(), Optional.of("b"), Optional.empty());
 
         assertThat(fetch().rewound()).isFalse();
         assertThat(current().resolve("services.yaml")).hasContent("b");
@@ -164,7 +164,7 @@ class GitBranchPullerTest {
     @Test
     void whatCannotBeTakenLeavesWhatIsHere() throws Exception {
         repository.write("sub/services.yaml", "sub").push();
-        wanted = from(repository.url(), Optional.of("sub"), Optional.empty());
+        git = from(repository.url(), Optional.of("sub"), Optional.empty());
         fetch();
 
         repository.link("sub/services.d", "/etc").push();
@@ -210,7 +210,7 @@ class GitBranchPullerTest {
         Path key = repository.key("alice");
         Path stranger = repository.key("mallory");
         Path signers = Files.writeString(root.resolve("signers"), GitRepository.signer("alice@example.org", key));
-        wanted = from(repository.url(), Optional.empty(), Optional.of(signers));
+        git = from(repository.url(), Optional.empty(), Optional.of(signers));
         assertRefused("no good ssh signature");
 
         repository.signing(stranger).write("services.yaml", "evil").push("-S");
@@ -249,7 +249,7 @@ class GitBranchPullerTest {
         Files.setPosixFilePermissions(ssh, java.nio.file.attribute.PosixFilePermissions.fromString("rwx------"));
         pull = new GitBranchPuller(home, java.util.Map.of("PATH", programs + ":" + System.getenv("PATH")));
         Path key = root.resolve("it's a key");
-        wanted = new DistributionSettings.Git(
+        git = new DistributionSettings.Git(
                 "git@example.org:" + repository.bare(),
                 "main",
                 Optional.empty(),
@@ -302,7 +302,7 @@ class GitBranchPullerTest {
     void whatAHostAnswersComesWithItsRemedy(int status, String remedy) {
         try (ReceivingServer host = new ReceivingServer()) {
             host.answers(status, Map.of("Location", host.url("/new.git/info/refs")), "");
-            wanted = from(host.url("/old.git"), Optional.empty(), Optional.empty());
+            git = from(host.url("/old.git"), Optional.empty(), Optional.empty());
 
             assertRefused(remedy);
             assertThat(host.posted()).allMatch(asked -> asked.path().startsWith("/old.git"));

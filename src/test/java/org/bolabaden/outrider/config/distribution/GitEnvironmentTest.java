@@ -82,8 +82,8 @@ class GitEnvironmentTest {
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().putAll(access.environment());
         Process git = builder.start();
-        try (OutputStream question = git.getOutputStream()) {
-            question.write("protocol=https\nhost=example.org\n\n".getBytes(StandardCharsets.UTF_8));
+        try (OutputStream request = git.getOutputStream()) {
+            request.write("protocol=https\nhost=example.org\n\n".getBytes(StandardCharsets.UTF_8));
         }
         return new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
                 .lines()

@@ -12,10 +12,10 @@ import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.AuthMiddlewarePresence;
 import org.bolabaden.outrider.config.registry.routes.ClientIpRequirements;
+import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.HopRouterSettings;
-import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
@@ -37,7 +37,7 @@ public final class DiscoveredServices {
     private boolean ownerOnly;
     private HopRouterSettings.HopKind hopKind = HopRouterSettings.HopKind.HEADERS;
     private List<String> allowed = List.of();
-    private CopyPolicy copies = CopyPolicy.UNSAID;
+    private CopyPolicy copyPolicy = CopyPolicy.UNSAID;
     private AuthMiddlewarePresence guard = AuthMiddlewarePresence.NONE;
     private BalanceAlgorithm balance = BalanceAlgorithm.ROUNDROBIN;
 
@@ -54,7 +54,7 @@ public final class DiscoveredServices {
         return new DiscoveredServices(host);
     }
 
-    /** Another node has it, and takes visitors there. */
+    /** Another node has it, and takes clients there. */
     public DiscoveredServices at(String node, String edge) {
         nodes.add(new Node(node, false, edge));
         return this;
@@ -117,14 +117,14 @@ public final class DiscoveredServices {
         return this;
     }
 
-    /** Its owners have to see the visitor's address. */
+    /** Its owners have to see the client's address. */
     public DiscoveredServices ownerOnly() {
         ownerOnly = true;
         return this;
     }
 
     public DiscoveredServices oneAtATime() {
-        copies = CopyPolicy.ONE_AT_A_TIME;
+        copyPolicy = CopyPolicy.ONE_AT_A_TIME;
         return this;
     }
 
@@ -135,7 +135,7 @@ public final class DiscoveredServices {
 
     private HopRouterSettings variant(EntryPointScheme scheme, List<Backend> backends) {
         boolean here = nodes.stream().anyMatch(Node::local);
-        ClientIpRequirements terms = new ClientIpRequirements(allowed, ownerOnly, false);
+        ClientIpRequirements requirements = new ClientIpRequirements(allowed, ownerOnly, false);
         Map<NodeName, URI> edges = new LinkedHashMap<>();
         backends.stream()
                 .filter(backend -> !backend.local())
@@ -150,9 +150,9 @@ public final class DiscoveredServices {
                 here ? OptionalInt.of(priority + 2) : OptionalInt.empty(),
                 List.of(),
                 Optional.empty(),
-                terms,
-                Optional.of(new HopRouterSettings.Guard(priority + 2, terms, List.of()))
-                        .filter(_ -> here && terms.matter()),
+                requirements,
+                Optional.of(new HopRouterSettings.Guard(priority + 2, requirements, List.of()))
+                        .filter(_ -> here && requirements.matter()),
                 edges,
                 hopKind);
     }
@@ -200,7 +200,7 @@ public final class DiscoveredServices {
                 entryPoints,
                 Instant.EPOCH,
                 List.of(),
-                copies,
+                copyPolicy,
                 Optional.empty());
         return new Service(
                 name,

@@ -2,7 +2,10 @@ package org.bolabaden.outrider.damage.sites;
 
 import org.bolabaden.outrider.endtoend.rig.Visit;
 
-/** Real applications from Debian. Each is started by a script that finds its address in {@code $AT}, and listens at port 8000. */
+/**
+ * Real applications from Debian. Each is started by a script that finds its address in {@code $AT}, and listens at port
+ * 8000.
+ */
 enum Application {
     PUSHGATEWAY("/", "/api/v1/gone", "", """
             exec prometheus-pushgateway --web.listen-address=$AT:8000 --persistence.file=

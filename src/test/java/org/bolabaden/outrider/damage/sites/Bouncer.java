@@ -8,7 +8,10 @@ import org.bolabaden.outrider.endtoend.rig.HttpMessage;
 import org.bolabaden.outrider.endtoend.rig.Source;
 import org.bolabaden.outrider.endtoend.rig.WebServer;
 
-/** A forwardAuth server on each node that lets all clients pass but the banned one, until it has lost its API for a site. */
+/**
+ * A forwardAuth server on each node that lets all clients pass but the banned one, until it has lost its API for a
+ * site.
+ */
 final class Bouncer implements WebServer.Handler {
     static final int PORT = 9092;
     static final Source BANNED = Source.CDN;

@@ -67,7 +67,10 @@ enum Breakdown {
         copy.start(0);
     }
 
-    /** Returns the script of an nginx whose page follows {@link Copy#answer}. Its static file always works, and other paths redirect to the page. */
+    /**
+     * Returns the script of an nginx whose page follows {@link Copy#answer}. Its static file always works, and other
+     * paths redirect to the page.
+     */
     static String nginx(String page) {
         String errors = STATUSES.stream()
                 .map("if (-f $PWD/status-%d) { return %<d; }"::formatted)

@@ -99,7 +99,7 @@ final class Copy {
 
     /** Asks the application itself, so that no proxy and no Outrider sees the request. */
     int status() {
-        try (Visitor local = node.visitor(node.privateAddress())) {
+        try (Visitor local = node.client(node.privateAddress())) {
             return local.askAt(container.address(), page).status();
         }
     }

@@ -39,7 +39,7 @@ enum Habit {
 
     void live(SiteFleet fleet, Site site, Application application, Random random) {
         FleetNode entry = fleet.node(random.nextInt(3));
-        // In half of the rounds the site has another visitor, whose page works.
+        // In half of the rounds the site has another client, whose page works.
         List<Visit> others = this != QUIET_NIGHT && random.nextBoolean() ? List.of(site.page()) : List.of();
         Runnable aWhile = () -> Time.pass(random.nextInt(30, 60));
         fleet.visiting(entry, others, () -> {
@@ -78,8 +78,8 @@ enum Habit {
     }
 
     private static void ask(SiteFleet fleet, FleetNode node, List<Visit> visits) {
-        try (Visitor visitor = fleet.visitor()) {
-            visits.forEach(visit -> visitor.ask(node, visit));
+        try (Visitor client = fleet.client()) {
+            visits.forEach(visit -> client.ask(node, visit));
         }
     }
 }

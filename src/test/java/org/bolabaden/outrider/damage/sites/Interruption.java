@@ -31,7 +31,10 @@ record Interruption(
     private static final int MIN_SECONDS = 5;
     private static final int SECONDS_FOR_THE_RECOVERY = 200;
 
-    /** Adds the site to the fleet. Half of the failures are error pages if those are among the kinds, and a third of those over a minute flap. */
+    /**
+     * Adds the site to the fleet. Half of the failures are error pages if those are among the kinds, and a third of
+     * those over a minute flap.
+     */
     static Interruption draw(SiteFleet fleet, List<Breakdown> kinds, int maxSeconds, Random random) {
         String page = random.nextBoolean() ? "/" : "/login";
         Breakdown breakdown = random.nextBoolean() && kinds.contains(Breakdown.ERROR_PAGE)
@@ -100,7 +103,7 @@ record Interruption(
                 Duration.ofSeconds(breakdown.isCrash() ? phases.getFirst() : 0),
                 times(fleet, message -> message.reports(site.host())),
                 times(fleet, message -> message.clears(site.host())),
-                List.copyOf(fleet.monitors.get(site).alarms));
+                List.copyOf(fleet.monitors.get(site).alerts));
         System.out.printf(
                 "%s %s: %s %d for %s s, clients of %s: %s%n",
                 outage.began(),

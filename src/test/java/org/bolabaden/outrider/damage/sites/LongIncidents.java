@@ -17,7 +17,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Failures of a whole node, which cannot overlap, and a fleet in which one node runs an earlier release. No site has a visitor. */
+/**
+ * Failures of a whole node, which cannot overlap, and a fleet in which one node runs an earlier release. No site has a
+ * client.
+ */
 class LongIncidents {
     private static final String EARLIER_RELEASE = "633e50a";
 
@@ -55,7 +58,7 @@ class LongIncidents {
         Instant began = Instant.now();
         begin.run();
         Time.pass(50);
-        List<FleetPhone.Received> alarms = fleet.phone.since(began, "error");
+        List<FleetPhone.Received> alerts = fleet.phone.since(began, "error");
         Instant mended = Instant.now();
         mend.run();
         Time.within(150, () -> fleet.phone.since(mended, "error").stream().anyMatch(message -> !message.rings()));
@@ -64,7 +67,7 @@ class LongIncidents {
         System.out.printf("%s, from %s to %s%n", rootCause, began, mended);
         Stream.of("error", "warn")
                 .forEach(level -> fleet.phone.since(began, level).forEach(System.out::println));
-        softly.assertThat(alarms)
+        softly.assertThat(alerts)
                 .as(rootCause)
                 .hasSize(senders)
                 .allMatch(message -> message.title().contains(": " + rootCause));

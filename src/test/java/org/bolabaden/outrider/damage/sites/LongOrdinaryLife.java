@@ -30,7 +30,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Seeded rounds in which nothing is broken, or for less than 100 s. Those of different sites overlap, and the reboots come last. */
+/**
+ * Seeded rounds in which nothing is broken, or for less than 100 s. Those of different sites overlap, and the reboots
+ * come last.
+ */
 class LongOrdinaryLife {
     private static final long SEED = Long.getLong("outrider.life.seed", 1);
     private static final int ROUNDS = Integer.getInteger("outrider.life.rounds", 25);
@@ -103,7 +106,7 @@ class LongOrdinaryLife {
     private static List<Runnable> troublesOfOthers(SiteFleet fleet) {
         Site site = fleet.add(Visit.of(Sites.url("bounced")), Breakdown.nginx("/"), Set.of(SiteFleet.Trait.BOUNCER));
         return List.of(() -> fleet.zone.failFor(60), () -> {
-            try (Visitor banned = fleet.fleet.newVisitor(Bouncer.BANNED)) {
+            try (Visitor banned = fleet.fleet.newClient(Bouncer.BANNED)) {
                 for (int request = 0; request < 40; request++) {
                     assertThat(banned.ask(fleet.node(request), site.page()).status())
                             .isEqualTo(403);
@@ -153,7 +156,7 @@ class LongOrdinaryLife {
         Time.pass(SECONDS_BETWEEN_ROUNDS);
     }
 
-    /** Follows docs/deploy.md#reboot-a-host, while each site has a visitor at another node. */
+    /** Follows docs/deploy.md#reboot-a-host, while each site has a client at another node. */
     private void reboot(SiteFleet fleet, FleetNode node, FleetNode other) {
         Instant began = Instant.now();
         System.out.printf("%s reboot of %s%n", began, node);
@@ -205,7 +208,7 @@ class LongOrdinaryLife {
                 fleet.phone.since(began, "warn").size(),
                 needless.stream().map(event -> event.path("service")).distinct().count(),
                 fleet.monitors.values().stream()
-                        .mapToInt(monitor -> monitor.alarms.size())
+                        .mapToInt(monitor -> monitor.alerts.size())
                         .sum());
 
         assertThat(outs).as("the logs show the containers that were stopped").isNotEmpty();

@@ -19,7 +19,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Seeded interruptions of 5 s to five minutes, all at once on two nodes. The plain monitor says which of them need an alert. */
+/**
+ * Seeded interruptions of 5 s to five minutes, all at once on two nodes. The plain monitor says which of them need an
+ * alert.
+ */
 class LongOutages {
     private static final long SEED = Long.getLong("outrider.outages.seed", 1);
     private static final int ROUNDS = Integer.getInteger("outrider.outages.rounds", 40);

@@ -25,7 +25,9 @@ import org.bolabaden.outrider.endtoend.rig.Source;
 import org.bolabaden.outrider.endtoend.rig.Visit;
 import org.bolabaden.outrider.endtoend.rig.Visitor;
 
-/** Installed nodes with many sites. Each node sends to the manual's phone, and to a second one that gets warnings too. */
+/**
+ * Installed nodes with many sites. Each node sends to the manual's phone, and to a second one that gets warnings too.
+ */
 final class SiteFleet implements AutoCloseable {
     private static final int SECONDS_BETWEEN_VISITS = 3;
 
@@ -64,7 +66,7 @@ final class SiteFleet implements AutoCloseable {
                                                 phone.receiver("warn", alertAfter))));
     }
 
-    /** Adds a site on the next node, and its twin on the node after that. */
+    /** Adds a site on the next node, and its copy on the node after that. */
     Site add(Visit page, String script, Set<Trait> traits) {
         String name = page.host().split("\\.", 2)[0];
         Map<String, String> labels = new HashMap<>(Map.of(
@@ -128,7 +130,7 @@ final class SiteFleet implements AutoCloseable {
     /** A client tries the name's next address if a node takes no connection. */
     private BooleanSupplier frontDoor(Site site, FleetNode entry) {
         return () -> {
-            try (Visitor monitor = visitor()) {
+            try (Visitor monitor = client()) {
                 FleetNode reached = off.contains(entry) ? node(fleet.nodes().indexOf(entry) + 1) : entry;
                 return zone.has(site.host())
                         && monitor.ask(reached, site.page()).status() == 200;
@@ -137,24 +139,24 @@ final class SiteFleet implements AutoCloseable {
     }
 
     void awaitServing(FleetNode node) {
-        try (Visitor visitor = visitor()) {
+        try (Visitor client = client()) {
             sites.forEach(site -> Time.until(
-                    () -> site.host() + " at " + node + ": " + visitor.ask(node, site.page()),
-                    () -> visitor.ask(node, site.page()).status() == 200));
+                    () -> site.host() + " at " + node + ": " + client.ask(node, site.page()),
+                    () -> client.ask(node, site.page()).status() == 200));
         }
     }
 
-    Visitor visitor() {
-        return fleet.newVisitor(Source.STRANGER);
+    Visitor client() {
+        return fleet.newClient(Source.STRANGER);
     }
 
-    /** Does the work while a visitor repeats each of those requests at that node. */
+    /** Does the work while a client repeats each of those requests at that node. */
     void visiting(FleetNode node, List<Visit> visits, Runnable work) {
         AtomicBoolean done = new AtomicBoolean();
         visits.forEach(visit -> Thread.startVirtualThread(() -> {
-            try (Visitor visitor = visitor()) {
+            try (Visitor client = client()) {
                 while (!done.get()) {
-                    visitor.ask(node, visit);
+                    client.ask(node, visit);
                     Time.pass(SECONDS_BETWEEN_VISITS);
                 }
             }

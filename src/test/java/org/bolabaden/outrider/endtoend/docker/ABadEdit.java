@@ -16,7 +16,10 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** {@code outrider apply} meets a traefik.yml that hides a node's containers, the death of another node, and a power failure. */
+/**
+ * {@code outrider apply} meets a traefik.yml that hides a node's containers, the death of another node, and a power
+ * failure.
+ */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ABadEdit {
     private static final Duration MAX_OUTAGE = Duration.ofSeconds(15);

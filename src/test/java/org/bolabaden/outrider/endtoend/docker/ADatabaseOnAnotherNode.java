@@ -20,11 +20,14 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** A PostgreSQL client keeps {@code db:5432} while its database is on another node and moves, by the words of the manual. */
+/**
+ * A PostgreSQL client keeps {@code db:5432} while its database is on another node and moves, by the words of the
+ * manual.
+ */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Order(0)
 class ADatabaseOnAnotherNode {
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final Pattern PLACE = Pattern.compile("# (/srv/\\w+)/compose.yaml on (node\\d)\\n");
     private static final String APPLICATION = "docker exec -e PGCONNECT_TIMEOUT=3 app-app-1 ";
     private static final String READ = APPLICATION + "psql -Atc 'select note from notes'";
@@ -77,7 +80,7 @@ class ADatabaseOnAnotherNode {
     private static void awaitOutput(DockerHost node, String command, Consumer<String> assertions) {
         try {
             await(command + " on " + node)
-                    .atMost(PATIENCE)
+                    .atMost(TIMEOUT)
                     .pollInSameThread()
                     .pollDelay(Duration.ZERO)
                     .pollInterval(Duration.ofSeconds(1))
@@ -283,7 +286,10 @@ class ADatabaseOnAnotherNode {
         noSuchPortIsOpenAtAPublicAddress();
     }
 
-    /** node1 has the old copy from before the move, and another project. Both have the table, and so would acknowledge a write. */
+    /**
+     * node1 has the old copy from before the move, and another project. Both have the table, and so would acknowledge a
+     * write.
+     */
     @Test
     @Order(11)
     void everyAcknowledgedWriteIsInTheOneDatabaseBesideAStrayCopyAndASecondProject() {
@@ -341,7 +347,7 @@ class ADatabaseOnAnotherNode {
     }
 
     private static void awaitOverview(DockerHost node, Consumer<String> assertions) {
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .pollInterval(Duration.ofSeconds(1))
                 .ignoreExceptions()
                 .untilAsserted(

@@ -21,8 +21,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * One container of each kind that a host collects over the years, with its own Traefik, plugins and catch-all, spread over three Docker
- * hosts. Every node answers as the one host did. The tests with an order come last, since they start and stop containers.
+ * One container of each kind that a host collects over the years, with its own Traefik, plugins and catch-all, spread
+ * over three Docker hosts. Every node answers as the one host did. The tests with an order come last, since they start
+ * and stop containers.
  */
 @Order(0)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -60,12 +61,12 @@ class AGrownStackOnThreeHosts {
             player.example.org/x/list.m3u8, player on n2,   7000
             ledger.example.org,             ledger on n2,
             """)
-    void everyNodeServesAContainerWhichSeesTheVisitorUnlessThatIsBanned(String place, String container, String port) {
+    void everyNodeServesAContainerWhichSeesTheClientUnlessThatIsBanned(String place, String container, String port) {
         soonAtEveryNode(node -> {
-            GrownAnswer answer = get(node, place);
-            assertThat(answer.container()).matches(container);
-            assertThat(answer.field("real")).isEqualTo(STRANGER);
-            assertThat(answer.field("port")).matches(port == null ? "\\d+" : port);
+            GrownAnswer response = get(node, place);
+            assertThat(response.container()).matches(container);
+            assertThat(response.field("real")).isEqualTo(STRANGER);
+            assertThat(response.field("port")).matches(port == null ? "\\d+" : port);
         });
         hosts.all()
                 .forEach(node ->
@@ -92,7 +93,7 @@ class AGrownStackOnThreeHosts {
     }
 
     @Test
-    void eachNodeAnswersWithItsOwnTwinToolAndDashboard() {
+    void eachNodeAnswersWithItsOwnCopyToolAndDashboard() {
         soonAtEveryNode(node -> {
             String name = hosts.name(node);
             assertThat(get(node, "signin.example.org").container()).isEqualTo("signin on " + name);
@@ -197,7 +198,7 @@ class AGrownStackOnThreeHosts {
 
         assertThat(removed.sh("docker ps -a; ls -A /srv/stack/dynamic")).doesNotContain("outrider");
         assertThat(removed.sh("stat -c '%a %u:%g' /srv/stack/dynamic")).startsWith("755 1000:1000");
-        await().atMost(TraefikHosts.PATIENCE).untilAsserted(() -> {
+        await().atMost(TraefikHosts.TIMEOUT).untilAsserted(() -> {
             assertThat(get(removed, "editor.example.org", KEY).container()).isEqualTo("editor on n3");
             assertThat(get(removed, "wiki.example.org").status()).isEqualTo(503);
         });
@@ -205,7 +206,7 @@ class AGrownStackOnThreeHosts {
 
     @Test
     @Order(LATE)
-    void theTwinsServeANodeWhileItsOwnIsStopped() {
+    void theCopiesServeANodeWhileItsOwnIsStopped() {
         hosts.compose(hosts.node(1), "stop signin front");
 
         soonAtEveryNode(node -> {
@@ -263,10 +264,10 @@ class AGrownStackOnThreeHosts {
 
         hosts.compose(hosts.node(1), "stop logs");
 
-        await().during(Duration.ofSeconds(5)).atMost(TraefikHosts.PATIENCE).until(() -> {
-            GrownAnswer answer = get(hosts.node(1), "logs.example.org", KEY);
-            assertThat(answer.field("node")).isEmpty();
-            return answer.status() >= 400;
+        await().during(Duration.ofSeconds(5)).atMost(TraefikHosts.TIMEOUT).until(() -> {
+            GrownAnswer response = get(hosts.node(1), "logs.example.org", KEY);
+            assertThat(response.field("node")).isEmpty();
+            return response.status() >= 400;
         });
     }
 
@@ -289,7 +290,7 @@ class AGrownStackOnThreeHosts {
     private static void soonAtEveryNode(Consumer<DockerHost> assertion) {
         for (DockerHost node : hosts.all()) {
             await("at " + hosts.name(node))
-                    .atMost(TraefikHosts.PATIENCE)
+                    .atMost(TraefikHosts.TIMEOUT)
                     .pollDelay(Duration.ZERO)
                     .pollInterval(Duration.ofSeconds(1))
                     .untilAsserted(() -> assertion.accept(node));

@@ -22,13 +22,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /**
- * MediaWiki runs on two hosts, with its PostgreSQL and a chat on the first. What each command prints must agree with what a visitor gets, and
- * the phone hears of nothing but the one crash.
+ * MediaWiki runs on two hosts, with its PostgreSQL and a chat on the first. What each command prints must agree with
+ * what a client gets, and the phone hears of nothing but the one crash.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Order(0)
 class AMonthOfUpkeep {
-    private static final Duration PATIENCE = Duration.ofMinutes(4);
+    private static final Duration TIMEOUT = Duration.ofMinutes(4);
     private static final String UP = "docker compose -f /usr/local/wiki/compose.yaml up -d";
     private static final String WIKI = """
             mkdir -p /usr/local/wiki; cd /usr/local/wiki; docker tag stand-in/mediawiki wiki:%1$s
@@ -116,7 +116,7 @@ class AMonthOfUpkeep {
     }
 
     private static void eventually(ThrowingRunnable assertions) {
-        await().atMost(PATIENCE).pollInterval(Duration.ofSeconds(2)).untilAsserted(assertions);
+        await().atMost(TIMEOUT).pollInterval(Duration.ofSeconds(2)).untilAsserted(assertions);
     }
 
     private static void awaitWell() {
@@ -127,17 +127,18 @@ class AMonthOfUpkeep {
 
     private static void awaitRelease(String release) {
         eventually(() -> assertThat(onlookers.takeAnswers())
-                .allMatch(answer -> answer.status() == 200 && answer.body().contains("Release " + release)));
+                .allMatch(
+                        response -> response.status() == 200 && response.body().contains("Release " + release)));
     }
 
-    private static void assertVisitorsGot(int status, String during) {
-        List<Answer> answers = onlookers.takeAnswers();
+    private static void assertClientsGot(int status, String during) {
+        List<Answer> responses = onlookers.takeAnswers();
         System.out.println("figure: " + during + ": "
-                + answers.stream().collect(Collectors.groupingBy(Answer::status, Collectors.counting())));
-        assertThat(answers).as(during).extracting(Answer::status).containsOnly(status);
+                + responses.stream().collect(Collectors.groupingBy(Answer::status, Collectors.counting())));
+        assertThat(responses).as(during).extracting(Answer::status).containsOnly(status);
     }
 
-    /** The answer's frame is as long as this masked one, which says "hi". */
+    /** The response's frame is as long as this masked one, which says "hi". */
     private static void assertTheChatIsOpen() throws IOException {
         assertThat(chat.exchange(new byte[] {(byte) 0x81, (byte) 0x82, 0, 0, 0, 0, 'h', 'i'}))
                 .asString()
@@ -146,18 +147,18 @@ class AMonthOfUpkeep {
 
     @Test
     @Order(1)
-    void aGoodUpdateLosesNoVisitor() throws IOException {
+    void aGoodUpdateLosesNoClient() throws IOException {
         assertThat(redeploy(first, 0, "2", "wiki")).contains("answers, and is back");
         assertThat(redeploy(second, 0, "2", "wiki")).contains("answers, and is back");
 
-        assertVisitorsGot(200, "a good update");
+        assertClientsGot(200, "a good update");
         awaitRelease("2");
         assertTheChatIsOpen();
     }
 
     @Test
     @Order(2)
-    void aBrokenUpdateGetsNoVisitorAndTheWayBackWorks() {
+    void aBrokenUpdateGetsNoClientAndTheWayBackWorks() {
         assertThat(redeploy(first, 1, "3", "wikki"))
                 .contains("500", "stays drained", "the image was wiki:2")
                 .doesNotContain("is back");
@@ -167,7 +168,7 @@ class AMonthOfUpkeep {
         assertThat(redeploy(first, 0, "2", "wiki")).contains("answers, and is back");
 
         awaitWell();
-        assertVisitorsGot(200, "a broken update");
+        assertClientsGot(200, "a broken update");
     }
 
     @Test
@@ -178,8 +179,8 @@ class AMonthOfUpkeep {
         onlookers.takeAnswers();
         first.sh("docker exec wiki-wiki-1 php maintenance/update.php --quick; " + UP + " --force-recreate");
 
-        assertVisitorsGot(503, "a maintenance");
-        assertThat(onlookers.takeAnswers()).allMatch(answer -> answer.body().contains("Back at 14:00."));
+        assertClientsGot(503, "a maintenance");
+        assertThat(onlookers.takeAnswers()).allMatch(response -> response.body().contains("Back at 14:00."));
         assertTheChatIsOpen();
         type(first, 0, "outrider undrain wiki.example.org");
         awaitRelease("2");
@@ -193,7 +194,7 @@ class AMonthOfUpkeep {
 
         eventually(() -> first.sh("docker exec db-db-1 pg_isready -h 172.17.0.1 -p 5433"));
         awaitWell();
-        assertVisitorsGot(200, "a new database");
+        assertClientsGot(200, "a new database");
         assertTheChatIsOpen();
     }
 
@@ -206,7 +207,7 @@ class AMonthOfUpkeep {
         second.sh("docker stop $(docker ps -q)");
         second.crash();
         // Outlasts the two minutes that an alert waits by default.
-        await().during(Duration.ofMinutes(3)).atMost(PATIENCE).until(onlookers::messages, List::isEmpty);
+        await().during(Duration.ofMinutes(3)).atMost(TIMEOUT).until(onlookers::messages, List::isEmpty);
         second.boot();
         eventually(
                 () -> assertThat(nodes.hosts().get(second, "chat.example.org")).startsWith("200"));
@@ -214,7 +215,7 @@ class AMonthOfUpkeep {
         awaitWell();
         onlookers.visitAt(first, second);
 
-        assertVisitorsGot(200, "a planned reboot");
+        assertClientsGot(200, "a planned reboot");
     }
 
     @Test
@@ -229,12 +230,12 @@ class AMonthOfUpkeep {
         first.sh("docker start chat");
         awaitWell();
 
-        await().during(Duration.ofSeconds(30)).atMost(PATIENCE).until(onlookers::messages, all -> all.size() >= 2);
+        await().during(Duration.ofSeconds(30)).atMost(TIMEOUT).until(onlookers::messages, all -> all.size() >= 2);
         onlookers.messages().forEach(message -> System.out.println("figure: the phone got: " + message));
         assertThat(onlookers.messages())
                 .satisfiesExactly(
                         crash -> assertThat(crash).contains("chat.example.org is down", "137"),
                         allClear -> assertThat(allClear).contains("chat.example.org is back"));
-        assertVisitorsGot(200, "the crash of the chat");
+        assertClientsGot(200, "the crash of the chat");
     }
 }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 @GuardsOrWrites
 class APowerCutAtTwoHosts {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(4);
+    private static final Duration TIMEOUT = Duration.ofMinutes(4);
 
     /** The site writes each request's path into the database, at the fleet's port. */
     private static final String SITE = """
@@ -74,7 +74,7 @@ class APowerCutAtTwoHosts {
     private static void awaitWrite(DockerHost node, String path) {
         String post = "curl -sk -m 5 -X POST --resolve notes.example.org:443:" + node.address()
                 + " https://notes.example.org" + path;
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .pollInterval(Duration.ofSeconds(1))
                 .untilAsserted(() -> assertThat(node.run(post).said().strip()).isEqualTo(path));
     }

@@ -28,7 +28,10 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Visitors get round a dead host: first by keepalived's floating address, and then by the records that the nodes keep in a BIND. */
+/**
+ * Clients get round a dead host: first by keepalived's floating address, and then by the records that the nodes keep in
+ * a BIND.
+ */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Order(0)
 class AroundADeadHost {
@@ -36,7 +39,7 @@ class AroundADeadHost {
     private static final String ROUTER = "router.example.org";
     private static final String FLOATING = "10.8.0.10";
     private static final List<String> NAMES = List.of("example.org", "*.example.org");
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     private static DockerHosts hosts;
     private static Reader reader;
@@ -85,11 +88,11 @@ class AroundADeadHost {
     private static void awaitAllServe() {
         for (DockerHost node : NODES) {
             await(node + " serves")
-                    .atMost(PATIENCE)
+                    .atMost(TIMEOUT)
                     .pollInterval(Duration.ofSeconds(1))
-                    .until(() -> hosts.get(node, WIKI), answer -> answer.startsWith("200 "));
+                    .until(() -> hosts.get(node, WIKI), response -> response.startsWith("200 "));
             await(node + " hears the others")
-                    .atMost(PATIENCE)
+                    .atMost(TIMEOUT)
                     .pollInterval(Duration.ofSeconds(1))
                     .until(() -> node.run("outrider peers").exit() == 0);
         }
@@ -132,7 +135,7 @@ class AroundADeadHost {
                             + FloatingAddress.configuration(number, "wg0", FLOATING) + "END");
             startKeepalived(node(number));
         }
-        await().atMost(PATIENCE).until(() -> holds(1));
+        await().atMost(TIMEOUT).until(() -> holds(1));
         traffic = hosts.visit(new Visits(ROUTER, List.of("https://" + WIKI), FloatingAddress.EVERY, false, 0, ""));
         floating = new FloatingAddress(traffic, AroundADeadHost::holds);
         floating.awaitServedBy(1);
@@ -146,7 +149,7 @@ class AroundADeadHost {
     void aPowerFailureAtTheHolderCostsFiveSecondsAtMostAndStatusNamesItsRecord() {
         try {
             floating.survives("a power failure at the holder", 2, () -> crash(node(1)));
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .pollInterval(Duration.ofSeconds(2))
                     .untilAsserted(
                             () -> assertThat(node(2).run("outrider status").said())
@@ -189,20 +192,20 @@ class AroundADeadHost {
 
     private static List<String> addresses(String name) {
         List<String> dig = List.of("dig", "+short", "@" + PublicDns.ADDRESS, name, "A");
-        return Debian.succeed(20, hosts.network().on(DockerHosts.VISITOR, dig).toArray(String[]::new))
+        return Debian.succeed(20, hosts.network().on(DockerHosts.CLIENT, dig).toArray(String[]::new))
                 .lines()
                 .sorted()
                 .toList();
     }
 
-    /** Waits until the addresses of both names are as wanted. No answer on the way may be empty. */
+    /** Waits until the addresses of both names are as wanted. No response on the way may be empty. */
     private static void awaitZone(Predicate<List<String>> wanted) {
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(200))
                 .pollInSameThread()
-                .until(() -> NAMES.stream().map(AroundADeadHost::addresses).toList(), answers -> {
-                    assertThat(answers).as("the addresses of %s", NAMES).noneMatch(List::isEmpty);
-                    return answers.stream().allMatch(wanted);
+                .until(() -> NAMES.stream().map(AroundADeadHost::addresses).toList(), responses -> {
+                    assertThat(responses).as("the addresses of %s", NAMES).noneMatch(List::isEmpty);
+                    return responses.stream().allMatch(wanted);
                 });
     }
 
@@ -233,7 +236,7 @@ class AroundADeadHost {
             node.sh("cat >>/etc/bolabaden/watcher.yaml <<'END'\n" + lines.replace("198.51.100.11", node.address())
                     + "END");
         }
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .until(() -> NAMES.stream().allMatch(name -> addresses(name).size() == 3));
         assertThat(node(1).sh("outrider lint 2>&1")).doesNotContain("dns.");
 

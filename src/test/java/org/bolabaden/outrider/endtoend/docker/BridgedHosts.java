@@ -8,7 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.bolabaden.outrider.blackbox.Debian;
 
-/** Three Docker hosts that run the Compose project in {@code resources/docker/bridged}, each with an Outrider beside it. */
+/**
+ * Three Docker hosts that run the Compose project in {@code resources/docker/bridged}, each with an Outrider beside it.
+ */
 final class BridgedHosts implements AutoCloseable {
     static final String STRANGER = "203.0.113.9";
     static final String BANNED = "203.0.113.66";
@@ -27,7 +29,7 @@ final class BridgedHosts implements AutoCloseable {
         for (int number = 1; number <= 3; number++) {
             nodes.add(hosts.up(number));
         }
-        List.of(STRANGER, BANNED).forEach(address -> hosts.network().address(DockerHosts.VISITOR, address));
+        List.of(STRANGER, BANNED).forEach(address -> hosts.network().address(DockerHosts.CLIENT, address));
         node(1).sh("""
                 mkdir %1$s && cd %1$s
                 openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=site \\
@@ -36,7 +38,7 @@ final class BridgedHosts implements AutoCloseable {
         nodes.forEach(this::install);
         for (DockerHost node : nodes) {
             await("HAProxy's file on " + node)
-                    .atMost(TraefikHosts.PATIENCE)
+                    .atMost(TraefikHosts.TIMEOUT)
                     .until(() -> node.run("grep -q Outrider /etc/haproxy/haproxy.cfg")
                                     .exit()
                             == 0);
@@ -86,15 +88,15 @@ final class BridgedHosts implements AutoCloseable {
                 .formatted("node" + (nodes.indexOf(node) + 1), arguments));
     }
 
-    /** The body and then the status that the node answers a visitor with that address, for {@code name.example.org}. */
-    String get(String visitor, DockerHost node, String name, String... headers) {
+    /** The body and then the status that the node answers a client with that address, for {@code name.example.org}. */
+    String get(String client, DockerHost node, String name, String... headers) {
         List<String> curl = new ArrayList<>(List.of("curl", "-sS", "-m", "10", "-w", " %{http_code}"));
-        curl.addAll(List.of("--cacert", certificate.resolve("site.pem").toString(), "--interface", visitor));
+        curl.addAll(List.of("--cacert", certificate.resolve("site.pem").toString(), "--interface", client));
         curl.addAll(List.of("--connect-to", "::" + node.address() + ":", "https://" + name + ".example.org/"));
         for (String header : headers) {
             curl.addAll(List.of("-H", header));
         }
-        return Debian.run(60, hosts.network().on(DockerHosts.VISITOR, curl).toArray(String[]::new))
+        return Debian.run(60, hosts.network().on(DockerHosts.CLIENT, curl).toArray(String[]::new))
                 .said()
                 .replace("\n", "");
     }

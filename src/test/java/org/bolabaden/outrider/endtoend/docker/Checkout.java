@@ -13,7 +13,10 @@ record Checkout(Path directory, DockerHosts hosts) {
         return checkout;
     }
 
-    /** Goes back to a release, with its JVM build. The Dockerfiles stay today's, whose packages the hosts have without a network. */
+    /**
+     * Goes back to a release, with its JVM build. The Dockerfiles stay today's, whose packages the hosts have without a
+     * network.
+     */
     void goBackTo(String release) {
         hosts.expectOtherReleases();
         Debian.succeed(900, ".ci/released");

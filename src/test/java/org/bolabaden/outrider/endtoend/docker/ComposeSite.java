@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A site whose Compose project gets one command again and again, under visitors.
+ * A site whose Compose project gets one command again and again, under clients.
  *
  * @param nodes the node where the command is typed, that of the second copy, and one without a copy
  */
@@ -24,7 +24,7 @@ record ComposeSite(DockerHosts hosts, ComposeCommand command, int copies, List<D
     /** The port of a second Traefik on each host, which has the same containers and knows nothing of Outrider. */
     static final int ALONE = 8443;
 
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final int MILLIS_APART = 100;
     private static final int IN_A_ROW = 15;
 
@@ -102,7 +102,7 @@ record ComposeSite(DockerHosts hosts, ComposeCommand command, int copies, List<D
     void awaitServed() {
         for (DockerHost node : nodes) {
             await(host() + " at " + node)
-                    .atMost(PATIENCE)
+                    .atMost(TIMEOUT)
                     .pollDelay(Duration.ZERO)
                     .pollInterval(Duration.ofSeconds(1))
                     .until(() -> node.api("/api/v1/backends")
@@ -118,16 +118,16 @@ record ComposeSite(DockerHosts hosts, ComposeCommand command, int copies, List<D
         Path stop = hosts.directory().resolve(name() + ".stop");
         Stream<String> words = Stream.of(
                 "/usr/bin/python3", "src/test/resources/docker/visitors.py", host(), stop.toString(), alone());
-        Process visitors = hosts.network()
+        Process clients = hosts.network()
                 .start(
-                        DockerHosts.VISITOR,
+                        DockerHosts.CLIENT,
                         log(),
                         Stream.concat(words, doors().stream()).toArray(String[]::new));
         List<Long> marks = new ArrayList<>();
         try {
-            // These visitors come at a fixed rate. Without this, all containers of a host would share what one of
+            // These clients come at a fixed rate. Without this, all containers of a host would share what one of
             // Docker's processes gets.
-            hosts.tool(30, "favour", String.valueOf(visitors.pid()));
+            hosts.tool(30, "favour", String.valueOf(clients.pid()));
             marks.add(settled());
             for (int run = 1; run <= runs; run++) {
                 nodes.getFirst().sh("exec 2>&1; cd /run/sites/%s; RUN=%d; %s".formatted(name(), run, command.script));
@@ -135,7 +135,7 @@ record ComposeSite(DockerHosts hosts, ComposeCommand command, int copies, List<D
             }
         } finally {
             Files.createFile(stop);
-            visitors.onExit().join();
+            clients.onExit().join();
         }
         List<Visit> all = visits();
         return IntStream.range(0, runs)
@@ -149,7 +149,7 @@ record ComposeSite(DockerHosts hosts, ComposeCommand command, int copies, List<D
     private long settled() {
         long from = System.currentTimeMillis();
         await(host() + " settles")
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(300))
                 .until(() -> {
                     List<Visit> newest = visits().reversed().stream()

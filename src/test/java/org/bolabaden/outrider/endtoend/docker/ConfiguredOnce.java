@@ -17,7 +17,10 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** Alerts, DNS, a login for all sites, a shared middleware and git over SSH are set up on node1 alone, and hold at every node. */
+/**
+ * Alerts, DNS, a login for all sites, a shared middleware and git over SSH are set up on node1 alone, and hold at every
+ * node.
+ */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ConfiguredOnce {
     private static final String SHARED = "/etc/bolabaden/traefik/dynamic/shared.yaml";
@@ -103,7 +106,7 @@ class ConfiguredOnce {
         return Debian.run(
                         60,
                         hosts.network()
-                                .on(DockerHosts.VISITOR, List.of("bash", "-c", script))
+                                .on(DockerHosts.CLIENT, List.of("bash", "-c", script))
                                 .toArray(String[]::new))
                 .said()
                 .strip();

@@ -22,11 +22,14 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** Forty containers with ordinary labels on three Docker hosts, of which nothing is published and nothing is written down. */
+/**
+ * Forty containers with ordinary labels on three Docker hosts, of which nothing is published and nothing is written
+ * down.
+ */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Order(0)
 class ContainersWithLabels {
-    private static final String VISITOR = "10.99.0.99";
+    private static final String CLIENT = "10.99.0.99";
     private static final int APPLICATIONS = 40;
     private static final List<String> HOPS =
             List.of("X-Outrider-Hop;", "X-Outrider-Hop: 1", "X-Outrider-Hop: 2", "X-Outrider-Hop: 3");
@@ -45,14 +48,14 @@ class ContainersWithLabels {
     }
 
     @AfterEach
-    void visitorsLeave() {
-        hosts.stopVisitors();
+    void clientsLeave() {
+        hosts.stopClients();
     }
 
     private static void everyNodeAnswers(String expected, String url, String... options) {
         for (DockerHost node : hosts.all()) {
             await(url + " at " + node)
-                    .atMost(TraefikHosts.PATIENCE)
+                    .atMost(TraefikHosts.TIMEOUT)
                     .pollDelay(Duration.ZERO)
                     .pollInterval(Duration.ofMillis(300))
                     .until(() -> hosts.get(node, url, options), expected::equals);
@@ -60,7 +63,7 @@ class ContainersWithLabels {
     }
 
     private static String echo(String container, String host, String path) {
-        return String.join(" ", container, host, path, VISITOR) + "\n200";
+        return String.join(" ", container, host, path, CLIENT) + "\n200";
     }
 
     /** Each fourth has a login, two hosts, a path of another node's host, or no rule at all. */
@@ -100,7 +103,7 @@ class ContainersWithLabels {
 
     @Test
     @Order(1)
-    void fortyStartAtOnceAndEachAnswersAtEachNodeAndSeesTheVisitor() {
+    void fortyStartAtOnceAndEachAnswersAtEachNodeAndSeesTheClient() {
         hosts.node(1).sh(hosts.container("nonsense", ".rule=Host(`nonsense"));
         IntStream.range(0, 3)
                 .mapToObj(node -> CompletableFuture.runAsync(
@@ -129,8 +132,8 @@ class ContainersWithLabels {
     void noAnswerIsEmptyOrCut() {
         for (DockerHost node : hosts.all()) {
             for (String version : List.of("--http1.1", "--http2")) {
-                String answers = hosts.get(node, "https://app[0-36:4].example.org/large?[1-5]", version);
-                assertThat(answers.equals((TraefikHosts.large() + "200").repeat(50)))
+                String responses = hosts.get(node, "https://app[0-36:4].example.org/large?[1-5]", version);
+                assertThat(responses.equals((TraefikHosts.large() + "200").repeat(50)))
                         .as("fifty whole answers of %s by %s", node, version)
                         .isTrue();
             }
@@ -139,7 +142,7 @@ class ContainersWithLabels {
 
     @Test
     @Order(3)
-    void whatTheOwnerForbidsIsForbiddenAtEveryNodeWhateverAVisitorSends() {
+    void whatTheOwnerForbidsIsForbiddenAtEveryNodeWhateverAClientSends() {
         hosts.node(2)
                 .sh(hosts.container(
                         "office",
@@ -148,7 +151,7 @@ class ContainersWithLabels {
         hosts.node(2).sh(hosts.container("vault", ".tls.options=clients@file"));
         everyNodeAnswers("401 Unauthorized\n401", "https://app3.example.org/");
         everyNodeAnswers("Forbidden403", "https://office.example.org/");
-        await().atMost(TraefikHosts.PATIENCE)
+        await().atMost(TraefikHosts.TIMEOUT)
                 .until(
                         () -> hosts.get(
                                 hosts.node(2),
@@ -202,8 +205,8 @@ class ContainersWithLabels {
         assertThat(seconds[4]).isLessThanOrEqualTo(1);
     }
 
-    /** Starts it on the first and the last node, and has visitors come. */
-    private static Scenario twins(String name, int rate, String title) throws IOException {
+    /** Starts it on the first and the last node, and has clients come. */
+    private static Scenario copies(String name, int rate, String title) throws IOException {
         Stream.of(1, 3).forEach(number -> hosts.node(number).sh(hosts.container(name)));
         everyNodeAnswers("served by " + name + "\n200", "https://" + name + ".example.org/");
         hosts.visit(name + ".example.org", rate);
@@ -220,7 +223,7 @@ class ContainersWithLabels {
     void aRedeployLosesNobody() throws Exception {
         allWereServedBy(
                 "shop",
-                twins("shop", 500, "outrider redeploy")
+                copies("shop", 500, "outrider redeploy")
                         .happens(() -> hosts.node(1)
                                 .sh(TraefikHosts.outrider() + " redeploy shop -- sh -c \"docker rm -f shop && "
                                         + hosts.container("shop") + "\""))
@@ -233,7 +236,7 @@ class ContainersWithLabels {
         String backend = " wiki.example.org/10.8.0.1:443";
         allWereServedBy(
                 "wiki",
-                twins("wiki", 500, "a container is drained and stopped")
+                copies("wiki", 500, "a container is drained and stopped")
                         .happens(() -> hosts.node(1)
                                 .sh(TraefikHosts.outrider() + " drain" + backend + " --wait && docker stop wiki"))
                         .mended(() -> hosts.node(1)
@@ -243,7 +246,7 @@ class ContainersWithLabels {
     @Test
     @Order(8)
     void aStopWithoutAWordCostsWhatItsOwnTraefikStillSendsIt() throws Exception {
-        Outcome outcome = twins("blog", 150, "a container is stopped without a word")
+        Outcome outcome = copies("blog", 150, "a container is stopped without a word")
                 .happens(() -> hosts.node(1).sh("docker stop blog"))
                 .lasts(Duration.ofSeconds(11))
                 .mended(() -> hosts.node(1).sh("docker start blog"));
@@ -255,7 +258,7 @@ class ContainersWithLabels {
                 .mapToLong(Request::began)
                 .max()
                 .orElse(outcome.done());
-        // Visitors whose requests hang ask no more, so the label may last beyond the last failure, until the next
+        // Clients whose requests hang ask no more, so the label may last beyond the last failure, until the next
         // request there.
         long goneBy = outcome.visits().stream()
                 .filter(visit -> visit.address().equals(hosts.node(1).address()) && visit.began() > dropped)
@@ -276,7 +279,7 @@ class ContainersWithLabels {
                 .sh(
                         "docker run -d --restart always --hostname port -p 10.8.0.2:18080:80 -l outrider.tcp=8080:80 nginx:1.29");
         for (DockerHost node : hosts.all()) {
-            await().atMost(TraefikHosts.PATIENCE)
+            await().atMost(TraefikHosts.TIMEOUT)
                     .until(() -> node.run("grep :8080 /etc/haproxy/tcp.cfg").exit() == 0);
             node.sh("haproxy -D -W -S /run/master.sock -f /etc/haproxy/tcp.cfg");
         }
@@ -289,7 +292,7 @@ class ContainersWithLabels {
     void whenAllOutridersDieEverythingIsServedOn() throws Exception {
         allWereServedBy(
                 "news",
-                twins("news", 50, "all Outriders are killed")
+                copies("news", 50, "all Outriders are killed")
                         .happens(() -> hosts.all().forEach(node -> node.sh("kill -9 $(cat /run/outrider.pid)")))
                         .meanwhile(ContainersWithLabels::allAnswerEverywhere)
                         .mended(() -> hosts.all().forEach(hosts::startOutrider)));
@@ -307,9 +310,9 @@ class ContainersWithLabels {
 
     @Test
     @Order(12)
-    void whenItsHostDiesItsTwinServesAndAfterTheBootAllAreBack() throws Exception {
+    void whenItsHostDiesItsCopyServesAndAfterTheBootAllAreBack() throws Exception {
         DockerHost dying = hosts.node(3);
-        Outcome outcome = twins("mail", 50, "power fails at a host, and it boots")
+        Outcome outcome = copies("mail", 50, "power fails at a host, and it boots")
                 .happens(dying::crash)
                 .settlesWhen(() -> hosts.node(2)
                         .api("/api/v1/services/mail.example.org")
@@ -317,12 +320,12 @@ class ContainersWithLabels {
                         .contains("\"down\""))
                 .lasts(Duration.ofSeconds(12))
                 .mended(() -> {
-                    hosts.stopVisitors();
+                    hosts.stopClients();
                     dying.boot();
                     hosts.startOutrider(dying);
                 });
 
-        // Until its checks have timed out, a node without the container hands some visitors to the dead one.
+        // Until its checks have timed out, a node without the container hands some clients to the dead one.
         assertThat(outcome.lost())
                 .allMatch(visit -> visit.address().equals(hosts.node(2).address()))
                 .allMatch(visit -> visit.began()

@@ -8,8 +8,8 @@ import org.bolabaden.outrider.blackbox.Debian;
 
 /** A host with a Docker of its own, under a name and an address of the manual. */
 final class DockerHost implements VisitedEdge {
-    // In seconds. One command upgrades three hosts, with what their visitors leave of the processors.
-    private static final int PATIENCE = 1_500;
+    // In seconds. One command upgrades three hosts, with what their clients leave of the processors.
+    private static final int TIMEOUT = 1_500;
 
     private final DockerHosts hosts;
     private final int number;
@@ -47,14 +47,14 @@ final class DockerHost implements VisitedEdge {
     /** Runs a bash script on the host and returns its output. The script must succeed. */
     String sh(String script) {
         return Debian.succeed(
-                PATIENCE,
+                TIMEOUT,
                 hosts.command("in", name(), "bash", "-c", "set -e\n" + script).toArray(String[]::new));
     }
 
     /** Runs a bash script on the host, without {@code set -e}. The script may fail. */
     Debian.Ended run(String script) {
         return Debian.run(
-                PATIENCE, hosts.command("in", name(), "bash", "-c", script).toArray(String[]::new));
+                TIMEOUT, hosts.command("in", name(), "bash", "-c", script).toArray(String[]::new));
     }
 
     /** The host reaches no registry, so the compiler's image gets this machine's copy of what Maven would download. */
@@ -85,7 +85,7 @@ final class DockerHost implements VisitedEdge {
         hosts.tool(180, "restart", name());
     }
 
-    /** Returns the answer of this host's sidecar at that API path. */
+    /** Returns the response of this host's sidecar at that API path. */
     JsonNode api(String path) {
         return hosts.askApi(address(), path).json();
     }

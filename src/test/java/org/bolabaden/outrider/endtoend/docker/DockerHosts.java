@@ -14,9 +14,9 @@ import org.bolabaden.outrider.blackbox.InternalErrors;
 import org.bolabaden.outrider.blackbox.Namespaces;
 import org.bolabaden.outrider.blackbox.Sidecar;
 
-/** Docker hosts on a network of their own, on which there are visitors and the internet too. */
+/** Docker hosts on a network of their own, on which there are clients and the internet too. */
 final class DockerHosts implements AutoCloseable {
-    static final String VISITOR = "user";
+    static final String CLIENT = "user";
     private static final int MINUTES_OF_BUILDING = 3_600;
 
     private volatile boolean otherReleases;
@@ -30,8 +30,8 @@ final class DockerHosts implements AutoCloseable {
         try {
             Files.createDirectories(hosts);
             tool(MINUTES_OF_BUILDING, "images");
-            network.host(Internet.HOST, 53).host(VISITOR, 99);
-            for (String host : List.of(Internet.HOST, VISITOR)) {
+            network.host(Internet.HOST, 53).host(CLIENT, 99);
+            for (String host : List.of(Internet.HOST, CLIENT)) {
                 Debian.succeed(
                         10,
                         network.on(host, List.of("ip", "route", "add", "10.8.0.0/24", "dev", "eth0"))
@@ -97,12 +97,12 @@ final class DockerHosts implements AutoCloseable {
         return command;
     }
 
-    /** Requests the site from that host as a visitor, and returns the status and the body. */
+    /** Requests the site from that host as a client, and returns the status and the body. */
     String get(DockerHost host, String site) {
-        String answer = Debian.run(
+        String response = Debian.run(
                         20,
                         network.on(
-                                        VISITOR,
+                                        CLIENT,
                                         List.of(
                                                 "curl",
                                                 "-sS",
@@ -117,15 +117,18 @@ final class DockerHosts implements AutoCloseable {
                                                 "https://" + site + "/"))
                                 .toArray(String[]::new))
                 .said();
-        int end = answer.lastIndexOf('\n');
-        return answer.substring(end + 1) + " "
-                + answer.substring(0, Math.max(end, 0)).strip();
+        int end = response.lastIndexOf('\n');
+        return response.substring(end + 1) + " "
+                + response.substring(0, Math.max(end, 0)).strip();
     }
 
-    /** Starts visitors. Those who keep their connections skip requests on a busy machine; the others get the processors first. */
+    /**
+     * Starts clients. Those who keep their connections skip requests on a busy machine; the others get the processors
+     * first.
+     */
     Traffic visit(Visits visits) throws IOException {
-        Traffic traffic = new Traffic(
-                network, VISITOR, Files.createTempDirectory(directory, "visitors"), internet.root(), visits);
+        Traffic traffic =
+                new Traffic(network, CLIENT, Files.createTempDirectory(directory, "visitors"), internet.root(), visits);
         if (!visits.keeping()) {
             tool(30, "favour", String.valueOf(traffic.pid()));
         }
@@ -154,10 +157,10 @@ final class DockerHosts implements AutoCloseable {
         otherReleases = true;
     }
 
-    /** Asks a sidecar, and compares its answer with this build's OpenAPI document unless other releases take part. */
+    /** Asks a sidecar, and compares its response with this build's OpenAPI document unless other releases take part. */
     Sidecar.Answer askApi(String address, String path) {
-        Sidecar.Answer answer = network().get(VISITOR, "http://" + address + ":9180" + path, "application/json");
-        return otherReleases ? answer : DescribedAnswers.checked("GET", path, answer);
+        Sidecar.Answer response = network().get(CLIENT, "http://" + address + ":9180" + path, "application/json");
+        return otherReleases ? response : DescribedAnswers.checked("GET", path, response);
     }
 
     @Override

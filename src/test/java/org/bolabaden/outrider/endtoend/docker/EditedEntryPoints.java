@@ -8,7 +8,9 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The owner of two nodes edits the second one's entry points, while a client asks that node for the first one's site. */
+/**
+ * The owner of two nodes edits the second one's entry points, while a client asks that node for the first one's site.
+ */
 class EditedEntryPoints {
     private static final String INSTALL = "/var/lib/bolabaden/bundle/helm-free-deploy/bootstrap.sh --no-input";
     private static final String FILE = " /etc/bolabaden/traefik/traefik.yml; ";

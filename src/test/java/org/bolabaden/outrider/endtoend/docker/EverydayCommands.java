@@ -28,7 +28,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Measures what Compose's everyday commands cost the visitors of the manual's three nodes, and prints the table.
+ * Measures what Compose's everyday commands cost the clients of the manual's three nodes, and prints the table.
  * {@code -Doutrider.everyday.runs=1} and {@code -Doutrider.everyday.commands=restart,run} choose less.
  */
 class EverydayCommands {
@@ -64,9 +64,9 @@ class EverydayCommands {
     @Test
     void aSecondCopyHidesEveryCommandAndOneCopyIsBackAsSoonAsOnOneHost() throws Exception {
         install();
-        List<ComposeSite> twins = sites(2);
+        List<ComposeSite> copies = sites(2);
         List<ComposeSite> singles = sites(1);
-        List<ComposeSite> all = Stream.concat(twins.stream(), singles.stream()).toList();
+        List<ComposeSite> all = Stream.concat(copies.stream(), singles.stream()).toList();
         sideBySide(all, ComposeSite::start);
         sideBySide(all, ComposeSite::awaitServed);
         nodes.forEach(this::receiveMessages);
@@ -74,7 +74,7 @@ class EverydayCommands {
         assertThat(before).as("the test messages").isGreaterThanOrEqualTo(nodes.size());
 
         // These losses depend on milliseconds, and all hosts share this machine's processors.
-        for (ComposeSite site : twins) {
+        for (ComposeSite site : copies) {
             measure(site);
             printMisses(site);
         }
@@ -84,11 +84,11 @@ class EverydayCommands {
 
         List<String> sent = messages().stream().skip(before).toList();
         sent.forEach(message -> System.out.println("message: " + message));
-        print(twins, singles, sent);
+        print(copies, singles, sent);
         assertSoftly(softly -> {
             softly.assertThat(runs.keySet()).as("the measured sites").containsAll(all);
             softly.assertThat(between - before).as("messages with two copies").isZero();
-            for (ComposeSite site : twins) {
+            for (ComposeSite site : copies) {
                 softly.assertThat(each(site, run -> lostHere(site, run)))
                         .as("%s at its node", site.host())
                         .allMatch(lost -> lost <= MAX_LOST_HERE);
@@ -201,12 +201,12 @@ class EverydayCommands {
         }
     }
 
-    private void print(List<ComposeSite> twins, List<ComposeSite> singles, List<String> sent) {
+    private void print(List<ComposeSite> copies, List<ComposeSite> singles, List<String> sent) {
         System.out.println(
                 "| Command | Two copies: lost at its node | at the other nodes | messages | One copy: seconds out | one Traefik alone |");
         System.out.println("|---|---|---|---|---|---|");
-        for (int at = 0; at < twins.size(); at++) {
-            ComposeSite two = twins.get(at);
+        for (int at = 0; at < copies.size(); at++) {
+            ComposeSite two = copies.get(at);
             ComposeSite one = singles.get(at);
             System.out.printf(
                     "| %s | %s | %s | %d | %s | %s |%n",

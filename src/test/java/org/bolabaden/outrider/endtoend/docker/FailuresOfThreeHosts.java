@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** What befalls containers, Docker and hosts, while visitors come by all three nodes. */
+/** What befalls containers, Docker and hosts, while clients come by all three nodes. */
 @ExtendWith(SharedNodes.class)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Order(2)
@@ -174,8 +174,9 @@ class FailuresOfThreeHosts {
     }
 
     /**
-     * The time in which {@code docker stop} ran. An nginx that ends resets a connection that it has not accepted yet, and Traefik
-     * does not send that request twice. So a stop may cut one request, as on one host. A late takeover fails several in a row.
+     * The time in which {@code docker stop} ran. An nginx that ends resets a connection that it has not accepted yet,
+     * and Traefik does not send that request twice. So a stop may cut one request, as on one host. A late takeover
+     * fails several in a row.
      */
     private record Stop(long began, long ended) {
         static Stop of(DockerHost node) {
@@ -196,8 +197,8 @@ class FailuresOfThreeHosts {
     }
 
     /**
-     * Until every Traefik has that backend as one to turn to. That follows the verdict by up to two seconds, which lie between two
-     * rewrites of its file; it has a passive check only while there is a spare.
+     * Until every Traefik has that backend as one to turn to. That follows the verdict by up to two seconds, which lie
+     * between two rewrites of its file; it has a passive check only while there is a spare.
      */
     private void awaitStandingBy(DockerHost node) {
         String up = "(?s).*//(%s|%s):8080\":\"UP\".*".formatted(node.name(), node.address());

@@ -5,7 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 
-/** Steps for a story: a real container on {@code other} claims the office's address at {@code owner}, whose site admits only the office. */
+/**
+ * Steps for a story: a real container on {@code other} claims the office's address at {@code owner}, whose site admits
+ * only the office.
+ */
 record ForgedAddress(DockerHost owner, DockerHost other) {
     private static final String OFFICE = "192.0.2.50";
 

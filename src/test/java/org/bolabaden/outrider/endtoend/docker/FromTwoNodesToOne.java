@@ -13,11 +13,13 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** A fleet of two loses the node that has Redis' primary. Its Sentinels have no majority then, so they elect no other. */
+/**
+ * A fleet of two loses the node that has Redis' primary. Its Sentinels have no majority then, so they elect no other.
+ */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Order(0)
 class FromTwoNodesToOne {
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private static Nodes nodes;
     private static DockerHost survivor;
@@ -35,14 +37,14 @@ class FromTwoNodesToOne {
     }
 
     private static void awaitWrite(String value) {
-        await().atMost(PATIENCE).until(() -> nodes.redis(survivor, "SET last " + value), said -> said.contains("OK"));
+        await().atMost(TIMEOUT).until(() -> nodes.redis(survivor, "SET last " + value), said -> said.contains("OK"));
     }
 
     private static void movePrimaryTo(DockerHost other) {
-        await().atMost(PATIENCE).until(() -> survivor.run("outrider status").exit() == 0);
+        await().atMost(TIMEOUT).until(() -> survivor.run("outrider status").exit() == 0);
         nodes.reader().type(survivor, "outrider drain node1 --move-primary --force --for 1m 2>&1");
         survivor.sh("outrider undrain node1");
-        await().atMost(PATIENCE).until(() -> nodes.redis(survivor, "ROLE"), role -> role.contains(survivor.address()));
+        await().atMost(TIMEOUT).until(() -> nodes.redis(survivor, "ROLE"), role -> role.contains(survivor.address()));
         assertThat(survivor.sh("REDISCLI_AUTH=$(cat /etc/bolabaden/secrets/redis_password)"
                         + " redis-cli -h 10.8.0.1 -p 26379 sentinel get-master-addr-by-name redis-main"))
                 .contains(other.address());
@@ -74,7 +76,7 @@ class FromTwoNodesToOne {
         movePrimaryTo(other);
         nodes.reader().type(other, ManualSection.BACKUP.steps().getFirst());
         other.crash();
-        await().atMost(PATIENCE).until(() -> survivor.run("outrider peers").exit() == 1);
+        await().atMost(TIMEOUT).until(() -> survivor.run("outrider peers").exit() == 1);
         assertThat(nodes.reader()
                         .tries(survivor, "sudo outrider node remove node2 2>&1")
                         .said())
@@ -88,7 +90,7 @@ class FromTwoNodesToOne {
                 .replace("node1", "node2");
         nodes.reader().type(survivor, ManualSection.REDIS_FUNCTIONS.steps().getFirst() + "\n" + runbook);
 
-        await().atMost(PATIENCE).until(() -> nodes.redis(survivor, "GET last"), said -> said.contains("alone"));
+        await().atMost(TIMEOUT).until(() -> nodes.redis(survivor, "GET last"), said -> said.contains("alone"));
         awaitWrite("again");
         assertThat(survivor.sh("cat /etc/bolabaden/services.yaml")).doesNotContain("node2", other.address());
     }
@@ -101,8 +103,8 @@ class FromTwoNodesToOne {
 
         nodes.reader().type(survivor, ManualSection.RESTORE.steps().getFirst() + " 2>&1");
 
-        await().atMost(PATIENCE).until(() -> nodes.redis(survivor, "ROLE"), role -> role.contains(spare.address()));
-        await().atMost(PATIENCE).until(() -> nodes.redis(spare, "GET last"), said -> said.contains("again"));
+        await().atMost(TIMEOUT).until(() -> nodes.redis(survivor, "ROLE"), role -> role.contains(spare.address()));
+        await().atMost(TIMEOUT).until(() -> nodes.redis(spare, "GET last"), said -> said.contains("again"));
         assertThat(nodes.redis(survivor, "GET last")).contains("again");
         awaitWrite("restored");
     }

@@ -2,11 +2,14 @@ package org.bolabaden.outrider.endtoend.docker;
 
 import java.util.regex.Pattern;
 
-/** What curl printed of an answer of {@link GrownHosts}. Applications answer with JSON that names themselves and the visitor. */
+/**
+ * What curl printed of a response of {@link GrownHosts}. Applications answer with JSON that names themselves and the
+ * client.
+ */
 record GrownAnswer(String text) {
     static final String FORMAT = "\n\"status\": \"%{http_code}\", \"location\": \"%{redirect_url}\"";
 
-    /** 0 if there was no answer, as with a wrong certificate. */
+    /** 0 if there was no response, as with a wrong certificate. */
     int status() {
         return Integer.parseInt("0" + field("status"));
     }
@@ -16,7 +19,7 @@ record GrownAnswer(String text) {
         return status() == 200 && !field("app").isEmpty() ? field("app") + " on " + field("node") : text;
     }
 
-    /** Empty if the answer lacks it. */
+    /** Empty if the response lacks it. */
     String field(String name) {
         return Pattern.compile("\"" + name + "\": ?\"([^\"]*)\"")
                 .matcher(text)

@@ -10,11 +10,11 @@ import org.bolabaden.outrider.blackbox.Debian;
 import org.bolabaden.outrider.deployment.ManualSection;
 
 /**
- * Three Docker hosts n1, n2 and n3 that run the Compose project in {@code resources/docker/grown}. Outrider is added by the commands of
- * docs/own-proxies.md#keep-your-own-traefik, and by the lines that they print.
+ * Three Docker hosts n1, n2 and n3 that run the Compose project in {@code resources/docker/grown}. Outrider is added by
+ * the commands of docs/own-proxies.md#keep-your-own-traefik, and by the lines that they print.
  *
- * <p>The property {@code outrider.stack} names the directory of another project with the same names. If that has a script {@code prepare},
- * each host runs it first, for example to build images.
+ * <p>The property {@code outrider.stack} names the directory of another project with the same names. If that has a
+ * script {@code prepare}, each host runs it first, for example to build images.
  */
 final class GrownHosts implements AutoCloseable {
     static final String STRANGER = "203.0.113.9";
@@ -39,7 +39,7 @@ final class GrownHosts implements AutoCloseable {
         for (int number = 1; number <= 3; number++) {
             nodes.add(hosts.up(number, "n" + number));
         }
-        List.of(STRANGER, BANNED).forEach(address -> hosts.network().address(DockerHosts.VISITOR, address));
+        List.of(STRANGER, BANNED).forEach(address -> hosts.network().address(DockerHosts.CLIENT, address));
         certify();
         nodes.forEach(this::runTheProject);
         List<String> before = onAll(USERS_THINGS);
@@ -134,14 +134,14 @@ final class GrownHosts implements AutoCloseable {
         return node.run("outrider " + arguments).said();
     }
 
-    /** What the node answers the visitor with that address for {@code https://PLACE}. */
-    GrownAnswer get(String visitor, DockerHost node, String place, String... options) {
+    /** What the node answers the client with that address for {@code https://PLACE}. */
+    GrownAnswer get(String client, DockerHost node, String place, String... options) {
         List<String> curl = new ArrayList<>(List.of("curl", "-sS", "-m", "10", "-w", GrownAnswer.FORMAT));
-        curl.addAll(List.of("--cacert", certificates.resolve("ca.pem").toString(), "--interface", visitor));
+        curl.addAll(List.of("--cacert", certificates.resolve("ca.pem").toString(), "--interface", client));
         curl.addAll(List.of("--connect-to", "::" + node.address() + ":", "https://" + place));
         curl.addAll(List.of(options));
         return new GrownAnswer(
-                Debian.run(60, hosts.network().on(DockerHosts.VISITOR, curl).toArray(String[]::new))
+                Debian.run(60, hosts.network().on(DockerHosts.CLIENT, curl).toArray(String[]::new))
                         .said());
     }
 

@@ -101,7 +101,7 @@ final class Internet implements AutoCloseable {
         return roots;
     }
 
-    /** The root of the certificates that Let's Encrypt gives, which visitors trust. */
+    /** The root of the certificates that Let's Encrypt gives, which clients trust. */
     Path root() {
         return authority.root();
     }

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.endtoend.docker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.bolabaden.outrider.endtoend.docker.VisitedFleet.PATIENCE;
+import static org.bolabaden.outrider.endtoend.docker.VisitedFleet.TIMEOUT;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -17,7 +17,9 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** A fleet loses its checkout, a node's address and its first host. Its owner follows docs/hosts.md while visitors come. */
+/**
+ * A fleet loses its checkout, a node's address and its first host. Its owner follows docs/hosts.md while clients come.
+ */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Order(0)
 class KeptForYears {
@@ -61,7 +63,7 @@ class KeptForYears {
             fleet.awaitWell();
             fleet.hosts().internet().publish(fleet.nodes());
             await("visitors have left the former address")
-                    .atMost(PATIENCE)
+                    .atMost(TIMEOUT)
                     .pollInterval(Duration.ofSeconds(1))
                     .until(() -> fleet.requestsSince(System.currentTimeMillis() - 3_000).stream()
                             .noneMatch(request -> request.address().equals("10.8.0.2")));
@@ -96,7 +98,7 @@ class KeptForYears {
             System.out.print(status);
             assertThat(status).contains("peers 2/2");
             for (DockerHost node : fleet.nodes()) {
-                await().atMost(PATIENCE)
+                await().atMost(TIMEOUT)
                         .pollInterval(Duration.ofSeconds(1))
                         .untilAsserted(
                                 () -> assertThat(node.run("outrider status").said())
@@ -108,7 +110,7 @@ class KeptForYears {
             fleet.hosts().internet().publish(fleet.nodes());
             fleet.start(spare, "wiki");
             long published = System.currentTimeMillis();
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .pollInterval(Duration.ofSeconds(1))
                     .until(() -> fleet.requestsSince(published).stream()
                                     .filter(request -> request.address().equals(spare.address()))
@@ -126,21 +128,21 @@ class KeptForYears {
 
     private static void awaitShop() {
         for (DockerHost node : fleet.nodes()) {
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .pollInterval(Duration.ofSeconds(1))
                     .untilAsserted(
                             () -> assertThat(fleet.hosts().get(node, SHOP)).startsWith("200 served by"));
         }
     }
 
-    /** Until the others have noticed, node3 sends some of the wiki's visitors to the dead host too. */
+    /** Until the others have noticed, node3 sends some of the wiki's clients to the dead host too. */
     private static void theFirstHostDies() throws IOException {
         AtomicLong noticed = new AtomicLong();
         fleet.losesOnly(
                 "the first host dies", request -> request.began() < noticed.get() && wentToFirstHost(request), () -> {
                     fleet.nodes().removeFirst().crash();
                     for (DockerHost node : fleet.nodes()) {
-                        await().atMost(PATIENCE)
+                        await().atMost(TIMEOUT)
                                 .untilAsserted(() -> assertThat(
                                                 node.run("outrider status").said())
                                         .contains("node1.example.org", "peers 1/2")
@@ -148,7 +150,7 @@ class KeptForYears {
                     }
                     noticed.set(System.currentTimeMillis());
                     fleet.hosts().internet().publish(fleet.nodes());
-                    await().atMost(PATIENCE)
+                    await().atMost(TIMEOUT)
                             .until(
                                     () -> fleet.redis(fleet.nodes().getLast(), 6379, "SET after loss"),
                                     said -> said.contains("OK"));

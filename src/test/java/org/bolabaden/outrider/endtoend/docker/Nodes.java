@@ -27,7 +27,7 @@ import org.bolabaden.outrider.deployment.ManualSection;
 final class Nodes implements Cluster, AutoCloseable {
     static final String SITE = "www.example.org";
     static final boolean JVM = System.getProperty("outrider.artefact", "jvm").equals("jvm");
-    private static final Duration PATIENCE = Duration.ofMinutes(4);
+    private static final Duration TIMEOUT = Duration.ofMinutes(4);
     private static final int COUNT = 3;
 
     private final DockerHosts hosts;
@@ -110,7 +110,10 @@ final class Nodes implements Cluster, AutoCloseable {
         return reader.type(nodes.getFirst(), command + " 2>&1");
     }
 
-    /** Sets all three up by the scripts and the program of that release, whose Traefik orders certificates at Cloudflare. */
+    /**
+     * Sets all three up by the scripts and the program of that release, whose Traefik orders certificates at
+     * Cloudflare.
+     */
     List<DockerHost> installRelease(String commit) {
         checkout.goBackTo(commit);
         while (nodes.size() < COUNT) {
@@ -190,7 +193,7 @@ final class Nodes implements Cluster, AutoCloseable {
         return missing.size();
     }
 
-    /** Sends a command to the Redis primary through that node, and returns the answer. */
+    /** Sends a command to the Redis primary through that node, and returns the response. */
     String redis(DockerHost node, String command) {
         return redis(node, 6379, command);
     }
@@ -207,19 +210,19 @@ final class Nodes implements Cluster, AutoCloseable {
     }
 
     private String[] network(String... command) {
-        return hosts.network().on(DockerHosts.VISITOR, List.of(command)).toArray(String[]::new);
+        return hosts.network().on(DockerHosts.CLIENT, List.of(command)).toArray(String[]::new);
     }
 
     @Override
     public void awaitWell() {
         String[] last = {""};
         try {
-            await().atMost(PATIENCE).pollInterval(Duration.ofMillis(500)).until(() -> {
+            await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(500)).until(() -> {
                 last[0] = whatIsWrong();
                 return last[0].isEmpty();
             });
         } catch (ConditionTimeoutException never) {
-            throw new AssertionError("not well after " + PATIENCE + ": " + last[0], never);
+            throw new AssertionError("not well after " + TIMEOUT + ": " + last[0], never);
         }
     }
 
@@ -251,8 +254,8 @@ final class Nodes implements Cluster, AutoCloseable {
         } catch (AssertionError noAnswer) {
             return "" + noAnswer.getMessage();
         }
-        String answer = site(node);
-        return answer.startsWith("200 ") ? "" : "the site answers " + answer;
+        String response = site(node);
+        return response.startsWith("200 ") ? "" : "the site answers " + response;
     }
 
     @Override

@@ -8,9 +8,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A client on each node that writes numbered rows to {@code db:5432}, over a kept connection and over new ones, and notes each that is acknowledged. */
+/**
+ * A client on each node that writes numbered rows to {@code db:5432}, over a kept connection and over new ones, and
+ * notes each that is acknowledged.
+ */
 record NumberedWrites(List<DockerHost> nodes) {
-    private static final Duration PATIENCE = Duration.ofMinutes(4);
+    private static final Duration TIMEOUT = Duration.ofMinutes(4);
     private static final String CLIENT = """
         row() { echo "insert into writes values ('$1-$HOSTNAME-${EPOCHREALTIME/./}') returning id;"; }
         send() { psql -Atq -v ON_ERROR_STOP=1 >>/tmp/acknowledged 2>/dev/null; }
@@ -36,7 +39,7 @@ record NumberedWrites(List<DockerHost> nodes) {
     /** Waits until each of these nodes has had five more writes acknowledged over each kind of connection. */
     void awaitMore(List<DockerHost> writing) {
         Map<DockerHost, Integer> before = new HashMap<>();
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .pollInterval(Duration.ofSeconds(2))
                 .untilAsserted(() -> assertThat(writing).allSatisfy(node -> {
                     List<String> all = acknowledged(node);

@@ -22,12 +22,15 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** From empty Docker hosts to a fleet by the words of docs/get-started.md, and hosts that join and leave it while visitors come. */
+/**
+ * From empty Docker hosts to a fleet by the words of docs/get-started.md, and hosts that join and leave it while
+ * clients come.
+ */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Order(0)
 class OneCommandAHost {
     private static final String WIKI = "wiki.example.org";
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final String ADD_FOURTH = "sudo outrider node add root@10.8.0.4";
 
     private static DockerHosts hosts;
@@ -57,10 +60,10 @@ class OneCommandAHost {
 
     private static void servesTheWikiByProxyHops(DockerHost node, int others) {
         await(node + " serves")
-                .atMost(PATIENCE)
-                .until(() -> hosts.get(node, WIKI), answer -> answer.startsWith("200 served by"));
+                .atMost(TIMEOUT)
+                .until(() -> hosts.get(node, WIKI), response -> response.startsWith("200 served by"));
         await(node + " is well")
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(
                                 node.run("outrider status; outrider discovered").said())
                         .contains("All is well")
@@ -77,11 +80,11 @@ class OneCommandAHost {
         Traffic traffic =
                 hosts.visit(new Visits(Internet.DOMAIN, List.of("https://" + WIKI), Duration.ofMillis(2), true, 0, ""));
         try {
-            await().atMost(PATIENCE).until(() -> traffic.since(0).size() > 2_000);
+            await().atMost(TIMEOUT).until(() -> traffic.since(0).size() > 2_000);
             long began = System.currentTimeMillis();
             String said = change.get();
             long ended = System.currentTimeMillis();
-            await().atMost(PATIENCE).until(() -> traffic.since(ended).size() > 2_000);
+            await().atMost(TIMEOUT).until(() -> traffic.since(ended).size() > 2_000);
             List<Request> visits = traffic.since(began);
             System.out.printf(
                     "figure: %s: %.1f s, %d requests meanwhile, %d failed%n%s",
@@ -138,10 +141,10 @@ class OneCommandAHost {
 
     @Test
     @Order(3)
-    void aTwinTakesOver() throws IOException {
+    void aCopyTakesOver() throws IOException {
         List<String> steps = ManualSection.FAILOVER.steps();
         reader.type(node(1), steps.get(0));
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(
                         () -> assertThat(reader.type(node(1), steps.get(1))).contains("on node2.example.org: healthy"));
         System.out.print(reader.type(node(1), steps.get(1)));
@@ -174,7 +177,7 @@ class OneCommandAHost {
 
     @Test
     @Order(5)
-    void aFourthHostJoinsAndLeavesWhileVisitorsCome() throws IOException {
+    void aFourthHostJoinsAndLeavesWhileClientsCome() throws IOException {
         NODES.subList(0, 3).forEach(node -> servesTheWikiByProxyHops(node, 2));
 
         underLoad("node add", () -> reader.type(node(1), ADD_FOURTH + " 2>&1"));
@@ -185,7 +188,7 @@ class OneCommandAHost {
         for (DockerHost node : NODES.subList(0, 3)) {
             assertThat(trustedBy(node)).doesNotContain("10.8.0.4", "node4");
             servesTheWikiByProxyHops(node, 2);
-            await().atMost(PATIENCE).until(() -> node.sh("outrider drains"), drains -> !drains.contains("node4"));
+            await().atMost(TIMEOUT).until(() -> node.sh("outrider drains"), drains -> !drains.contains("node4"));
         }
         String token = node(1).sh("cat /etc/bolabaden/secrets/peers_token").strip();
         assertThat(node(4).sh("""
@@ -219,7 +222,7 @@ class OneCommandAHost {
         node(4).sh(
                         "echo 'http: {edited.example.org: {backends: [\"node1.example.org:80\"]}}' >>/etc/bolabaden/services.yaml");
 
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .until(() -> NODES.stream()
                         .allMatch(
                                 node -> node.api("/api/v1/services").toString().contains("edited.example.org")));
@@ -238,9 +241,9 @@ class OneCommandAHost {
                     """.formatted(
                             hosts.internet().cloudflareSocket(), CloudflareStandIn.TOKEN, NODES.indexOf(node) + 1));
         }
-        await().atMost(PATIENCE).until(() -> cloudflare.of("*.example.org"), records -> records.size() == 2);
+        await().atMost(TIMEOUT).until(() -> cloudflare.of("*.example.org"), records -> records.size() == 2);
         node(4).crash();
-        await().atMost(PATIENCE).until(() -> node(3).run("outrider peers").exit() == 1);
+        await().atMost(TIMEOUT).until(() -> node(3).run("outrider peers").exit() == 1);
 
         assertThat(reader.type(node(3), "sudo outrider node remove 10.8.0.4 2>&1"))
                 .contains("which is unreachable", "is removed", "still has the fleet's secrets");

@@ -18,14 +18,17 @@ import org.bolabaden.outrider.endtoend.rig.Visit;
 import org.bolabaden.outrider.endtoend.rig.Visitor;
 import org.bolabaden.outrider.endtoend.rig.WebServer;
 
-/** Those outside the Docker hosts who know nothing of Outrider: a visitor who keeps asking for one page, and the owner's phone. */
+/**
+ * Those outside the Docker hosts who know nothing of Outrider: a client who keeps asking for one page, and the owner's
+ * phone.
+ */
 final class Onlookers implements AutoCloseable {
     private static final String ADDRESS = "10.99.0.99";
     static final String TOPIC = "http://" + ADDRESS + ":8090/our-secret-topic";
 
     private final NamespaceSockets sockets;
     private final WebServer phone;
-    private final Visitor visitor;
+    private final Visitor client;
     private final Visit page;
     private final List<String> messages = new CopyOnWriteArrayList<>();
     private final List<Answer> answers = new ArrayList<>();
@@ -34,8 +37,8 @@ final class Onlookers implements AutoCloseable {
 
     Onlookers(DockerHosts hosts, String url) throws IOException {
         page = Visit.of(url);
-        sockets = new NamespaceSockets(hosts.network().file(DockerHosts.VISITOR));
-        visitor = new Visitor(sockets, ADDRESS);
+        sockets = new NamespaceSockets(hosts.network().file(DockerHosts.CLIENT));
+        client = new Visitor(sockets, ADDRESS);
         phone = new WebServer(sockets, 8090, (request, _) -> {
             messages.add(request.body());
             return HttpMessage.answer(
@@ -50,7 +53,7 @@ final class Onlookers implements AutoCloseable {
     }
 
     private synchronized void visit() {
-        inDns.forEach(node -> answers.add(visitor.askAt(node.address(), page)));
+        inDns.forEach(node -> answers.add(client.askAt(node.address(), page)));
     }
 
     synchronized void visitAt(DockerHost... nodes) {
@@ -67,7 +70,7 @@ final class Onlookers implements AutoCloseable {
 
     Connection openWebSocket(DockerHost node, String url) throws IOException {
         Visit upgrade = OpenSessions.upgrade(url).with("Sec-WebSocket-Version", "13");
-        Connection connection = visitor.connect(node.address(), upgrade);
+        Connection connection = client.connect(node.address(), upgrade);
         assertThat(connection.exchange(upgrade).status()).isEqualTo(101);
         return connection;
     }
@@ -81,7 +84,7 @@ final class Onlookers implements AutoCloseable {
         closed = true;
         inDns = List.of();
         phone.close();
-        visitor.close();
+        client.close();
         sockets.close();
     }
 }

@@ -15,8 +15,8 @@ record Registry(Path file) {
 
     /** Writes the lines that bootstrap.sh says are missing, each below its key where the file has that. */
     void addWhatIsMissing(String said) throws IOException {
-        String advice = said.substring(said.indexOf("services.yaml does not know"));
-        String lines = ADVISED.matcher(advice)
+        String remedy = said.substring(said.indexOf("services.yaml does not know"));
+        String lines = ADVISED.matcher(remedy)
                 .results()
                 .map(line -> line.group(1) + "\n")
                 .takeWhile(line -> !line.startsWith("services "))

@@ -9,12 +9,12 @@ import java.util.Objects;
 import org.bolabaden.outrider.blackbox.Debian;
 
 /**
- * Stands in for GitHub: a Docker host without a way out, with a clone of the last commit, GitHub's variables, an image registry on its
- * loopback that asks for a login, and a socket at which gh finds a stand-in for GitHub's API.
+ * Stands in for GitHub: a Docker host without a way out, with a clone of the last commit, GitHub's variables, an image
+ * registry on its loopback that asks for a login, and a socket at which gh finds a stand-in for GitHub's API.
  */
 final class ReleaseHost implements AutoCloseable {
     private static final String NAME = "release1";
-    private static final int PATIENCE = 900;
+    private static final int TIMEOUT = 900;
     private static final String VARIABLES = """
             export GITHUB_SERVER_URL=https://git.example.org GITHUB_REPOSITORY=Example/Outrider GITHUB_ACTOR=releaser
             export REGISTRY=127.0.0.1:5000 REGISTRY_TOKEN=for-the-registry GH_TOKEN=for-the-api GH_CONFIG_DIR=$PWD/../gh
@@ -31,8 +31,8 @@ final class ReleaseHost implements AutoCloseable {
     }
 
     void start() throws IOException {
-        Debian.succeed(PATIENCE, ".ci/packages", "docker-registry", "gh");
-        Debian.succeed(PATIENCE, "git", "clone", "-q", ".", checkout().toString());
+        Debian.succeed(TIMEOUT, ".ci/packages", "docker-registry", "gh");
+        Debian.succeed(TIMEOUT, "git", "clone", "-q", ".", checkout().toString());
         Debian.succeed(3_600, "env", hosts, ".ci/docker-hosts", "up", NAME, "10.8.0.1");
         Files.writeString(directory.resolve("registry.yml"), """
                 version: 0.1
@@ -62,7 +62,7 @@ final class ReleaseHost implements AutoCloseable {
     /** Runs a script in the clone, on the host. */
     Debian.Ended run(String script) {
         return Debian.run(
-                PATIENCE,
+                TIMEOUT,
                 "env",
                 hosts,
                 ".ci/docker-hosts",

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The steps of the release workflow, in its order, around the native executable that was built last. The builder image is a stand-in that
- * hands out this executable. The other architecture's images and files are stand-ins too.
+ * The steps of the release workflow, in its order, around the native executable that was built last. The builder image
+ * is a stand-in that hands out this executable. The other architecture's images and files are stand-ins too.
  */
 class ReleaseOfATag {
     private static final ObjectMapper JSON = new ObjectMapper();

@@ -8,7 +8,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Clients that send ten requests a second to each host, every other one a POST, and wait a minute for each answer. */
+/**
+ * Clients that send ten requests a second to each host, every other one a POST, and wait a minute for each response.
+ */
 final class Shoppers implements AutoCloseable {
     private final Path log;
     private final Path stop;
@@ -28,7 +30,7 @@ final class Shoppers implements AutoCloseable {
                 Stream.of("/usr/bin/python3", "src/test/resources/docker/shoppers.py", site, stop.toString());
         process = hosts.network()
                 .start(
-                        DockerHosts.VISITOR,
+                        DockerHosts.CLIENT,
                         log,
                         Stream.concat(words, nodes.stream().map(DockerHost::address))
                                 .toArray(String[]::new));
@@ -40,7 +42,7 @@ final class Shoppers implements AutoCloseable {
     void awaitServed() {
         long from = System.currentTimeMillis();
         await("the site serves")
-                .atMost(VisitedFleet.PATIENCE)
+                .atMost(VisitedFleet.TIMEOUT)
                 .until(() -> requests().reversed().stream()
                                 .takeWhile(request -> request.began() >= from && !request.failed())
                                 .count()

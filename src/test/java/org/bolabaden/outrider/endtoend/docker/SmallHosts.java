@@ -22,13 +22,14 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /**
- * Hosts with 1, 2 and 4 GB of memory and no swap become nodes by the manual's words, from a checkout in which nothing is built, and serve
- * 100 requests a second. Each host's limit leaves out what a kernel and a system of that size take for themselves.
+ * Hosts with 1, 2 and 4 GB of memory and no swap become nodes by the manual's words, from a checkout in which nothing
+ * is built, and serve 100 requests a second. Each host's limit leaves out what a kernel and a system of that size take
+ * for themselves.
  */
 @Order(0)
 class SmallHosts {
     private static final String WIKI = "wiki.example.org";
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final String UPGRADE = "sudo helm-free-deploy/upgrade.sh --fleet";
 
     private DockerHosts hosts;
@@ -154,7 +155,7 @@ class SmallHosts {
 
     private void servesTheWiki(String title) throws IOException {
         reader.type(host, ManualSection.START_A_CONTAINER.steps().getFirst() + " 2>&1");
-        await().atMost(PATIENCE).until(() -> hosts.get(host, WIKI), answer -> answer.startsWith("200 served by"));
+        await().atMost(TIMEOUT).until(() -> hosts.get(host, WIKI), response -> response.startsWith("200 served by"));
         System.out.print(underLoad(
                 title, () -> host.sh("sleep 15; docker stats --no-stream --format '{{.Name}} {{.MemUsage}}'")));
     }
@@ -164,11 +165,11 @@ class SmallHosts {
         Traffic traffic = hosts.visit(
                 new Visits(Internet.DOMAIN, List.of("https://" + WIKI), Duration.ofMillis(10), true, 0, ""));
         try {
-            await().atMost(PATIENCE).until(() -> traffic.since(0).size() > 500);
+            await().atMost(TIMEOUT).until(() -> traffic.since(0).size() > 500);
             long began = System.currentTimeMillis();
             String said = step.get();
             long ended = System.currentTimeMillis();
-            await().atMost(PATIENCE).until(() -> traffic.since(ended).size() > 300);
+            await().atMost(TIMEOUT).until(() -> traffic.since(ended).size() > 300);
             List<Request> visits = traffic.since(began);
             long meanwhile =
                     visits.stream().filter(visit -> visit.began() < ended).count();
@@ -193,7 +194,7 @@ class SmallHosts {
 
     /** No container was killed, the build has left nothing, and a further run builds nothing. */
     private void endsWell() {
-        await().atMost(PATIENCE).until(() -> host.run("outrider status").said(), said -> said.contains("All is well"));
+        await().atMost(TIMEOUT).until(() -> host.run("outrider status").said(), said -> said.contains("All is well"));
         assertThat(host.sh("docker inspect -f '{{.Name}} {{.RestartCount}} {{.State.OOMKilled}}' $(docker ps -aq)")
                         .lines())
                 .allMatch(line -> line.matches("/(bolabaden|wiki)-\\S+ 0 false"));

@@ -78,22 +78,22 @@ class TheSidecarAlone {
 
     /** Returns the last number that the manual's client was told. */
     private String theClientWroteThroughTheFailover() {
-        List<String> answers = soon().until(
+        List<String> responses = soon().until(
                         () -> tries("docker compose exec sentinel1 grep . /tmp/writes")
                                 .lines()
                                 .toList(),
                         lines -> lines.size() == WRITES);
-        List<Integer> counts = answers.stream()
+        List<Integer> counts = responses.stream()
                 .filter(line -> line.matches("\\d+"))
                 .map(Integer::valueOf)
                 .toList();
         System.out.printf("figure: %d of %d writes failed in the failover%n", WRITES - counts.size(), WRITES);
 
-        assertThat(String.join("\n", answers) + "\n")
+        assertThat(String.join("\n", responses) + "\n")
                 .as("the writes fail for one short time, and none reaches a replica")
                 .matches("(\\d+\n)+((Error|NOREPLICAS).*\n){1,20}(\\d+\n)+");
         assertThat(counts).as("the new primary has the old one's count").isSorted();
-        return answers.getLast();
+        return responses.getLast();
     }
 
     /** Returns the first command that a comment of the file tells its reader to type. */

@@ -25,7 +25,7 @@ import org.bolabaden.outrider.blackbox.Debian;
 
 /** Three Docker hosts, each with a Traefik of its user's and an Outrider, that pass requests on by headers. */
 final class TraefikHosts implements Cluster, AutoCloseable {
-    static final Duration PATIENCE = Duration.ofMinutes(2);
+    static final Duration TIMEOUT = Duration.ofMinutes(2);
     // Keeps a connection to each node, and prints how many seconds after the first one the last one answers for a host.
     private static final String STOPWATCH = """
             import http.client, ssl, sys, time
@@ -70,7 +70,7 @@ final class TraefikHosts implements Cluster, AutoCloseable {
         for (DockerHost node : nodes) {
             startTraefik(node);
             await("the wildcard of " + node)
-                    .atMost(PATIENCE)
+                    .atMost(TIMEOUT)
                     .pollInterval(Duration.ofSeconds(1))
                     .until(() -> get(node, "https://nobody.example.org/"), said -> said.endsWith("404"));
         }
@@ -178,7 +178,7 @@ final class TraefikHosts implements Cluster, AutoCloseable {
                 .formatted(name, words, file("nginx.conf"), file("large"));
     }
 
-    /** Requests the URL from that node as a visitor, and returns the body followed by the status. */
+    /** Requests the URL from that node as a client, and returns the body followed by the status. */
     String get(DockerHost node, String url, String... options) {
         List<String> command = new ArrayList<>(List.of(
                 "curl",
@@ -193,25 +193,25 @@ final class TraefikHosts implements Cluster, AutoCloseable {
                 "::" + node.address() + ":",
                 url));
         command.addAll(List.of(options));
-        return asVisitor(command);
+        return asClient(command);
     }
 
     /** Starts a container with Traefik's default rule, and says how long after its own node all nodes answer for it. */
     double secondsUntilAllAnswer(DockerHost node, String name) {
-        CompletableFuture<String> watch = CompletableFuture.supplyAsync(() -> asVisitor(List.of(
+        CompletableFuture<String> watch = CompletableFuture.supplyAsync(() -> asClient(List.of(
                 "/usr/bin/python3", "-c", STOPWATCH, name + ".example.org", "10.8.0.1", "10.8.0.2", "10.8.0.3")));
         node.sh(container(name));
         return Double.parseDouble(watch.join());
     }
 
-    private String asVisitor(List<String> command) {
-        return Debian.run(60, hosts.network().on(DockerHosts.VISITOR, command).toArray(String[]::new))
+    private String asClient(List<String> command) {
+        return Debian.run(60, hosts.network().on(DockerHosts.CLIENT, command).toArray(String[]::new))
                 .said();
     }
 
     /** From now on that site gets so many requests a second, by all nodes. */
     void visit(String site, int rate) throws IOException {
-        stopVisitors();
+        stopClients();
         traffic = hosts.visit(new Visits(
                 Internet.DOMAIN,
                 List.of("https://" + site),
@@ -219,10 +219,10 @@ final class TraefikHosts implements Cluster, AutoCloseable {
                 true,
                 0,
                 ""));
-        await().atMost(PATIENCE).until(() -> traffic.since(0).size() > 2 * rate);
+        await().atMost(TIMEOUT).until(() -> traffic.since(0).size() > 2 * rate);
     }
 
-    void stopVisitors() {
+    void stopClients() {
         if (traffic != null) {
             traffic.stop();
         }
@@ -232,7 +232,7 @@ final class TraefikHosts implements Cluster, AutoCloseable {
     public void awaitWell() {
         for (DockerHost node : nodes) {
             await(node.name())
-                    .atMost(PATIENCE)
+                    .atMost(TIMEOUT)
                     .pollInterval(Duration.ofSeconds(1))
                     .untilAsserted(() -> {
                         assertThat(node.api("/api/v1/backends"))

@@ -20,8 +20,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Three Docker hosts whose Traefik runs in a bridge network, with a plugin that bans an address and a login that spares the LAN.
- * Both are on the owner's routers alone, so they judge rightly only if the hop carries the visitor's address.
+ * Three Docker hosts whose Traefik runs in a bridge network, with a plugin that bans an address and a login that spares
+ * the LAN. Both are on the owner's routers alone, so they judge rightly only if the hop carries the client's address.
  */
 @Order(0)
 class TraefikInABridgeNetwork {
@@ -51,7 +51,7 @@ class TraefikInABridgeNetwork {
     }
 
     @Test
-    void anApplicationSeesTheVisitorAtEveryNodeWhateverItClaims() {
+    void anApplicationSeesTheClientAtEveryNodeWhateverItClaims() {
         for (DockerHost node : hosts.all()) {
             assertThat(hosts.get(STRANGER, node, "wiki", FORGED)).isEqualTo("wiki sees " + STRANGER + " 200");
         }
@@ -75,7 +75,7 @@ class TraefikInABridgeNetwork {
     }
 
     @Test
-    void theTwinServesEveryNodeWhileAContainerIsStopped() {
+    void theCopyServesEveryNodeWhileAContainerIsStopped() {
         hosts.compose(hosts.node(1), "stop shop");
 
         soonAtEveryNode(node -> {
@@ -85,7 +85,10 @@ class TraefikInABridgeNetwork {
         });
     }
 
-    /** The first rule is what a mesh VPN adds. The second keeps Docker's own rule from the nodes, so its userland proxy takes them. */
+    /**
+     * The first rule is what a mesh VPN adds. The second keeps Docker's own rule from the nodes, so its userland proxy
+     * takes them.
+     */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -119,9 +122,9 @@ class TraefikInABridgeNetwork {
 
     /** Throws no assertion error, since a wait would try again after one. */
     private static void noStrangerGetsIn(DockerHost node) {
-        for (String answer : List.of(hosts.get(BANNED, node, "forum"), hosts.get(STRANGER, node, "admin"))) {
-            if (answer.contains(" sees ")) {
-                throw new IllegalStateException("a stranger got in by " + node + ": " + answer);
+        for (String response : List.of(hosts.get(BANNED, node, "forum"), hosts.get(STRANGER, node, "admin"))) {
+            if (response.contains(" sees ")) {
+                throw new IllegalStateException("a stranger got in by " + node + ": " + response);
             }
         }
     }
@@ -135,7 +138,7 @@ class TraefikInABridgeNetwork {
     }
 
     private static void soonAtEveryNode(Consumer<DockerHost> assertion) {
-        await().atMost(TraefikHosts.PATIENCE)
+        await().atMost(TraefikHosts.TIMEOUT)
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofSeconds(1))
                 .untilAsserted(() -> hosts.all().forEach(assertion));

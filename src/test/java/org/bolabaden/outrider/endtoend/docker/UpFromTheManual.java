@@ -18,8 +18,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * From a fresh checkout and an empty Docker host to a site that answers over TLS, by what the manual says and no more; what is
- * done with such a host afterwards; and how it grows to three.
+ * From a fresh checkout and an empty Docker host to a site that answers over TLS, by what the manual says and no more;
+ * what is done with such a host afterwards; and how it grows to three.
  */
 @ExtendWith(SharedNodes.class)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)

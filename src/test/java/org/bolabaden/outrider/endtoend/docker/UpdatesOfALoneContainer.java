@@ -25,8 +25,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /**
- * The shop has one container on node1, with a {@code container_name} and data of its own, and needs 5 s to start. The first test prints
- * the table of bench/RESULTS.md. {@code -Doutrider.updates=2} makes it shorter.
+ * The shop has one container on node1, with a {@code container_name} and data of its own, and needs 5 s to start. The
+ * first test prints the table of bench/RESULTS.md. {@code -Doutrider.updates=2} makes it shorter.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Order(0)
@@ -105,7 +105,7 @@ class UpdatesOfALoneContainer {
     }
 
     private static void eventually(Callable<Boolean> condition) {
-        await().atMost(VisitedFleet.PATIENCE)
+        await().atMost(VisitedFleet.TIMEOUT)
                 .pollInterval(Duration.ofMillis(300))
                 .until(condition);
     }
@@ -149,7 +149,7 @@ class UpdatesOfALoneContainer {
                                 "https://" + SHOP + path),
                         Stream.of(options))
                 .toList();
-        String[] command = hosts.network().on(DockerHosts.VISITOR, words).toArray(String[]::new);
+        String[] command = hosts.network().on(DockerHosts.CLIENT, words).toArray(String[]::new);
         return meanwhile(() -> Debian.run(100, command).said());
     }
 
@@ -203,15 +203,15 @@ class UpdatesOfALoneContainer {
     @Order(2)
     void aStrangerIsRefusedDuringTheHold() {
         CompletableFuture<Debian.Ended> command = beginRedeploy("");
-        List<CompletableFuture<String>> answers = nodes.stream()
+        List<CompletableFuture<String>> responses = nodes.stream()
                 .flatMap(node -> Stream.of(
                         curl(node, "/office", "-H", "X-Forwarded-For: 10.8.0.2"),
                         curl(node, "/admin"),
                         curl(node, "/admin", "-H", "Authorization: " + LoginServer.BASIC_LOGIN)))
                 .toList();
 
-        assertThat(answers)
-                .map(answer -> answer.join().split(" ", 3)[1])
+        assertThat(responses)
+                .map(response -> response.join().split(" ", 3)[1])
                 .containsExactly("403", "401", "200", "403", "401", "200");
         assertThat(command.join().said()).contains("6 requests waited");
     }
@@ -287,8 +287,8 @@ class UpdatesOfALoneContainer {
 
     private static void assertEachNodeGivesThePage() {
         assertThat(nodes.stream().map(node -> curl(node, "/")).toList())
-                .allSatisfy(answer ->
-                        assertThat(answer.join()).contains(" 503", "retry-after: 120", "Down for maintenance"));
+                .allSatisfy(response ->
+                        assertThat(response.join()).contains(" 503", "retry-after: 120", "Down for maintenance"));
     }
 
     @Test
@@ -315,7 +315,7 @@ class UpdatesOfALoneContainer {
         long killed = System.nanoTime();
 
         assertThat(nodes.stream().map(node -> curl(node, "/", "-d", "order")).toList())
-                .allSatisfy(answer -> assertThat(answer.join()).contains("served by"));
+                .allSatisfy(response -> assertThat(response.join()).contains("served by"));
         Duration waited = Duration.ofNanos(System.nanoTime() - killed);
         System.out.println("figure: served " + waited.toMillis() + " ms after: " + kill);
         assertThat(waited).isLessThan(Duration.ofSeconds(30));

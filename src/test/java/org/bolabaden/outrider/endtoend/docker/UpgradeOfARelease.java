@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Three hosts that the scripts of a release have set up are upgraded by today's, while visitors come. */
+/** Three hosts that the scripts of a release have set up are upgraded by today's, while clients come. */
 @Order(0)
 class UpgradeOfARelease {
     private static final String OWN_FILES = """

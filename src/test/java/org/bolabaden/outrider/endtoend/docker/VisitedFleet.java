@@ -18,13 +18,13 @@ import org.bolabaden.outrider.deployment.ManualSection;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The tutorial's three nodes with a Redis, which get 100 requests a second on new connections. The wiki runs on node1 and node2, and the
- * blog on node2 alone.
+ * The tutorial's three nodes with a Redis, which get 100 requests a second on new connections. The wiki runs on node1
+ * and node2, and the blog on node2 alone.
  */
 final class VisitedFleet implements AutoCloseable {
     static final String WIKI = "wiki.example.org";
     static final String BLOG = "blog.example.org";
-    static final Duration PATIENCE = Duration.ofMinutes(2);
+    static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final String REDIS =
             "REDISCLI_AUTH=$(cat /etc/bolabaden/secrets/redis_password) redis-cli -h %s -p %d %s";
 
@@ -41,7 +41,7 @@ final class VisitedFleet implements AutoCloseable {
         void take() throws IOException;
     }
 
-    /** Follows the tutorial with the checkout as it is, and starts the visitors. */
+    /** Follows the tutorial with the checkout as it is, and starts the clients. */
     void install(String options) throws IOException {
         for (int number = 1; number <= 3; number++) {
             nodes.add(hosts.up(number));
@@ -56,10 +56,10 @@ final class VisitedFleet implements AutoCloseable {
         start(node(2), "wiki");
         start(node(2), "blog");
         awaitWell();
-        await().atMost(PATIENCE).until(() -> redis(node(3), 6379, "SET greeting hello"), said -> said.contains("OK"));
+        await().atMost(TIMEOUT).until(() -> redis(node(3), 6379, "SET greeting hello"), said -> said.contains("OK"));
         traffic = hosts.visit(new Visits(
                 Internet.DOMAIN, List.of("https://" + WIKI, "https://" + BLOG), Duration.ofMillis(10), false, 0, ""));
-        await().atMost(PATIENCE).until(() -> requestsSince(0).size() > 500);
+        await().atMost(TIMEOUT).until(() -> requestsSince(0).size() > 500);
     }
 
     /** Starts the tutorial's container under that name. */
@@ -111,7 +111,7 @@ final class VisitedFleet implements AutoCloseable {
     void awaitWell() {
         for (DockerHost node : nodes) {
             await(node + " is well")
-                    .atMost(PATIENCE)
+                    .atMost(TIMEOUT)
                     .pollInterval(Duration.ofSeconds(1))
                     .untilAsserted(() -> {
                         assertThat(List.of(WIKI, BLOG))
@@ -136,7 +136,7 @@ final class VisitedFleet implements AutoCloseable {
         try {
             step.take();
             long ended = System.currentTimeMillis();
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .pollInterval(Duration.ofSeconds(1))
                     .until(() -> requestsSince(ended).size() > 300);
             List<Request> requests = requestsSince(began);

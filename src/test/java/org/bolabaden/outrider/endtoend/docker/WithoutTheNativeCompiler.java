@@ -12,9 +12,9 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /**
- * A host on which the native compiler does not start, and whose Compose refuses its buildx, becomes a node with {@code observability} and
- * adds a second one. The checkout has a JVM build, which {@link SmallHosts} compiles on a host. Prometheus is real. Loki, Alloy and Grafana
- * are containers that only pass their health checks.
+ * A host on which the native compiler does not start, and whose Compose refuses its buildx, becomes a node with
+ * {@code observability} and adds a second one. The checkout has a JVM build, which {@link SmallHosts} compiles on a
+ * host. Prometheus is real. Loki, Alloy and Grafana are containers that only pass their health checks.
  */
 @Order(0)
 class WithoutTheNativeCompiler {
@@ -96,9 +96,9 @@ class WithoutTheNativeCompiler {
         }
     }
 
-    private static void awaitWords(Callable<String> answer, String words) {
+    private static void awaitWords(Callable<String> response, String words) {
         await().atMost(Duration.ofMinutes(4))
                 .pollInterval(Duration.ofSeconds(2))
-                .untilAsserted(() -> assertThat(answer.call()).contains(words));
+                .untilAsserted(() -> assertThat(response.call()).contains(words));
     }
 }

@@ -3,9 +3,9 @@ package org.bolabaden.outrider.endtoend.rig;
 import java.util.Map;
 
 /**
- * What a visitor got.
+ * What a client got.
  *
- * @param status 0 where no answer came; the body then names the error
+ * @param status 0 where no response came; the body then names the error
  * @param headers by names in lower case
  */
 public record Answer(int status, Map<String, String> headers, String body) {

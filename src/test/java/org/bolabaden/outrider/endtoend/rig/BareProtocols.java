@@ -16,20 +16,23 @@ import java.nio.channels.SocketChannel;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Servers and clients for what is not HTTP: a TCP server that speaks first, as a mail server does, and a UDP server that echoes. */
+/**
+ * Servers and clients for what is not HTTP: a TCP server that speaks first, as a mail server does, and a UDP server
+ * that echoes.
+ */
 public final class BareProtocols implements AutoCloseable {
     public static final int GREETING_PORT = 2525;
     public static final int UDP_PORT = 5353;
     public static final String GREETING = "220 ready";
 
-    private static final int PATIENCE_MILLIS = 3000;
+    private static final int TIMEOUT_MILLIS = 3000;
 
-    private final NamespaceSockets visitors;
+    private final NamespaceSockets clients;
     private final List<Closeable> servers = new ArrayList<>();
 
     /** Starts both servers at all addresses of each node. */
     public BareProtocols(Fleet fleet) throws IOException {
-        visitors = new NamespaceSockets(fleet.network().file(Fleet.VISITORS));
+        clients = new NamespaceSockets(fleet.network().file(Fleet.CLIENTS));
         for (FleetNode node : fleet.nodes()) {
             try (NamespaceSockets sockets = new NamespaceSockets(fleet.network().file(node.name()))) {
                 ServerSocketChannel tcp = sockets.server().bind(new InetSocketAddress(GREETING_PORT));
@@ -43,9 +46,9 @@ public final class BareProtocols implements AutoCloseable {
 
     /** What a stranger reads at that port of the node before he has sent a byte, or the error. */
     public String greetingAt(FleetNode node, int port) {
-        try (Socket socket = visitors.client().socket()) {
-            socket.setSoTimeout(PATIENCE_MILLIS);
-            socket.connect(new InetSocketAddress(node.publicAddress(), port), PATIENCE_MILLIS);
+        try (Socket socket = clients.client().socket()) {
+            socket.setSoTimeout(TIMEOUT_MILLIS);
+            socket.connect(new InetSocketAddress(node.publicAddress(), port), TIMEOUT_MILLIS);
             return new String(socket.getInputStream().readNBytes(GREETING.length()), US_ASCII);
         } catch (IOException failed) {
             return failed.toString();
@@ -54,9 +57,9 @@ public final class BareProtocols implements AutoCloseable {
 
     /** What a user of the LAN gets back for a datagram with that text, or the error. */
     public String echoAt(FleetNode node, int port, String text) {
-        try (DatagramSocket socket = visitors.datagram().socket()) {
+        try (DatagramSocket socket = clients.datagram().socket()) {
             DatagramPacket packet = new DatagramPacket(text.getBytes(US_ASCII), text.length());
-            socket.setSoTimeout(PATIENCE_MILLIS);
+            socket.setSoTimeout(TIMEOUT_MILLIS);
             socket.connect(new InetSocketAddress(node.privateAddress(), port));
             socket.send(packet);
             socket.receive(packet);
@@ -90,7 +93,7 @@ public final class BareProtocols implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        visitors.close();
+        clients.close();
         for (Closeable server : servers) {
             server.close();
         }

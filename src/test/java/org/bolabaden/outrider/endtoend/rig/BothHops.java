@@ -3,14 +3,19 @@ package org.bolabaden.outrider.endtoend.rig;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Two nodes that show both hops at once: birch has a HAProxy and reaches alder by PROXY, alder has none and reaches birch by headers. */
+/**
+ * Two nodes that show both hops at once: birch has a HAProxy and reaches alder by PROXY, alder has none and reaches
+ * birch by headers.
+ */
 public final class BothHops {
     /** The keys of an entry point that serves both. */
     public static final String TRUSTS_NODES = NodeTraefik.TRUSTS_PROXY + ", " + NodeTraefik.TRUSTS_HEADERS;
 
     private BothHops() {}
 
-    /** A fleet that is not started yet. The entry point for HTTPS has those keys too, such as {@code http: {tls: {}}}. */
+    /**
+     * A fleet that is not started yet. The entry point for HTTPS has those keys too, such as {@code http: {tls: {}}}.
+     */
     public static Fleet fleet(Path directory, String secureKeys) throws IOException {
         Fleet fleet = new Fleet(directory, 2);
         fleet.node(2).outrider().withHaproxy();

@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Copies with a queue on installed nodes. An answer has the lines {@code node}, {@code x-real-ip} and {@code x-outrider-hop}. */
+/**
+ * Copies with a queue on installed nodes. A response has the lines {@code node}, {@code x-real-ip} and
+ * {@code x-outrider-hop}.
+ */
 public final class BusySites {
     private final Map<String, Integer> ports = new HashMap<>();
 
@@ -28,8 +31,8 @@ public final class BusySites {
     }
 
     /**
-     * Starts copies with the label {@code outrider.http}. Their front page waits in the queue and costs nothing, since each node's
-     * Outrider and Traefik check it every two seconds.
+     * Starts copies with the label {@code outrider.http}. Their front page waits in the queue and costs nothing, since
+     * each node's Outrider and Traefik check it every two seconds.
      */
     public void runAtAPort(String site, List<FleetNode> nodes, int workers, Duration page) {
         for (FleetNode node : nodes) {

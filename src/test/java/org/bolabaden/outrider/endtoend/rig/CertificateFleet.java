@@ -11,8 +11,8 @@ import java.util.List;
 import org.bolabaden.outrider.apply.certificates.TestAuthority;
 
 /**
- * Three nodes with {@code certificates:} that serve shop.example.org and have no certificate of their own. Alder and cedar have Traefik
- * at the edge, birch has HAProxy. Each has a directory {@code import}.
+ * Three nodes with {@code certificates:} that serve shop.example.org and have no certificate of their own. Alder and
+ * cedar have Traefik at the edge, birch has HAProxy. Each has a directory {@code import}.
  */
 public final class CertificateFleet implements AutoCloseable {
     public static final String SHOP = "shop.example.org";
@@ -61,16 +61,16 @@ public final class CertificateFleet implements AutoCloseable {
         return next;
     }
 
-    /** The fingerprint of the certificate that a new visitor gets there. */
+    /** The fingerprint of the certificate that a new client gets there. */
     public String shownBy(FleetNode node) throws IOException {
-        try (Visitor visitor = fleet.newVisitor(Source.STRANGER)) {
-            return visitor.fingerprintAt(node.publicAddress(), Visit.of("https://" + SHOP + "/"));
+        try (Visitor client = fleet.newClient(Source.STRANGER)) {
+            return client.fingerprintAt(node.publicAddress(), Visit.of("https://" + SHOP + "/"));
         }
     }
 
     public void awaitShown(TestAuthority.Issued certificate, FleetNode... nodes) {
         for (FleetNode node : nodes) {
-            await().atMost(Daemon.PATIENCE)
+            await().atMost(Daemon.TIMEOUT)
                     .ignoreExceptionsInstanceOf(IOException.class)
                     .pollInSameThread()
                     .untilAsserted(() -> assertThat(shownBy(node))

@@ -19,9 +19,9 @@ import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.X509TrustManager;
 import org.bolabaden.outrider.support.files.Sha256;
 
-/** A visitor's connection to a node. It takes any certificate, as a stranger would who wants to get in. */
+/** A client's connection to a node. It takes any certificate, as a stranger would who wants to get in. */
 public final class Connection implements AutoCloseable {
-    private static final int PATIENCE_MILLIS = 15_000;
+    private static final int TIMEOUT_MILLIS = 15_000;
 
     private final Socket plain;
     private final Socket socket;
@@ -36,9 +36,9 @@ public final class Connection implements AutoCloseable {
         plain = sockets.client().socket();
         try {
             plain.setTcpNoDelay(true);
-            plain.setSoTimeout(PATIENCE_MILLIS);
+            plain.setSoTimeout(TIMEOUT_MILLIS);
             plain.bind(new InetSocketAddress(from, 0));
-            plain.connect(new InetSocketAddress(to, visit.port()), PATIENCE_MILLIS);
+            plain.connect(new InetSocketAddress(to, visit.port()), TIMEOUT_MILLIS);
             socket = visit.tls() ? secured(plain, visit, tls) : plain;
             in = new BufferedInputStream(socket.getInputStream(), 2048);
         } catch (IOException failed) {
@@ -47,16 +47,16 @@ public final class Connection implements AutoCloseable {
         }
     }
 
-    /** Lets each answer take that long. */
-    public Connection waitingUpTo(Duration patience) throws IOException {
-        plain.setSoTimeout((int) patience.toMillis());
+    /** Lets each response take that long. */
+    public Connection waitingUpTo(Duration timeout) throws IOException {
+        plain.setSoTimeout((int) timeout.toMillis());
         return this;
     }
 
     public Answer exchange(Visit visit) throws IOException {
         visit.message().writeTo(socket.getOutputStream());
-        HttpMessage answer = HttpMessage.readFrom(in, visit.method().equals("HEAD"));
-        return new Answer(Integer.parseInt(answer.firstLine().split(" ", 3)[1]), answer.headers(), answer.body());
+        HttpMessage response = HttpMessage.readFrom(in, visit.method().equals("HEAD"));
+        return new Answer(Integer.parseInt(response.firstLine().split(" ", 3)[1]), response.headers(), response.body());
     }
 
     /** SHA-256 of the certificate that the server showed. */

@@ -7,7 +7,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A container as Docker's API describes it. By default it exposes the port of the node's echo application, so it needs no label for its port.
+ * A container as Docker's API describes it. By default it exposes the port of the node's echo application, so it needs
+ * no label for its port.
  *
  * @param address in the bridge network; empty for a container in the host's network
  * @param ports the host's port for each exposed one, or 0 if it is not published
@@ -91,7 +92,7 @@ public record Container(
                 networkSettings(running));
     }
 
-    /** The answer to {@code /containers/ID/json}. */
+    /** The response to {@code /containers/ID/json}. */
     Map<String, Object> inspected(boolean running) {
         Map<String, Object> state = new HashMap<>(Map.of("Running", running, "Status", running ? "running" : "exited"));
         if (!health.isEmpty()) {

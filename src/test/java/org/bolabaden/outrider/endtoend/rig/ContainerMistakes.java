@@ -3,7 +3,7 @@ package org.bolabaden.outrider.endtoend.rig;
 import java.net.InetSocketAddress;
 import java.util.List;
 
-/** Mistakes by which Traefik does not get to a container's application. */
+/** Errors by which Traefik does not get to a container's application. */
 public final class ContainerMistakes {
     private static final String SERVER = "traefik.http.services.%1$s.loadbalancer.server.";
     private static final int PUBLISHED = 8444;

@@ -14,7 +14,8 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.support.process.Programs;
 
 /**
- * Turns a service of compose.yaml into a command that does what Docker would do, and then becomes the service's program.
+ * Turns a service of compose.yaml into a command that does what Docker would do, and then becomes the service's
+ * program.
  *
  * <p>All mounts are made in a mount namespace that ends with the program, and below no directory that a test removes.
  */
@@ -22,7 +23,10 @@ public final class ContainerScript {
     /** Docker's name for it is host-gateway. */
     public static final String HOST_GATEWAY = "172.17.0.1";
 
-    /** The container's root is mounted over this directory. It exists wherever a fleet runs, and no mount needs its files. */
+    /**
+     * The container's root is mounted over this directory. It exists wherever a fleet runs, and no mount needs its
+     * files.
+     */
     private static final String ROOT = "/run/netns";
 
     private static final String PATH = "/opt/bin:" + Programs.pathOfHosts();
@@ -110,7 +114,10 @@ public final class ContainerScript {
         return List.of("unshare", "--mount", "--propagation=private", "--net");
     }
 
-    /** Docker copies the host's files, and adds what the service says. With extra hosts it leaves out the host's own names. */
+    /**
+     * Docker copies the host's files, and adds what the service says. With extra hosts it leaves out the host's own
+     * names.
+     */
     private void writeNetworkFiles() {
         for (String file : List.of("/etc/hosts", "/etc/resolv.conf", InstalledNode.TRUSTED)) {
             lines.add("cat " + quoted(host + file) + " >\"$root\"" + file);
@@ -177,7 +184,9 @@ public final class ContainerScript {
         lines.addAll(mounts.values());
     }
 
-    /** The directories above these mounts are new, so the container's user reaches a build in a closed home directory. */
+    /**
+     * The directories above these mounts are new, so the container's user reaches a build in a closed home directory.
+     */
     private void addImage(Image image) {
         image.files().stream()
                 .filter(path -> !path.startsWith("/usr") && Files.exists(path))

@@ -11,11 +11,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Four installed nodes whose containers compete for names and ports. {@code HoldersRecorder} runs a release on them, and {@code
- * ReleasedHoldersIT} runs today's build on what that release has stored. The records depend on these containers, so do not change them.
+ * Four installed nodes whose containers compete for names and ports. {@code HoldersRecorder} runs a release on them,
+ * and {@code ReleasedHoldersIT} runs today's build on what that release has stored. The records depend on these
+ * containers, so do not change them.
  *
- * <p>Birch has the older container of each pair but {@code queue}, and alder has the younger one. Cedar has neither, so its visitors show
- * whom the fleet has chosen. Douglas is removed from the fleet.
+ * <p>Birch has the older container of each pair but {@code queue}, and alder has the younger one. Cedar has neither, so
+ * its clients show whom the fleet has chosen. Douglas is removed from the fleet.
  */
 public final class ContestedFleet {
     /** The directories that a record keeps of each node, by their names in the record. */
@@ -112,16 +113,22 @@ public final class ContestedFleet {
         node.docker().run(new Container(name, URI.create(node.container(name)).getHost(), all).publishedAt(port));
     }
 
-    /** Waits until the proxies of all members follow the containers that alder and birch have now. It starts a new site on both. */
+    /**
+     * Waits until the proxies of all members follow the containers that alder and birch have now. It starts a new site
+     * on both.
+     */
     public void awaitHeard(String marker) {
         List<FleetNode> owners = List.of(alder, birch);
         owners.forEach(owner -> owner.docker().run(marker + owner, rule(marker + owner, marker + owner)));
         for (FleetNode node : members()) {
-            owners.forEach(owner -> fleet.visitor(Source.STRANGER).awaitStatus(200, node, Sites.url(marker + owner)));
+            owners.forEach(owner -> fleet.client(Source.STRANGER).awaitStatus(200, node, Sites.url(marker + owner)));
         }
     }
 
-    /** Waits until the node's clients get these answers. Each key is a site or a port, and each value a node or a status. */
+    /**
+     * Waits until the node's clients get these answers. Each key is a site or a port, and each value a node or a
+     * status.
+     */
     public void awaitAnswers(FleetNode node, Map<String, String> expected) {
         Reports.eventually(() -> {
             Map<String, String> found = new TreeMap<>();
@@ -137,7 +144,7 @@ public final class ContestedFleet {
         Visit visit = Visit.of(wanted.matches("\\d+") ? "http://example.org:" + wanted + "/" : Sites.url(wanted));
         return Stream.generate(() -> PassedSites.ask(fleet, Source.LAN, node, visit))
                 .limit(3)
-                .map(answer -> answer.reachedContainer() ? answer.seen("node") : "status " + answer.status())
+                .map(response -> response.reachedContainer() ? response.seen("node") : "status " + response.status())
                 .distinct()
                 .collect(Collectors.joining(" and "));
     }

@@ -6,7 +6,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.UUID;
 
-/** A control group of the test's own that holds programs to a share of one core, as {@code cpus:} in compose.yaml does. */
+/**
+ * A control group of the test's own that holds programs to a share of one core, as {@code cpus:} in compose.yaml does.
+ */
 public final class CpuQuota implements AutoCloseable {
     private static final Path UNIFIED = Path.of("/sys/fs/cgroup");
     private static final Path LEGACY = UNIFIED.resolve("cpu");

@@ -6,31 +6,33 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import javax.net.ssl.X509TrustManager;
 
-/** Strangers who arrive at a steady pace, whatever became of those before them. They trust the fleet's authority alone. */
+/**
+ * Strangers who arrive at a steady pace, whatever became of those before them. They trust the fleet's authority alone.
+ */
 public final class Crowd implements AutoCloseable {
-    public static final Duration PATIENCE = Duration.ofSeconds(2);
+    public static final Duration TIMEOUT = Duration.ofSeconds(2);
     private static final int MAX_REQUESTS = 50_000;
 
     private final List<Seen> seen = new ArrayList<>();
     private volatile boolean stopped;
 
-    /** One visitor's answer, and the {@code System.nanoTime()} of the request. */
-    public record Seen(long asked, Answer answer) {}
+    /** One client's response, and the {@code System.nanoTime()} of the request. */
+    public record Seen(long asked, Answer response) {}
 
-    /** They ask that node for the URLs in turn, and leave after two seconds without an answer. */
+    /** They ask that node for the URLs in turn, and leave after two seconds without a response. */
     public Crowd(Fleet fleet, FleetNode node, Duration pace, String... urls) {
-        this(fleet, node, pace, PATIENCE, urls);
+        this(fleet, node, pace, TIMEOUT, urls);
     }
 
-    public Crowd(Fleet fleet, FleetNode node, Duration pace, Duration patience, String... urls) {
-        Visitor visitor = fleet.newVisitor(Source.STRANGER);
+    public Crowd(Fleet fleet, FleetNode node, Duration pace, Duration timeout, String... urls) {
+        Visitor client = fleet.newClient(Source.STRANGER);
         X509TrustManager trust = fleet.trust();
         Thread.startVirtualThread(() -> {
             for (int sent = 0; !stopped && sent < MAX_REQUESTS; sent++) {
                 Visit visit = Visit.of(urls[sent % urls.length]);
                 long asked = System.nanoTime();
                 Thread.startVirtualThread(
-                        () -> add(new Seen(asked, visitor.askOnce(node.publicAddress(), visit, patience, trust))));
+                        () -> add(new Seen(asked, client.askOnce(node.publicAddress(), visit, timeout, trust))));
                 LockSupport.parkNanos(pace.toNanos());
             }
         });
@@ -45,10 +47,10 @@ public final class Crowd implements AutoCloseable {
         return seen.stream().filter(one -> one.asked() - nanos >= 0).toList();
     }
 
-    /** The last so many answers. */
+    /** The last so many responses. */
     public synchronized List<Answer> latest(int count) {
         return seen.subList(Math.max(0, seen.size() - count), seen.size()).stream()
-                .map(Seen::answer)
+                .map(Seen::response)
                 .toList();
     }
 

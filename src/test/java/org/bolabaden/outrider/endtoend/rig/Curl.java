@@ -8,14 +8,14 @@ import java.util.Map;
 public final class Curl {
     private Curl() {}
 
-    /** The answer to a request for the site at that address. */
+    /** The response to a request for the site at that address. */
     public static Answer ask(Fleet fleet, String address, String site, String... options) {
         List<String> command =
                 new ArrayList<>(List.of("curl", "-sS", "-m", "60", "--noproxy", "*", "-w", "\n%{http_code}"));
         command.addAll(List.of("--cacert", fleet.pki().authority().toString(), "--connect-to", "::" + address + ":"));
         command.addAll(List.of(options));
         command.add(Sites.url(site));
-        String text = Commands.on(fleet, Fleet.VISITORS, command).text().strip();
+        String text = Commands.on(fleet, Fleet.CLIENTS, command).text().strip();
         int end = text.lastIndexOf('\n') + 1;
         return new Answer(Integer.parseInt(text.substring(end)), Map.of(), text.substring(0, end));
     }

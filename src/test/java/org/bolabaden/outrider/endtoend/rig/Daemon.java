@@ -11,10 +11,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.blackbox.InternalErrors;
 
-/** One program of a node: started in the node's directory, and stopped by its process id. All its runs write to one log. */
+/**
+ * One program of a node: started in the node's directory, and stopped by its process id. All its runs write to one log.
+ */
 public abstract class Daemon {
     /** How long a test waits for a fleet. Three JVMs that start at once on a busy machine can take over a minute. */
-    public static final Duration PATIENCE = Duration.ofMinutes(2);
+    public static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private final FleetNode node;
     private final String name;
@@ -49,7 +51,9 @@ public abstract class Daemon {
         wrapper = List.of(command);
     }
 
-    /** From the next start on, the program has mounts of its own, as in a container; {@code mount} gets those arguments. */
+    /**
+     * From the next start on, the program has mounts of its own, as in a container; {@code mount} gets those arguments.
+     */
     public final void mounting(String arguments) {
         through("unshare", "--mount", "sh", "-c", "mount " + arguments + " && exec \"$@\"", "sh");
     }

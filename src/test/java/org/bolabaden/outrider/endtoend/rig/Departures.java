@@ -10,9 +10,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bolabaden.outrider.blackbox.Pki;
 
-/** All that the fixture itself changes in the installer's files. Any other change is an owner's edit, and stands in its test. */
+/**
+ * All that the fixture itself changes in the installer's files. Any other change is an owner's edit, and stands in its
+ * test.
+ */
 final class Departures {
-    /** Keys of an entry point's {@code http}, with the first Traefik that knows each. An older Traefik would not start. */
+    /**
+     * Keys of an entry point's {@code http}, with the first Traefik that knows each. An older Traefik would not start.
+     */
     private static final Map<String, String> NEWER_KEYS = Map.of("aliasHeadersStrategy", "3.7.12");
 
     private static final Map<Path, Runtime.Version> VERSIONS = new ConcurrentHashMap<>();

@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * All containers of a node. Each has an address of its own, as in Docker's bridge network, and answers 200 with lines of
- * {@code name=value}: container, node, method, path, and each header of the request.
+ * All containers of a node. Each has an address of its own, as in Docker's bridge network, and answers 200 with lines
+ * of {@code name=value}: container, node, method, path, and each header of the request.
  */
 public final class EchoApplication implements WebServer.Handler {
     public static final int PORT = 9000;

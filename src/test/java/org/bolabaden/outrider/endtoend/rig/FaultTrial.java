@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** One fault from its beginning to its end, with visitors at every node and a log of every node's verdict. */
+/** One fault from its beginning to its end, with clients at every node and a log of every node's verdict. */
 public final class FaultTrial implements AutoCloseable {
     private static final Duration AT_THE_SITE = Duration.ofMillis(200);
     private static final Duration AT_ALL_SITES = Duration.ofMillis(500);
@@ -20,8 +20,8 @@ public final class FaultTrial implements AutoCloseable {
     private final Runnable end;
     private final long began;
 
-    /** A visitor who was not served by a node that said "All is well". */
-    public record Untruth(Duration afterTheFault, FleetNode node, Answer answer) {}
+    /** A client who was not served by a node that said "All is well". */
+    public record Untruth(Duration afterTheFault, FleetNode node, Answer response) {}
 
     public FaultTrial(WatchedFleet watched, GeneratedFault fault) {
         this.watched = watched;
@@ -35,7 +35,7 @@ public final class FaultTrial implements AutoCloseable {
                                     node,
                                     AT_THE_SITE,
                                     fault.site().url()),
-                            watched.crowdAt(node, AT_ALL_SITES, Crowd.PATIENCE)));
+                            watched.crowdAt(node, AT_ALL_SITES, Crowd.TIMEOUT)));
         }
         end = fault.begin(watched);
         began = System.nanoTime();
@@ -50,14 +50,14 @@ public final class FaultTrial implements AutoCloseable {
         return crowds.keySet().stream()
                 .flatMap(node -> failures(node)
                         .filter(seen -> verdicts.get(node).saidWellAt(seen.asked()))
-                        .map(seen -> new Untruth(Duration.ofNanos(seen.asked() - began), node, seen.answer())))
+                        .map(seen -> new Untruth(Duration.ofNanos(seen.asked() - began), node, seen.response())))
                 .max(Comparator.comparing(Untruth::afterTheFault));
     }
 
     private Stream<Crowd.Seen> failures(FleetNode node) {
         return crowds.get(node).stream()
                 .flatMap(crowd -> crowd.since(began).stream())
-                .filter(seen -> seen.answer().status() != 200);
+                .filter(seen -> seen.response().status() != 200);
     }
 
     /** Returns each node's current headline. */
@@ -67,7 +67,10 @@ public final class FaultTrial implements AutoCloseable {
                 .collect(Collectors.joining(" | "));
     }
 
-    /** Ends the fault, and waits until all is well. The visitors stay until then, since only they can show that a site has recovered. */
+    /**
+     * Ends the fault, and waits until all is well. The clients stay until then, since only they can show that a site
+     * has recovered.
+     */
     @Override
     public void close() {
         try {

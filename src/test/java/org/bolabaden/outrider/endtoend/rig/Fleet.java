@@ -23,12 +23,14 @@ import org.bolabaden.outrider.blackbox.Pki;
 import org.bolabaden.outrider.support.tls.PemFiles;
 
 /**
- * Up to seven nodes and their visitors, in a network of their own: alder, birch and cedar have the private addresses 10.99.0.11 to 13
- * and the public ones 198.51.100.11 to 13. Each fleet has its own namespaces, so several can run at once. Needs root.
+ * Up to seven nodes and their clients, in a network of their own: alder, birch and cedar have the private addresses
+ * 10.99.0.11 to 13 and the public ones 198.51.100.11 to 13. Each fleet has its own namespaces, so several can run at
+ * once. Needs root.
  *
- * <p>The nodes of {@link #installed} run what the installer writes. The constructor's nodes are for tests of other set-ups.
+ * <p>The nodes of {@link #installed} run what the installer writes. The constructor's nodes are for tests of other
+ * set-ups.
  *
- * <p>A test sets up the nodes' programs, gives them labels, calls {@link #start}, and asks as a {@link #visitor}.
+ * <p>A test sets up the nodes' programs, gives them labels, calls {@link #start}, and asks as a {@link #client}.
  */
 public final class Fleet implements AutoCloseable {
     public static final String NODE_ADDRESSES = "10.99.0.11, 10.99.0.12, 10.99.0.13";
@@ -38,15 +40,15 @@ public final class Fleet implements AutoCloseable {
     public static final String PUBLIC = "198.51.100.";
 
     private static final List<String> NAMES = List.of("alder", "birch", "cedar", "douglas", "elm", "fir", "ginkgo");
-    public static final String VISITORS = "visitors";
+    public static final String CLIENTS = "visitors";
 
     private final Path directory;
     private final Namespaces network;
     private final Pki pki;
     private final List<FleetNode> hosts = new ArrayList<>();
     private final List<FleetNode> nodes;
-    private final NamespaceSockets visitorSockets;
-    private final Map<Source, Visitor> visitors = new EnumMap<>(Source.class);
+    private final NamespaceSockets clientSockets;
+    private final Map<Source, Visitor> clients = new EnumMap<>(Source.class);
     private final Thread closeAtExit = new Thread(this::stopAll);
     private Pki.Issued certificate;
     private SSLSocketFactory certified;
@@ -66,10 +68,10 @@ public final class Fleet implements AutoCloseable {
         Files.setPosixFilePermissions(peersToken(), PosixFilePermissions.fromString("rw-------"));
         network = new Namespaces();
         Runtime.getRuntime().addShutdownHook(closeAtExit);
-        network.host(VISITORS, 50);
-        network.ip(VISITORS, "addr add " + Source.STRANGER.address() + "/24 dev eth0");
-        network.ip(VISITORS, "addr add " + Source.CDN.address() + "/24 dev eth0");
-        visitorSockets = new NamespaceSockets(network.file(VISITORS));
+        network.host(CLIENTS, 50);
+        network.ip(CLIENTS, "addr add " + Source.STRANGER.address() + "/24 dev eth0");
+        network.ip(CLIENTS, "addr add " + Source.CDN.address() + "/24 dev eth0");
+        clientSockets = new NamespaceSockets(network.file(CLIENTS));
         for (String name : names) {
             hosts.add(new FleetNode(this, name, 11 + hosts.size()));
         }
@@ -78,25 +80,27 @@ public final class Fleet implements AutoCloseable {
         services("");
     }
 
-    /** That many nodes that {@code bootstrap.sh} has made with its defaults. No Traefik, HAProxy or Outrider runs yet. */
+    /**
+     * That many nodes that {@code bootstrap.sh} has made with its defaults. No Traefik, HAProxy or Outrider runs yet.
+     */
     public static Fleet installed(Path directory, int count) throws IOException {
         return new Fleet(directory, count).install(new Installer());
     }
 
     /** Runs the installer on all nodes, and later on each outsider. If that fails, it closes the fleet. */
-    public Fleet install(Installer answers) {
-        installer = Optional.of(answers);
+    public Fleet install(Installer responses) {
+        installer = Optional.of(responses);
         try {
             CompletableFuture.allOf(nodes.stream()
                             .map(node -> CompletableFuture.runAsync(
-                                    () -> node.install(answers, nodes), Thread::startVirtualThread))
+                                    () -> node.install(responses, nodes), Thread::startVirtualThread))
                             .toArray(CompletableFuture<?>[]::new))
                     .join();
         } catch (CompletionException failed) {
             close();
             throw failed.getCause() instanceof RuntimeException cause ? cause : failed;
         }
-        if (!answers.orders()) {
+        if (!responses.orders()) {
             nodes.forEach(this::giveCertificate);
         }
         return this;
@@ -122,8 +126,8 @@ public final class Fleet implements AutoCloseable {
     public FleetNode outsider(String name) throws IOException {
         FleetNode host = new FleetNode(this, name, 21 + hosts.size());
         hosts.add(host);
-        installer.ifPresent(answers -> host.install(
-                answers, Stream.concat(nodes.stream(), Stream.of(host)).toList()));
+        installer.ifPresent(responses -> host.install(
+                responses, Stream.concat(nodes.stream(), Stream.of(host)).toList()));
         giveCertificate(host);
         return host;
     }
@@ -183,7 +187,10 @@ public final class Fleet implements AutoCloseable {
         return this;
     }
 
-    /** Starts each node's Traefik and Outrider, its HAProxy where Outrider drives one, and its Redis if it has one. The test waits for what it needs. */
+    /**
+     * Starts each node's Traefik and Outrider, its HAProxy where Outrider drives one, and its Redis if it has one. The
+     * test waits for what it needs.
+     */
     public void start() {
         for (String service : List.of("redis", "sentinel")) {
             nodes.stream()
@@ -197,17 +204,17 @@ public final class Fleet implements AutoCloseable {
                 .forEach(node -> node.haproxy().start());
     }
 
-    /** The fleet's visitor from there. */
-    public Visitor visitor(Source source) {
-        return visitors.computeIfAbsent(source, this::newVisitor);
+    /** The fleet's client from there. */
+    public Visitor client(Source source) {
+        return clients.computeIfAbsent(source, this::newClient);
     }
 
-    /** A further visitor, for another thread; the test closes it. */
-    public Visitor newVisitor(Source source) {
-        return new Visitor(visitorSockets, source.address(), this::certified);
+    /** A further client, for another thread; the test closes it. */
+    public Visitor newClient(Source source) {
+        return new Visitor(clientSockets, source.address(), this::certified);
     }
 
-    /** TLS with a certificate of the fleet's authority, for visitors and for containers. */
+    /** TLS with a certificate of the fleet's authority, for clients and for containers. */
     synchronized SSLSocketFactory certified() {
         if (certified == null) {
             certified = TlsContexts.presenting(pki.issue("visitor", "DNS:*.example.org"));
@@ -270,8 +277,8 @@ public final class Fleet implements AutoCloseable {
         if (!Runtime.getRuntime().removeShutdownHook(closeAtExit)) {
             return;
         }
-        visitors.values().forEach(Visitor::close);
-        visitorSockets.close();
+        clients.values().forEach(Visitor::close);
+        clientSockets.close();
         stopAll();
     }
 }

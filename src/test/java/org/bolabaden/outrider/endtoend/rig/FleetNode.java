@@ -15,7 +15,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.blackbox.Namespaces;
 
-/** One host with a private and a public address. Its applications and its login server run from the beginning. */
+/** One host with a private and a public address. Its applications and its auth server run from the beginning. */
 public final class FleetNode {
     /** A host that was rebooted has its boot id in this file of its directory. Until then it has the machine's. */
     static final String BOOT_ID = "boot_id";
@@ -185,7 +185,10 @@ public final class FleetNode {
         return program;
     }
 
-    /** Kills Outrider and the proxies, and gives the host a new boot id. The test starts them in the order that it wants. */
+    /**
+     * Kills Outrider and the proxies, and gives the host a new boot id. The test starts them in the order that it
+     * wants.
+     */
     public void reboot() {
         List.of(outrider, haproxy, traefik).forEach(Daemon::kill);
         write(BOOT_ID, UUID.randomUUID() + "\n");
@@ -203,7 +206,7 @@ public final class FleetNode {
     }
 
     /** A client on the node itself, such as a tunnel at 127.0.0.1; the test closes it. */
-    public Visitor visitor(String source) {
+    public Visitor client(String source) {
         return new Visitor(sockets, source);
     }
 

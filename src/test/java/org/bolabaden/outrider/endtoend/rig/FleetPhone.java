@@ -49,7 +49,8 @@ public final class FleetPhone {
     }
 
     /**
-     * Returns an entry for {@code notify} whose name and topic are its level. A test has more incidents than the default limit allows.
+     * Returns an entry for {@code notify} whose name and topic are its level. A test has more incidents than the
+     * default limit allows.
      *
      * @param alertAfter empty for the default
      */

@@ -17,7 +17,10 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.deployment.Deployment;
 import org.bolabaden.outrider.deployment.Promtool;
 
-/** A real Prometheus on a fleet's first node, with the shipped scrape job and rules, and the queries of the shipped files. */
+/**
+ * A real Prometheus on a fleet's first node, with the shipped scrape job and rules, and the queries of the shipped
+ * files.
+ */
 public final class FleetPrometheus {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Path BUNDLE = Path.of("helm-free-deploy");
@@ -44,16 +47,22 @@ public final class FleetPrometheus {
                 .start();
     }
 
-    /** Returns the series of a query at that time. Grafana's variables choose everything, and its rates span four scrapes. */
+    /**
+     * Returns the series of a query at that time. Grafana's variables choose everything, and its rates span four
+     * scrapes.
+     */
     public List<JsonNode> ask(String query, Instant at) throws IOException {
         String filled = query.replace("$__rate_interval", "20s").replaceAll("\\$(node|service|master)", ".*");
-        try (Visitor local = host.visitor("127.0.0.1")) {
-            Answer answer = local.askAt(
+        try (Visitor local = host.client("127.0.0.1")) {
+            Answer response = local.askAt(
                     "127.0.0.1",
                     Visit.of("http://localhost:9090/api/v1/query?time=" + at + "&query="
                             + URLEncoder.encode(filled, UTF_8)));
-            assertThat(answer.status()).as(filled + ": " + answer).isEqualTo(200);
-            return JSON.readTree(answer.body()).at("/data/result").valueStream().toList();
+            assertThat(response.status()).as(filled + ": " + response).isEqualTo(200);
+            return JSON.readTree(response.body())
+                    .at("/data/result")
+                    .valueStream()
+                    .toList();
         }
     }
 
@@ -77,7 +86,10 @@ public final class FleetPrometheus {
                                 Double.parseDouble(series.at("/value/1").asText()))));
     }
 
-    /** Returns the dashboards' queries of Prometheus by names such as {@code fleet: Requests}, with a number from the second on. */
+    /**
+     * Returns the dashboards' queries of Prometheus by names such as {@code fleet: Requests}, with a number from the
+     * second on.
+     */
     public static Map<String, String> dashboards() throws IOException {
         Map<String, String> queries = new TreeMap<>();
         for (String name : List.of("fleet", "node", "service", "failovers")) {

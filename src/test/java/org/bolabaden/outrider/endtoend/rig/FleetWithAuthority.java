@@ -14,7 +14,10 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.acceptance.Authority;
 import org.bolabaden.outrider.acceptance.PublicDns;
 
-/** Nodes without a certificate, a Pebble that they order from, and a BIND in which shop.example.org leads to all of them, and at-NODE.example.org to one. */
+/**
+ * Nodes without a certificate, a Pebble that they order from, and a BIND in which shop.example.org leads to all of
+ * them, and at-NODE.example.org to one.
+ */
 public final class FleetWithAuthority implements AutoCloseable {
     public static final String SHOP = "shop.example.org";
     public static final String DIRECTORY = "https://" + PublicDns.ADDRESS + ":14000/dir";
@@ -71,7 +74,7 @@ public final class FleetWithAuthority implements AutoCloseable {
     public String visit(FleetNode node) {
         return Commands.on(
                         fleet,
-                        Fleet.VISITORS,
+                        Fleet.CLIENTS,
                         List.of(
                                 "curl",
                                 "-sS",
@@ -97,8 +100,8 @@ public final class FleetWithAuthority implements AutoCloseable {
     }
 
     String shownBy(FleetNode node) throws IOException {
-        try (Visitor visitor = fleet.newVisitor(Source.STRANGER)) {
-            return visitor.fingerprintAt(node.publicAddress(), Visit.of("https://" + SHOP + "/"));
+        try (Visitor client = fleet.newClient(Source.STRANGER)) {
+            return client.fingerprintAt(node.publicAddress(), Visit.of("https://" + SHOP + "/"));
         }
     }
 

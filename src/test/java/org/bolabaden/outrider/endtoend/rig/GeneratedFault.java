@@ -13,7 +13,7 @@ import org.bolabaden.outrider.endtoend.rig.WatchedFleet.Site;
 /**
  * One fault in a {@link WatchedFleet}.
  *
- * @param site the site that gets most visitors meanwhile
+ * @param site the site that gets most clients meanwhile
  * @param node the number of the node at which the fault happens
  */
 public record GeneratedFault(Kind kind, Site site, int node) {

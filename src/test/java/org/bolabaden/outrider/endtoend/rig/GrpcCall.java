@@ -12,7 +12,10 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** The client's side of a call to {@link GrpcEcho}. It receives messages, and then the status with the trailer, all as text. */
+/**
+ * The client's side of a call to {@link GrpcEcho}. It receives messages, and then the status with the trailer, all as
+ * text.
+ */
 public final class GrpcCall {
     private final ClientCall<String, String> call;
     private final BlockingQueue<String> received = new LinkedBlockingQueue<>();

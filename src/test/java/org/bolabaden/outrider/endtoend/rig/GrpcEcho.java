@@ -25,7 +25,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** A gRPC server without TLS on a node, and a stranger's calls to it, both by grpc-java. The server follows {@link GrpcScript}. */
+/**
+ * A gRPC server without TLS on a node, and a stranger's calls to it, both by grpc-java. The server follows
+ * {@link GrpcScript}.
+ */
 public final class GrpcEcho implements AutoCloseable {
     public static final int PORT = 9100;
     static final Metadata.Key<String> SEEN = key("seen-visitor");
@@ -80,7 +83,7 @@ public final class GrpcEcho implements AutoCloseable {
     }
 
     private ManagedChannel connect(FleetNode node) throws IOException {
-        try (NamespaceSockets sockets = new NamespaceSockets(fleet.network().file(Fleet.VISITORS))) {
+        try (NamespaceSockets sockets = new NamespaceSockets(fleet.network().file(Fleet.CLIENTS))) {
             var socket = sockets.client();
             channels.add(NettyChannelBuilder.forAddress(new InetSocketAddress(node.publicAddress(), 443))
                     .channelFactory(() -> new NioSocketChannel(socket))

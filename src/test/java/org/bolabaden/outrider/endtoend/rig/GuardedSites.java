@@ -66,9 +66,9 @@ public final class GuardedSites {
 
     /** The control: at the owner the private network gets in, and a stranger does not. */
     public static void assertGuardedAtTheOwner(Fleet fleet, FleetNode owner, String url) {
-        assertThat(fleet.visitor(Source.LAN).ask(owner, url).status()).isEqualTo(200);
+        assertThat(fleet.client(Source.LAN).ask(owner, url).status()).isEqualTo(200);
         // A request that no router takes gets 404, or 418 from Outrider's last router.
-        int status = fleet.visitor(Source.STRANGER).ask(owner, url).status();
+        int status = fleet.client(Source.STRANGER).ask(owner, url).status();
         assertThat(status == 418 ? 404 : status).isEqualTo(REFUSALS.get(url));
     }
 }

@@ -16,14 +16,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A request or an answer of HTTP/1.1, as it is on the wire: no library tidies its path or its headers.
+ * A request or a response of HTTP/1.1, as it is on the wire: no library tidies its path or its headers.
  *
  * @param headers by names in lower case; a repeated header's values are joined by a comma
  */
 public record HttpMessage(String firstLine, Map<String, String> headers, String body) {
     private static final Pattern RAW_BYTE = Pattern.compile("\\\\x([0-9A-F]{2})");
 
-    /** An answer with that status. */
+    /** A response with that status. */
     public static HttpMessage answer(int status, Map<String, String> headers, String body) {
         return new HttpMessage("HTTP/1.1 " + status + " Answer", headers, body);
     }

@@ -9,7 +9,8 @@ import java.util.Map;
 /**
  * What stands in for a service's image: this machine's {@code /usr}, and programs from elsewhere.
  *
- * @param files the files and directories that the programs need; a container sees them at the same paths, and cannot write them
+ * @param files the files and directories that the programs need; a container sees them at the same paths, and cannot
+ *     write them
  * @param onPath programs that a container finds by their file names
  * @param entrypoint goes before the service's command
  */

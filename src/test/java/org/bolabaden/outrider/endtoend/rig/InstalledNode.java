@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * A host on which {@code bootstrap.sh} has run. The node's directory is the host's root, and each program runs as compose.yaml says.
- * Docker and its filter run from the beginning.
+ * A host on which {@code bootstrap.sh} has run. The node's directory is the host's root, and each program runs as
+ * compose.yaml says. Docker and its filter run from the beginning.
  */
 public final class InstalledNode {
     public static final String ETC = "/etc/bolabaden";
@@ -83,7 +83,10 @@ public final class InstalledNode {
         return inContainer;
     }
 
-    /** Adds keys to a service for its next start, as a compose.override.yaml does. Lists grow, and volumes have the long form. */
+    /**
+     * Adds keys to a service for its next start, as a compose.override.yaml does. Lists grow, and volumes have the long
+     * form.
+     */
     public InstalledNode override(String service, String yaml) {
         ObjectNode more = YamlFile.parse(yaml);
         more.properties().stream()
@@ -121,7 +124,7 @@ public final class InstalledNode {
         if (runs("docker-filter")) {
             filter.start();
             Path socket = pathOf("docker-filter", "/run/docker-filter/docker.sock");
-            await().atMost(Daemon.PATIENCE).until(() -> Files.exists(socket) || !filter.isRunning());
+            await().atMost(Daemon.TIMEOUT).until(() -> Files.exists(socket) || !filter.isRunning());
             if (!filter.isRunning()) {
                 throw new AssertionError("docker-filter does not start: " + filter.log());
             }

@@ -9,7 +9,10 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.deployment.Bootstrapped;
 
-/** The answers that a fleet's owner gives to {@code bootstrap.sh}. Whatever is not set here is the installer's default. */
+/**
+ * The responses that a fleet's owner gives to {@code bootstrap.sh}. Whatever is not set here is the installer's
+ * default.
+ */
 public final class Installer {
     /** An address in the fleet's own network, so that no test can ask a public authority. */
     private static final String AUTHORITY = "https://10.99.0.53:14000/dir";

@@ -10,14 +10,17 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 
-/** 500 requests a second at each node. A visitor sends 25 requests over a connection, then opens another; none is repeated. */
+/**
+ * 500 requests a second at each node. A client sends 25 requests over a connection, then opens another; none is
+ * repeated.
+ */
 public final class KeptLoad implements AutoCloseable {
-    private static final int VISITORS = 25;
+    private static final int CLIENTS = 25;
     private static final long PACE = Duration.ofMillis(50).toNanos();
     private static final int PER_CONNECTION = 25;
     private static final long LONGEST = Duration.ofMinutes(5).toNanos();
 
-    private final ExecutorService visitors = Executors.newVirtualThreadPerTaskExecutor();
+    private final ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor();
     private final Queue<String> failures = new ConcurrentLinkedQueue<>();
     private final LongAdder answered = new LongAdder();
     private final long began = System.nanoTime();
@@ -25,24 +28,24 @@ public final class KeptLoad implements AutoCloseable {
 
     public KeptLoad(Fleet fleet, Visit visit, FleetNode... nodes) {
         for (FleetNode node : nodes) {
-            for (int number = 0; number < VISITORS; number++) {
-                long first = began + number * PACE / VISITORS;
-                Visitor visitor = fleet.newVisitor(Source.STRANGER);
-                visitors.execute(() -> visit(visitor, node, visit, first));
+            for (int number = 0; number < CLIENTS; number++) {
+                long first = began + number * PACE / CLIENTS;
+                Visitor client = fleet.newClient(Source.STRANGER);
+                clients.execute(() -> visit(client, node, visit, first));
             }
         }
     }
 
-    /** A visitor that is late catches up, so that a stall does not lower the rate. */
-    private void visit(Visitor visitor, FleetNode node, Visit visit, long first) {
+    /** A client that is late catches up, so that a stall does not lower the rate. */
+    private void visit(Visitor client, FleetNode node, Visit visit, long first) {
         long due = first;
         while (!stopped && System.nanoTime() - began < LONGEST) {
-            try (Connection connection = visitor.connect(node.publicAddress(), visit)) {
+            try (Connection connection = client.connect(node.publicAddress(), visit)) {
                 for (int sent = 0; sent < PER_CONNECTION; sent++, due += PACE) {
                     LockSupport.parkNanos(due - System.nanoTime());
-                    Answer answer = connection.exchange(visit);
-                    if (answer.status() != 200) {
-                        failures.add(node + ": " + answer);
+                    Answer response = connection.exchange(visit);
+                    if (response.status() != 200) {
+                        failures.add(node + ": " + response);
                     }
                     answered.increment();
                 }
@@ -68,6 +71,6 @@ public final class KeptLoad implements AutoCloseable {
     @Override
     public void close() {
         stopped = true;
-        visitors.close();
+        clients.close();
     }
 }

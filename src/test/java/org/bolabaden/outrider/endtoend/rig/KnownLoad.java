@@ -8,13 +8,13 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.locks.LockSupport;
 
-/** Visitors that each send five requests a second, for two minutes at the most, and note when each was answered. */
+/** Clients that each send five requests a second, for two minutes at the most, and note when each was answered. */
 public final class KnownLoad implements AutoCloseable {
     private static final long PACE = Duration.ofMillis(200).toNanos();
     private static final int MAX = 600;
 
     private final Fleet fleet;
-    private final ExecutorService visitors = Executors.newVirtualThreadPerTaskExecutor();
+    private final ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor();
     private final Queue<Answered> answered = new ConcurrentLinkedQueue<>();
     private volatile boolean stopped;
 
@@ -24,20 +24,20 @@ public final class KnownLoad implements AutoCloseable {
         this.fleet = fleet;
     }
 
-    /** Starts one visitor at each node. A visitor that is late catches up. */
+    /** Starts one client at each node. A client that is late catches up. */
     public void add(String service, Source source, Visit visit) {
         for (FleetNode node : fleet.nodes()) {
-            Visitor visitor = fleet.newVisitor(source);
-            visitors.execute(() -> {
+            Visitor client = fleet.newClient(source);
+            clients.execute(() -> {
                 long first = System.nanoTime();
                 for (int sent = 0; sent < MAX && !stopped; sent++) {
                     LockSupport.parkNanos(first + sent * PACE - System.nanoTime());
                     long began = System.nanoTime();
-                    if (visitor.ask(node, visit).status() != 0) {
+                    if (client.ask(node, visit).status() != 0) {
                         answered.add(new Answered(service, Instant.now(), Duration.ofNanos(System.nanoTime() - began)));
                     }
                 }
-                visitor.close();
+                client.close();
             });
         }
     }
@@ -56,7 +56,7 @@ public final class KnownLoad implements AutoCloseable {
                 / Duration.between(from, until).toMillis();
     }
 
-    /** The mean time that the visitors have waited since that moment. */
+    /** The mean time that the clients have waited since that moment. */
     public double meanSeconds(String service, Instant from) {
         return answered.stream()
                 .filter(one -> one.service().equals(service) && one.at().isAfter(from))
@@ -68,6 +68,6 @@ public final class KnownLoad implements AutoCloseable {
     @Override
     public void close() {
         stopped = true;
-        visitors.close();
+        clients.close();
     }
 }

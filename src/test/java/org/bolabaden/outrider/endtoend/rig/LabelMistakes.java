@@ -3,7 +3,7 @@ package org.bolabaden.outrider.endtoend.rig;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Mistakes in a container's labels, for which Traefik makes no router or refuses it. */
+/** Errors in a container's labels, for which Traefik makes no router or refuses it. */
 public final class LabelMistakes {
     private static final String ROUTER = "traefik.http.routers.%1$s.";
     private static final String PORT = "loadbalancer.server.port=" + EchoApplication.PORT;

@@ -4,7 +4,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 
-/** The mistakes that were drawn when the code was done. They tell how well it does with those that it was not written for. */
+/**
+ * The errors that were drawn when the code was done. They tell how well it does with those that it was not written for.
+ */
 public final class LaterMistakes {
     private static final String BALANCER = "traefik.http.services.%1$s.loadbalancer.";
     private static final String SHARED = "traefik.http.services.app.loadbalancer.";
@@ -112,7 +114,7 @@ public final class LaterMistakes {
                         .unseenUntil(owner -> owner.deployUnpublished(UnaryOperator.identity())));
     }
 
-    /** A mistake in a file of Traefik's dynamic directory, which has one router and its service. */
+    /** An error in a file of Traefik's dynamic directory, which has one router and its service. */
     private static Mistake inFile(String name, String thread, UnaryOperator<String> spoil, String word) {
         return Mistake.of(name, thread, owner -> {
                     owner.alsoServe(name);

@@ -4,8 +4,8 @@ import java.net.Socket;
 import java.util.Map;
 
 /**
- * A server for Traefik's forwardAuth, on each node. It lets in the cookie {@link #SESSION}. At {@link #SPARES_LAN} it also lets in
- * private addresses, and takes the first of {@code X-Forwarded-For} for the visitor's, as such servers do.
+ * A server for Traefik's forwardAuth, on each node. It lets in the cookie {@link #SESSION}. At {@link #SPARES_LAN} it
+ * also lets in private addresses, and takes the first of {@code X-Forwarded-For} for the client's, as such servers do.
  */
 public final class LoginServer implements WebServer.Handler {
     public static final String STRICT = "http://127.0.0.1:9091/strict";

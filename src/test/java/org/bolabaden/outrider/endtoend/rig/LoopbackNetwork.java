@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.bolabaden.outrider.support.process.FreePorts;
 
-/** Visitors and applications on the test's own loopback, for tests that need no network namespace and no root. */
+/** Clients and applications on the test's own loopback, for tests that need no network namespace and no root. */
 public final class LoopbackNetwork implements AutoCloseable {
     public static final String ADDRESS = "127.0.0.1";
 
@@ -17,12 +17,15 @@ public final class LoopbackNetwork implements AutoCloseable {
     private final Map<String, Integer> ports = new HashMap<>();
     private final List<WebServer> servers = new ArrayList<>();
 
-    /** A visitor who comes from that address of 127.0.0.0/8. The caller closes it. */
-    public Visitor visitor(String from) {
+    /** A client who comes from that address of 127.0.0.0/8. The caller closes it. */
+    public Visitor client(String from) {
         return new Visitor(sockets, from);
     }
 
-    /** The port of the application of that name, which is started at the first call. {@link Answer#seen} reads its answers. */
+    /**
+     * The port of the application of that name, which is started at the first call. {@link Answer#seen} reads its
+     * responses.
+     */
     public int application(String name) {
         return ports.computeIfAbsent(name, _ -> serve((request, _) -> echo(name, request)));
     }

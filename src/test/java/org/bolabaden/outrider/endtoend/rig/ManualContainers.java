@@ -11,7 +11,10 @@ import java.util.Map;
 
 /** The containers of the manual's Compose files on one node. A server of the test stands in for each image. */
 final class ManualContainers implements AutoCloseable {
-    /** Every container listens here, whatever its labels say: it shares the node's network, in which Traefik has port 80. */
+    /**
+     * Every container listens here, whatever its labels say: it shares the node's network, in which Traefik has port
+     * 80.
+     */
     private static final int PORT = 9080;
 
     private final NamespaceSockets sockets;

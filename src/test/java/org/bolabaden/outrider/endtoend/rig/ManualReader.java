@@ -12,8 +12,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Does on three nodes what a page says. A file counts if its first line says where it goes, as in {@code # /srv/wiki/compose.yaml on
- * node1} or {@code # Add to /etc/bolabaden/watcher.yaml on every node}. A command counts if its prompt names a node or the laptop.
+ * Does on three nodes what a page says. A file counts if its first line says where it goes, as in {@code #
+ * /srv/wiki/compose.yaml on node1} or {@code # Add to /etc/bolabaden/watcher.yaml on every node}. A command counts if
+ * its prompt names a node or the laptop.
  */
 public final class ManualReader implements AutoCloseable {
     private static final Pattern PLACE =
@@ -111,7 +112,7 @@ public final class ManualReader implements AutoCloseable {
         }
         String printed = Commands.on(
                         fleet,
-                        machine.equals("laptop") ? Fleet.VISITORS : host.node().name(),
+                        machine.equals("laptop") ? Fleet.CLIENTS : host.node().name(),
                         List.of("bash", "-c", host.script(typed)))
                 .text();
         return printed.replace("\r", "");

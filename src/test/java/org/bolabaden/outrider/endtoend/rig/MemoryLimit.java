@@ -6,7 +6,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.concurrent.TimeUnit;
 
-/** Kills a program that has used more than its {@code mem_limit}, as the kernel would. The tests make no control groups. */
+/**
+ * Kills a program that has used more than its {@code mem_limit}, as the kernel would. The tests make no control groups.
+ */
 final class MemoryLimit {
     private MemoryLimit() {}
 

@@ -4,12 +4,13 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * A mistake that a user has made and asked about in public. Only its kind comes from that thread; the names and values are the test's own.
+ * An error that a user has made and asked about in public. Only its kind comes from that thread; the names and values
+ * are the test's own.
  *
- * @param name selects the mistake, and is the name of its container and the first part of its host
+ * @param name selects the error, and is the name of its container and the first part of its host
  * @param thread the address of the thread
- * @param making makes the mistake on healthy nodes
- * @param words what the first cause must say; none if Outrider cannot see the mistake
+ * @param making makes the error on healthy nodes
+ * @param words what the first cause must say; none if Outrider cannot see the error
  * @param remedy does what the cause says, and fails if the cause does not say it
  */
 public record Mistake(String name, String thread, Consumer<MistakenOwner> making, List<String> words, Remedy remedy) {
@@ -21,7 +22,7 @@ public record Mistake(String name, String thread, Consumer<MistakenOwner> making
         return new Mistake(name, thread, making, List.of(expected), remedy);
     }
 
-    /** For a mistake of which docs/limits.md says that Outrider cannot see it. */
+    /** For an error of which docs/limits.md says that Outrider cannot see it. */
     Mistake unseenUntil(Consumer<MistakenOwner> mending) {
         return new Mistake(name, thread, making, List.of(), (owner, _) -> mending.accept(owner));
     }

@@ -16,7 +16,10 @@ import org.bolabaden.outrider.acceptance.PublicDns;
 import org.bolabaden.outrider.blackbox.Pki;
 import org.bolabaden.outrider.support.tls.PemFiles;
 
-/** Three installed nodes with Redis and one healthy site. Their names are in a BIND, and they order their certificates from a Pebble. */
+/**
+ * Three installed nodes with Redis and one healthy site. Their names are in a BIND, and they order their certificates
+ * from a Pebble.
+ */
 public final class MistakeFleet implements AutoCloseable {
     static final int REDIS = 6380;
     static final int SENTINEL = 26379;
@@ -98,12 +101,12 @@ public final class MistakeFleet implements AutoCloseable {
         return installer.redisPassword();
     }
 
-    /** Sends a command to a Redis or a Sentinel of the fleet, and returns the answer. */
+    /** Sends a command to a Redis or a Sentinel of the fleet, and returns the response. */
     String redis(String address, int port, String command) {
         List<String> words = new ArrayList<>(List.of("env", "REDISCLI_AUTH=" + redisPassword()));
         words.addAll(List.of("redis-cli", "-h", address, "-p", Integer.toString(port)));
         words.addAll(List.of(command.split(" ", -1)));
-        return Commands.on(fleet, Fleet.VISITORS, words).text();
+        return Commands.on(fleet, Fleet.CLIENTS, words).text();
     }
 
     /** Returns the nodes whose Redis is a replica. A busy machine can make the Sentinels move the primary. */

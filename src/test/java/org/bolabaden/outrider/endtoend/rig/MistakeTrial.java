@@ -15,50 +15,50 @@ import org.awaitility.core.ConditionTimeoutException;
 import org.awaitility.core.ThrowingRunnable;
 
 /**
- * Makes a mistake, waits for its cause, follows the remedy, and waits until all is well.
+ * Makes an error, waits for its cause, follows the remedy, and waits until all is well.
  *
- * @param trust the authorities of the fleet's visitors
- * @param patience how long each wait may take
+ * @param trust the authorities of the fleet's clients
+ * @param timeout how long each wait may take
  */
-public record MistakeTrial(Fleet fleet, X509TrustManager trust, Duration patience) {
+public record MistakeTrial(Fleet fleet, X509TrustManager trust, Duration timeout) {
     private static final Duration LOOK = Duration.ofMillis(500);
     private static final Duration VISIT = Duration.ofSeconds(10);
     private static final Duration WITHOUT_CAUSE = Duration.ofSeconds(15);
 
     /**
-     * How a mistake went.
+     * How an error went.
      *
      * @param named the time until the first cause named it; empty if it never did
      * @param mended the time from the remedy until all was well; empty if it never was
      * @param told the first cause, or what went wrong
      */
-    public record Outcome(Mistake mistake, Optional<Duration> named, Optional<Duration> mended, String told) {}
+    public record Outcome(Mistake error, Optional<Duration> named, Optional<Duration> mended, String told) {}
 
-    public Outcome run(Mistake mistake, MistakenOwner owner) {
+    public Outcome run(Mistake error, MistakenOwner owner) {
         Optional<Duration> named = Optional.empty();
         String told = "";
         try {
-            mistake.making().accept(owner);
-            if (mistake.isUnseen()) {
+            error.making().accept(owner);
+            if (error.isUnseen()) {
                 requireNoCause(owner.node());
             } else {
                 Instant made = Instant.now();
-                JsonNode cause = awaitCause(owner.node(), mistake.words());
+                JsonNode cause = awaitCause(owner.node(), error.words());
                 named = Optional.of(Duration.between(made, Instant.now()));
                 told = text(cause);
             }
-            mistake.remedy().follow(owner, told);
+            error.remedy().follow(owner, told);
             Instant typed = Instant.now();
             owner.hosts().forEach(this::awaitServed);
             awaitWell();
-            return new Outcome(mistake, named, Optional.of(Duration.between(typed, Instant.now())), told);
+            return new Outcome(error, named, Optional.of(Duration.between(typed, Instant.now())), told);
         } catch (AssertionError | ConditionTimeoutException missed) {
             Throwable why = Objects.requireNonNullElse(missed.getCause(), missed);
-            return new Outcome(mistake, named, Optional.empty(), (told + "\n" + why.getMessage()).strip());
+            return new Outcome(error, named, Optional.empty(), (told + "\n" + why.getMessage()).strip());
         }
     }
 
-    /** A node that cannot see a mistake must not blame anything else. */
+    /** A node that cannot see an error must not blame anything else. */
     private void requireNoCause(FleetNode node) {
         await().during(WITHOUT_CAUSE)
                 .atMost(WITHOUT_CAUSE.plus(VISIT))
@@ -87,14 +87,14 @@ public record MistakeTrial(Fleet fleet, X509TrustManager trust, Duration patienc
                         cause.path("next").asText());
     }
 
-    /** Waits until each node shows a trusted certificate and passes a visitor with the login on to a container. */
+    /** Waits until each node shows a trusted certificate and passes a client with the login on to a container. */
     public void awaitServed(String host) {
         Visit visit = Visit.of("https://" + host + "/").loggedIn();
         for (FleetNode node : fleet.nodes()) {
             eventually(() -> {
-                Answer answer = fleet.visitor(Source.STRANGER).askOnce(node.publicAddress(), visit, VISIT, trust);
-                assertThat(answer.status())
-                        .as(() -> host + " at " + node + ": " + answer + "; " + causes(node))
+                Answer response = fleet.client(Source.STRANGER).askOnce(node.publicAddress(), visit, VISIT, trust);
+                assertThat(response.status())
+                        .as(() -> host + " at " + node + ": " + response + "; " + causes(node))
                         .isEqualTo(200);
             });
         }
@@ -117,7 +117,7 @@ public record MistakeTrial(Fleet fleet, X509TrustManager trust, Duration patienc
     }
 
     private void eventually(ThrowingRunnable assertions) {
-        await().atMost(patience)
+        await().atMost(timeout)
                 .pollDelay(Duration.ZERO)
                 .pollInterval(LOOK)
                 .pollInSameThread()

@@ -15,7 +15,10 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** The owner of a fleet while he makes one {@link Mistake} on its second node and mends it. Closing takes back what he has left. */
+/**
+ * The owner of a fleet while he makes one {@link Mistake} on its second node and mends it. Closing takes back what he
+ * has left.
+ */
 public final class MistakenOwner implements AutoCloseable {
     private final Fleet fleet;
     private final Optional<MistakeFleet> whole;
@@ -59,7 +62,7 @@ public final class MistakenOwner implements AutoCloseable {
         return hosts;
     }
 
-    /** Publishes the mistake's host and starts its container, with a right rule unless a label replaces it. */
+    /** Publishes the error's host and starts its container, with a right rule unless a label replaces it. */
     void deploy(String... labels) {
         deploy(UnaryOperator.identity(), labels);
     }
@@ -76,7 +79,10 @@ public final class MistakenOwner implements AutoCloseable {
                 container(name, Stream.concat(usual.stream(), Stream.of(labels)).toArray(String[]::new))));
     }
 
-    /** Describes a container. In its labels, {@code %1$s} is the mistake's name, and a name without a value removes a label. */
+    /**
+     * Describes a container. In its labels, {@code %1$s} is the error's name, and a name without a value removes a
+     * label.
+     */
     Container container(String called, String... labels) {
         Map<String, String> all = new HashMap<>();
         for (String label : labels) {
@@ -145,7 +151,7 @@ public final class MistakenOwner implements AutoCloseable {
                 .matches("(?s)(OK|\\d+)\\s*");
     }
 
-    /** Takes a change back when the mistake is over, whether it was mended or not. The latest change comes first. */
+    /** Takes a change back when the error is over, whether it was mended or not. The latest change comes first. */
     void afterwards(Runnable undo) {
         leftovers.push(undo);
     }

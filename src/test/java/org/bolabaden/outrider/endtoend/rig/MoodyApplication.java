@@ -6,7 +6,10 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
-/** An application whose health path always passes. Its other pages fail as the test says, and {@code /boom} fails always. */
+/**
+ * An application whose health path always passes. Its other pages fail as the test says, and {@code /boom} fails
+ * always.
+ */
 public final class MoodyApplication implements WebServer.Handler {
     private final String name;
     private final AtomicInteger requests = new AtomicInteger();
@@ -24,7 +27,7 @@ public final class MoodyApplication implements WebServer.Handler {
         HANGS_BEHIND_THE_FRONT_PAGE
     }
 
-    /** Its answers have that name as their body. */
+    /** Its responses have that name as their body. */
     public MoodyApplication(String name) {
         this.name = name;
     }
@@ -56,7 +59,7 @@ public final class MoodyApplication implements WebServer.Handler {
 
     private int afterAHang() {
         Mood hanging = mood;
-        long end = System.nanoTime() + Daemon.PATIENCE.toNanos();
+        long end = System.nanoTime() + Daemon.TIMEOUT.toNanos();
         while (mood == hanging && System.nanoTime() < end) {
             LockSupport.parkNanos(Duration.ofMillis(500).toNanos());
         }

@@ -20,8 +20,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /**
- * Opens sockets of this process in another network namespace. A socket stays in the namespace of the thread that opened it, so one
- * thread enters the namespace and does nothing else; any thread may then use the socket.
+ * Opens sockets of this process in another network namespace. A socket stays in the namespace of the thread that opened
+ * it, so one thread enters the namespace and does nothing else; any thread may then use the socket.
  */
 public final class NamespaceSockets implements AutoCloseable {
     private static final int CLONE_NEWNET = 0x40000000;

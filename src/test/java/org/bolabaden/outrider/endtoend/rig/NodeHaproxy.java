@@ -59,7 +59,7 @@ public final class NodeHaproxy extends Daemon {
     @Override
     List<String> prepare() {
         await("HAProxy's file on " + node().name())
-                .atMost(Daemon.PATIENCE)
+                .atMost(Daemon.TIMEOUT)
                 .failFast(() -> {
                     if (!Files.exists(rendered()) && !node().outrider().isRunning()) {
                         throw new AssertionError(

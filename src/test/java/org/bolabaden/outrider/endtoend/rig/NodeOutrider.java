@@ -66,7 +66,9 @@ public final class NodeOutrider extends Daemon {
         return this;
     }
 
-    /** It also renders {@code builtin:haproxy-tcp} and drives the node's HAProxy, which {@link Fleet#start} then starts. */
+    /**
+     * It also renders {@code builtin:haproxy-tcp} and drives the node's HAProxy, which {@link Fleet#start} then starts.
+     */
     public NodeOutrider withHaproxy() {
         if (node().isInstalled()) {
             return this;
@@ -79,7 +81,9 @@ public final class NodeOutrider extends Daemon {
                 "[%s, {input: 'builtin:haproxy-tcp', output: %s}]".formatted(traefikTemplate(), haproxy.rendered()));
     }
 
-    /** Another command than the build under test, such as an earlier release's; for the next start and for {@link #run}. */
+    /**
+     * Another command than the build under test, such as an earlier release's; for the next start and for {@link #run}.
+     */
     public NodeOutrider program(List<String> command) {
         program = List.copyOf(command);
         return this;
@@ -110,26 +114,26 @@ public final class NodeOutrider extends Daemon {
 
     /** Sends a GET request to the API from the node itself. The status is 0 while the API does not listen. */
     public Answer get(String path) {
-        try (Visitor local = node().visitor(node().privateAddress())) {
+        try (Visitor local = node().client(node().privateAddress())) {
             return local.ask(node(), "http://%s:%d%s".formatted(node().privateAddress(), API_PORT, path));
         }
     }
 
     /** Fails if the OpenAPI document does not describe this answer of the API, unless another release runs. */
-    Answer checked(Visit visit, Answer answer) {
+    Answer checked(Visit visit, Answer response) {
         if (runsThisBuild) {
             DescribedAnswers.checked(
                     visit.method(),
                     visit.path(),
-                    new Sidecar.Answer(answer.status(), answer.headers().get("content-type"), answer.body()));
+                    new Sidecar.Answer(response.status(), response.headers().get("content-type"), response.body()));
         }
-        return answer;
+        return response;
     }
 
     /** Like {@link #get}, parsed as JSON. Returns an empty object while the API does not listen. */
     public JsonNode json(String path) {
-        Answer answer = get(path);
-        return new Sidecar.Answer(answer.status(), "", answer.status() == 0 ? "{}" : answer.body()).json();
+        Answer response = get(path);
+        return new Sidecar.Answer(response.status(), "", response.status() == 0 ? "{}" : response.body()).json();
     }
 
     boolean drivesHaproxy() {
@@ -140,7 +144,9 @@ public final class NodeOutrider extends Daemon {
         return "{input: 'builtin:traefik-http', output: %s}".formatted(rendered());
     }
 
-    /** The command that {@link #run} runs on the node. On an installed node it runs in a container like Outrider's own. */
+    /**
+     * The command that {@link #run} runs on the node. On an installed node it runs in a container like Outrider's own.
+     */
     public List<String> command(String... arguments) {
         List<String> command = new ArrayList<>(program);
         command.addAll(List.of(arguments));

@@ -4,7 +4,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** A node's Traefik. Settings take effect at the next start. By default it has the installer's line, and is set up as docs/reference/templates.md says. */
+/**
+ * A node's Traefik. Settings take effect at the next start. By default it has the installer's line, and is set up as
+ * docs/reference/templates.md says.
+ */
 public final class NodeTraefik extends Daemon {
     /** Keys of an entry point: it believes the nodes' forwarded headers. */
     public static final String TRUSTS_HEADERS = "forwardedHeaders: {trustedIPs: [" + Fleet.NODE_ADDRESSES + "]}";
@@ -21,7 +24,10 @@ public final class NodeTraefik extends Daemon {
         super(node, "traefik");
     }
 
-    /** The program of a line such as 3.7, which {@code .ci/traefik} fetches. The property {@code outrider.traefik.3.7} names another. */
+    /**
+     * The program of a line such as 3.7, which {@code .ci/traefik} fetches. The property {@code outrider.traefik.3.7}
+     * names another.
+     */
     public static Path program(String line) {
         String cache = System.getenv("OUTRIDER_CACHE");
         Path root = cache != null ? Path.of(cache) : Path.of(System.getProperty("user.home"), ".cache", "outrider");

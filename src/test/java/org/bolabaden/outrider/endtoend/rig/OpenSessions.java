@@ -18,7 +18,7 @@ public final class OpenSessions implements AutoCloseable {
         for (FleetNode node : fleet.nodes()) {
             for (String site : sites) {
                 Visit upgrade = upgrade(Sites.url(site) + EchoApplication.WEBSOCKET);
-                Connection connection = fleet.visitor(Source.LAN).connect(node.privateAddress(), upgrade);
+                Connection connection = fleet.client(Source.LAN).connect(node.privateAddress(), upgrade);
                 connections.put(site + " at " + node.name(), connection);
                 assertThat(connection.exchange(upgrade).status())
                         .as("%s at %s", site, node)

@@ -30,7 +30,7 @@ public record Operator(Fleet fleet, FleetNode node) {
 
     /** Waits until the causes in the status have those words, and returns them. */
     public String reads(String... words) {
-        return await().atMost(Daemon.PATIENCE)
+        return await().atMost(Daemon.TIMEOUT)
                 .pollInterval(Duration.ofMillis(500))
                 .pollInSameThread()
                 .until(

@@ -6,7 +6,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import java.net.URI;
 
-/** Containers behind TCP routers. A site called {@code store} is the container, router and service of store.example.org. */
+/**
+ * Containers behind TCP routers. A site called {@code store} is the container, router and service of store.example.org.
+ */
 public final class PassedSites {
     private PassedSites() {}
 
@@ -40,10 +42,10 @@ public final class PassedSites {
                 """.formatted(site, condition, routerKeys, address, Fleet.PRIVATE_NETWORK));
     }
 
-    /** The answer on a connection of its own. */
+    /** The response on a connection of its own. */
     public static Answer ask(Fleet fleet, Source source, FleetNode node, Visit visit) {
-        try (Visitor visitor = fleet.newVisitor(source)) {
-            return visitor.ask(node, visit);
+        try (Visitor client = fleet.newClient(source)) {
+            return client.ask(node, visit);
         }
     }
 

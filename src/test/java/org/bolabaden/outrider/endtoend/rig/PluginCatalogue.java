@@ -12,7 +12,10 @@ import java.util.zip.ZipOutputStream;
 import org.bolabaden.outrider.acceptance.NginxConfiguration;
 import org.bolabaden.outrider.blackbox.Pki;
 
-/** Stands in for Traefik's catalogue of plugins, on a host of the fleet's network. Make it before the nodes are installed. */
+/**
+ * Stands in for Traefik's catalogue of plugins, on a host of the fleet's network. Make it before the nodes are
+ * installed.
+ */
 public final class PluginCatalogue {
     private static final String NAME = "plugins.traefik.io";
 
@@ -42,7 +45,7 @@ public final class PluginCatalogue {
                         "-e",
                         "error.log");
         fleet.nodes().forEach(node -> node.write("etc/hosts", "127.0.0.1 localhost\n10.99.0.54 " + NAME + "\n"));
-        await().atMost(Daemon.PATIENCE).until(() -> Files.exists(directory.resolve("nginx.pid")));
+        await().atMost(Daemon.TIMEOUT).until(() -> Files.exists(directory.resolve("nginx.pid")));
     }
 
     /** The files of a middleware whose source is the Go package {@code plugin}, by their names. */

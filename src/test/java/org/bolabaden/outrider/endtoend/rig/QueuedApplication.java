@@ -15,7 +15,7 @@ public final class QueuedApplication implements WebServer.Handler {
     private final Semaphore workers;
     private volatile Duration page;
 
-    /** Its answers have that name as their body. */
+    /** Its responses have that name as their body. */
     public QueuedApplication(String name, int workers, Duration page) {
         this.name = name;
         this.workers = new Semaphore(workers, true);

@@ -8,10 +8,13 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.support.time.Deadline;
 
-/** Visitors who ask again as soon as they have an answer, for five minutes at most. They make a queue that does not grow without end. */
+/**
+ * Clients who ask again as soon as they have a response, for five minutes at most. They make a queue that does not grow
+ * without end.
+ */
 public final class Regulars implements AutoCloseable {
     private final List<String> answers = new ArrayList<>();
-    private final Deadline end = Deadline.after(Duration.ofMinutes(5));
+    private final Deadline deadline = Deadline.after(Duration.ofMinutes(5));
     private final List<Thread> threads = new ArrayList<>();
     private volatile boolean stopped;
 
@@ -20,7 +23,7 @@ public final class Regulars implements AutoCloseable {
             Duration late = Duration.ofMillis(37L * one);
             threads.add(Thread.startVirtualThread(() -> {
                 QueuedApplication.sleep(late);
-                while (!stopped && !end.hasPassed()) {
+                while (!stopped && !deadline.hasPassed()) {
                     add(visit.get());
                     QueuedApplication.sleep(Duration.ofMillis(10));
                 }
@@ -28,21 +31,21 @@ public final class Regulars implements AutoCloseable {
         }
     }
 
-    private synchronized void add(String answer) {
-        answers.add(answer);
+    private synchronized void add(String response) {
+        answers.add(response);
     }
 
     public synchronized List<String> all() {
         return List.copyOf(answers);
     }
 
-    /** Waits for that many answers, and returns the last of them. */
+    /** Waits for that many responses, and returns the last of them. */
     public List<String> latest(int count) {
         List<String> all = await().atMost(Duration.ofMinutes(1)).until(this::all, some -> some.size() >= count);
         return all.subList(all.size() - count, all.size());
     }
 
-    /** Stops the visitors, and waits for their last answers. */
+    /** Stops the clients, and waits for their last answers. */
     public void finish() {
         close();
         await().atMost(Duration.ofMinutes(1)).until(() -> threads.stream().noneMatch(Thread::isAlive));

@@ -11,14 +11,17 @@ import java.util.regex.Pattern;
 
 /** How the test follows what a cause prints. */
 public interface Remedy {
-    /** Types each label and command that the text quotes, and knows nothing of the mistake. */
+    /** Types each label and command that the text quotes, and knows nothing of the error. */
     Remedy AS_PRINTED = (owner, printed) -> assertThat(type(owner, printed))
             .as("labels and commands to type in: %s", printed)
             .isPositive();
 
     void follow(MistakenOwner owner, String printed);
 
-    /** Does what the text describes in words that match the pattern, and then orders a certificate again if the text says so. */
+    /**
+     * Does what the text describes in words that match the pattern, and then orders a certificate again if the text
+     * says so.
+     */
     static Remedy described(String pattern, BiConsumer<MistakenOwner, MatchResult> action) {
         return (owner, printed) -> {
             assertThat(printed).containsPattern(pattern);

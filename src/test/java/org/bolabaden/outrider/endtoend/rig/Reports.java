@@ -18,7 +18,7 @@ public final class Reports {
 
     /** Repeats the assertions until they hold. */
     public static void eventually(ThrowingRunnable assertions) {
-        await().atMost(Daemon.PATIENCE)
+        await().atMost(Daemon.TIMEOUT)
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(200))
                 .pollInSameThread()
@@ -57,12 +57,15 @@ public final class Reports {
                 .isEqualTo(way));
     }
 
-    /** Waits until the node sends a stranger to that URL of another node with his own address, which only the PROXY hop does. */
-    public static void awaitVisitorsAddress(Fleet fleet, FleetNode node, String url) {
+    /**
+     * Waits until the node sends a stranger to that URL of another node with his own address, which only the PROXY hop
+     * does.
+     */
+    public static void awaitClientsAddress(Fleet fleet, FleetNode node, String url) {
         eventually(() -> {
-            Answer answer = fleet.visitor(Source.STRANGER).ask(node, url);
-            assertThat(answer.seen("x-forwarded-for"))
-                    .as(() -> url + " at " + node + ": " + answer + ", by "
+            Answer response = fleet.client(Source.STRANGER).ask(node, url);
+            assertThat(response.seen("x-forwarded-for"))
+                    .as(() -> url + " at " + node + ": " + response + ", by "
                             + discovered(node).path("hops"))
                     .isEqualTo(Source.STRANGER.address());
         });
@@ -81,7 +84,7 @@ public final class Reports {
     /** Runs a command such as {@code status} until its output has all those words, and returns the output. */
     public static String awaitOutput(FleetNode node, String command, String... words) {
         return await(command + " on " + node + " says " + List.of(words))
-                .atMost(Daemon.PATIENCE)
+                .atMost(Daemon.TIMEOUT)
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofSeconds(1))
                 .pollInSameThread()

@@ -5,7 +5,10 @@ import java.util.Map;
 import java.util.Optional;
 import javax.net.ssl.X509TrustManager;
 
-/** A stranger who asks one node for one page again and again, verifies the certificate, and never repeats a request. For one thread. */
+/**
+ * A stranger who asks one node for one page again and again, verifies the certificate, and never repeats a request. For
+ * one thread.
+ */
 public final class ReturningVisitor implements AutoCloseable {
     // A handshake for each request would cost more than the nodes do, and none at all would miss a changed certificate.
     private static final int REQUESTS_PER_CONNECTION = 8;
@@ -18,13 +21,13 @@ public final class ReturningVisitor implements AutoCloseable {
     private int requests;
 
     public ReturningVisitor(Fleet fleet, FleetNode node, Visit visit) {
-        this.stranger = fleet.newVisitor(Source.STRANGER);
+        this.stranger = fleet.newClient(Source.STRANGER);
         this.trust = fleet.trust();
         this.address = node.publicAddress();
         this.visit = visit;
     }
 
-    /** An interrupt ends the request, as a visitor does who leaves. */
+    /** An interrupt ends the request, as a client does who leaves. */
     public Answer ask() {
         if (requests++ % REQUESTS_PER_CONNECTION == 0) {
             close();

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.endtoend.rig;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** Mistakes in the settings of Redis and Sentinel, which show by themselves only when the primary fails. */
+/** Errors in the settings of Redis and Sentinel, which show by themselves only when the primary fails. */
 public final class SentinelMistakes {
     private static final String ID = "(?m)^sentinel myid .*\\n";
 

@@ -2,7 +2,10 @@ package org.bolabaden.outrider.endtoend.rig;
 
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Containers with the simplest labels: a site called {@code shop} is the container, router and service of shop.example.org. */
+/**
+ * Containers with the simplest labels: a site called {@code shop} is the container, router and service of
+ * shop.example.org.
+ */
 public final class Sites {
     private static final AtomicInteger MARKERS = new AtomicInteger();
 
@@ -37,12 +40,12 @@ public final class Sites {
     }
 
     /**
-     * Waits until the node has acted on all labels that the owner has now, so that a test can assert what is not served. It
-     * publishes one more site and waits for that.
+     * Waits until the node has acted on all labels that the owner has now, so that a test can assert what is not
+     * served. It publishes one more site and waits for that.
      */
     public static void awaitHeard(Fleet fleet, FleetNode owner, FleetNode node) {
         String marker = "marker" + MARKERS.incrementAndGet();
         publish(owner, marker);
-        fleet.visitor(Source.STRANGER).awaitStatus(200, node, url(marker));
+        fleet.client(Source.STRANGER).awaitStatus(200, node, url(marker));
     }
 }

@@ -1,6 +1,6 @@
 package org.bolabaden.outrider.endtoend.rig;
 
-/** Where a visitor asks from. */
+/** Where a client asks from. */
 public enum Source {
     /** On the internet; asks at a node's public address. */
     STRANGER("198.51.100.99"),

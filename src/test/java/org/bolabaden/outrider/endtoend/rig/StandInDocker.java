@@ -15,8 +15,8 @@ import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
 
 /**
- * As much of Docker's API as Traefik and Outrider ask for. A test starts and stops containers in it, or dictates answers, also ones that
- * no real Docker gives.
+ * As much of Docker's API as Traefik and Outrider ask for. A test starts and stops containers in it, or dictates
+ * answers, also ones that no real Docker gives.
  */
 public final class StandInDocker implements AutoCloseable {
 
@@ -87,7 +87,10 @@ public final class StandInDocker implements AutoCloseable {
         socket.tell(json);
     }
 
-    /** Starts a container of the node's echo application, with {@code traefik.enable=true} and those labels, each KEY=VALUE. */
+    /**
+     * Starts a container of the node's echo application, with {@code traefik.enable=true} and those labels, each
+     * KEY=VALUE.
+     */
     public void run(String name, String... labels) {
         Map<String, String> all = new HashMap<>(Map.of("traefik.enable", "true"));
         for (String label : labels) {
@@ -239,8 +242,8 @@ public final class StandInDocker implements AutoCloseable {
     }
 
     private Map<String, Object> ended(
-            Container container, Map<String, Object> answer, String key, IntFunction<Object> ofExitCode) {
-        Map<String, Object> all = new HashMap<>(answer);
+            Container container, Map<String, Object> response, String key, IntFunction<Object> ofExitCode) {
+        Map<String, Object> all = new HashMap<>(response);
         if (exitCodes.containsKey(container.name())) {
             all.put(key, ofExitCode.apply(exitCodes.get(container.name())));
         }

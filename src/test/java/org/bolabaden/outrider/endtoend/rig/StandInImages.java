@@ -7,7 +7,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Imitates the images of the manual's Compose files, as far as the manual shows their answers. */
+/** Imitates the images of the manual's Compose files, as far as the manual shows their responses. */
 final class StandInImages {
     /** Acts as Sablier's plugin for Traefik: it has the container started, and shows a page meanwhile. */
     static final String SABLIER_PLUGIN = """

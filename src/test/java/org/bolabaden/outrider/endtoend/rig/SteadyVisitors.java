@@ -13,7 +13,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 
-/** Strangers who ask again and again while a test changes the fleet. Each request has a new connection, and none is repeated. */
+/**
+ * Strangers who ask again and again while a test changes the fleet. Each request has a new connection, and none is
+ * repeated.
+ */
 public final class SteadyVisitors implements AutoCloseable {
     private static final Duration PAUSE = Duration.ofMillis(50);
     private static final int MAX_REQUESTS_EACH = 5_000;
@@ -27,17 +30,17 @@ public final class SteadyVisitors implements AutoCloseable {
         this.fleet = fleet;
     }
 
-    /** One more visitor, who asks that node for the URLs in turn. */
+    /** One more client, who asks that node for the URLs in turn. */
     public SteadyVisitors at(FleetNode node, String... urls) {
         AtomicInteger done = new AtomicInteger();
-        Visitor visitor = fleet.newVisitor(Source.STRANGER);
+        Visitor client = fleet.newClient(Source.STRANGER);
         Thread thread = Thread.startVirtualThread(() -> {
             while (!stopped && done.get() * urls.length < MAX_REQUESTS_EACH) {
                 for (String url : urls) {
-                    Answer answer = visitor.ask(node, url);
-                    answers.add(
-                            new Answer(answer.status(), answer.headers(), answer.body() + "\n" + url + " at " + node));
-                    visitor.close();
+                    Answer response = client.ask(node, url);
+                    answers.add(new Answer(
+                            response.status(), response.headers(), response.body() + "\n" + url + " at " + node));
+                    client.close();
                 }
                 done.incrementAndGet();
                 LockSupport.parkNanos(PAUSE.toNanos());
@@ -47,11 +50,11 @@ public final class SteadyVisitors implements AutoCloseable {
         return this;
     }
 
-    /** Waits until each visitor has asked for each URL so many times more. */
+    /** Waits until each client has asked for each URL so many times more. */
     public void awaitRounds(int more) {
         Map<AtomicInteger, Integer> goals =
                 rounds.values().stream().collect(Collectors.toMap(done -> done, done -> done.get() + more));
-        await().atMost(Daemon.PATIENCE)
+        await().atMost(Daemon.TIMEOUT)
                 .until(() ->
                         goals.entrySet().stream().allMatch(goal -> goal.getKey().get() >= goal.getValue()));
     }
@@ -63,14 +66,14 @@ public final class SteadyVisitors implements AutoCloseable {
         return List.copyOf(answers);
     }
 
-    /** Ends the visits, and returns the answers that were not 200. */
+    /** Ends the visits, and returns the responses that were not 200. */
     public List<Answer> failures() {
-        return stop().stream().filter(answer -> answer.status() != 200).toList();
+        return stop().stream().filter(response -> response.status() != 200).toList();
     }
 
     @Override
     public void close() {
         stopped = true;
-        await().atMost(Daemon.PATIENCE).until(() -> rounds.keySet().stream().noneMatch(Thread::isAlive));
+        await().atMost(Daemon.TIMEOUT).until(() -> rounds.keySet().stream().noneMatch(Thread::isAlive));
     }
 }

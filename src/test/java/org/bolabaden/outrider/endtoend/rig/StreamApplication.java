@@ -9,7 +9,10 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.Map;
 
-/** An application that takes any upgrade and then sends back each byte. To any other request it answers with a digest of the body. */
+/**
+ * An application that takes any upgrade and then sends back each byte. To any other request it answers with a digest of
+ * the body.
+ */
 public final class StreamApplication implements WebServer.Handler {
     public static final int PORT = 9200;
     private static final String WEBSOCKET_GUID = "258EAFA5-E914-47DA-95CA-C5AB0DC85B11";

@@ -14,7 +14,7 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 import org.bolabaden.outrider.blackbox.Pki;
 
-/** TLS for the tests' own visitors and servers. They take any certificate, as a stranger would who wants to get in. */
+/** TLS for the tests' own clients and servers. They take any certificate, as a stranger would who wants to get in. */
 public final class TlsContexts {
     public static final SSLSocketFactory WITHOUT_CERTIFICATE = factory(new KeyManager[0]);
 

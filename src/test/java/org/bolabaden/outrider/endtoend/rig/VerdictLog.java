@@ -7,7 +7,9 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.locks.LockSupport;
 
-/** Reads one node's verdict twice a second, and finds the visitors that the node failed while it said that all is well. */
+/**
+ * Reads one node's verdict twice a second, and finds the clients that the node failed while it said that all is well.
+ */
 public final class VerdictLog implements AutoCloseable {
     private static final Duration PACE = Duration.ofMillis(500);
 
@@ -33,11 +35,13 @@ public final class VerdictLog implements AutoCloseable {
         return isWell(verdicts.floorEntry(nanos)) && isWell(verdicts.ceilingEntry(nanos));
     }
 
-    /** All verdicts whose condition is not well, by the nano clock. A mere notice, such as of a new pool, is no alarm. */
-    public Map<Long, JsonNode> alarms() {
-        Map<Long, JsonNode> alarms = new TreeMap<>(verdicts);
-        alarms.values().removeIf(verdict -> verdict.path("condition").asText().equals("well"));
-        return alarms;
+    /**
+     * All verdicts whose condition is not well, by the nano clock. A mere notice, such as of a new pool, is no alert.
+     */
+    public Map<Long, JsonNode> alerts() {
+        Map<Long, JsonNode> alerts = new TreeMap<>(verdicts);
+        alerts.values().removeIf(verdict -> verdict.path("condition").asText().equals("well"));
+        return alerts;
     }
 
     @Override

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.endtoend.rig;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A request that a visitor sends. Its path goes out as it is written. */
+/** A request that a client sends. Its path goes out as it is written. */
 public record Visit(String method, boolean tls, String host, int port, String path, Map<String, String> headers) {
     private static final String CERTIFICATE = "X-With-Certificate";
     /** A GET of a URL such as {@code https://shop.example.org/cart}. */
@@ -30,7 +30,10 @@ public record Visit(String method, boolean tls, String host, int port, String pa
         return with("Cookie", LoginServer.SESSION).with("Authorization", LoginServer.BASIC_LOGIN);
     }
 
-    /** On a connection that presents the visitors' client certificate. A header says so, and so a report of the visit does. */
+    /**
+     * On a connection that presents the clients' client certificate. A header says so, and so a report of the visit
+     * does.
+     */
     public Visit withCertificate() {
         return with(CERTIFICATE, "yes");
     }

@@ -12,7 +12,10 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.X509TrustManager;
 
-/** A client with one source address. It keeps a connection for each node and host, as a browser does. For one thread at a time. */
+/**
+ * A client with one source address. It keeps a connection for each node and host, as a browser does. For one thread at
+ * a time.
+ */
 public final class Visitor implements AutoCloseable {
     private final NamespaceSockets sockets;
     private final String address;
@@ -33,10 +36,10 @@ public final class Visitor implements AutoCloseable {
         return ask(node, Visit.of(url));
     }
 
-    /** A visitor with a public address asks at the node's public address, any other at its private one. */
+    /** A client with a public address asks at the node's public address, any other at its private one. */
     public Answer ask(FleetNode node, Visit visit) {
-        Answer answer = askAt(address.startsWith(Fleet.PUBLIC) ? node.publicAddress() : node.privateAddress(), visit);
-        return visit.port() == NodeOutrider.API_PORT ? node.outrider().checked(visit, answer) : answer;
+        Answer response = askAt(address.startsWith(Fleet.PUBLIC) ? node.publicAddress() : node.privateAddress(), visit);
+        return visit.port() == NodeOutrider.API_PORT ? node.outrider().checked(visit, response) : response;
     }
 
     public Answer askAt(String target, Visit visit) {
@@ -52,10 +55,13 @@ public final class Visitor implements AutoCloseable {
         }
     }
 
-    /** Asks on a new connection, as a browser that trusts those authorities and leaves after that time. Any thread may call this. */
-    public Answer askOnce(String target, Visit visit, Duration patience, X509TrustManager trust) {
+    /**
+     * Asks on a new connection, as a browser that trusts those authorities and leaves after that time. Any thread may
+     * call this.
+     */
+    public Answer askOnce(String target, Visit visit, Duration timeout, X509TrustManager trust) {
         try (Connection connection = new Connection(sockets, address, target, visit)) {
-            CompletableFuture.delayedExecutor(patience.toMillis(), TimeUnit.MILLISECONDS, Thread::startVirtualThread)
+            CompletableFuture.delayedExecutor(timeout.toMillis(), TimeUnit.MILLISECONDS, Thread::startVirtualThread)
                     .execute(connection::close);
             connection.verify(trust);
             return connection.exchange(visit);
@@ -76,13 +82,13 @@ public final class Visitor implements AutoCloseable {
         }
     }
 
-    /** Asks until the answer has that status. */
+    /** Asks until the response has that status. */
     public Answer awaitStatus(int status, FleetNode node, Visit visit) {
         return await(status + " for " + visit + " at " + node.name())
-                .atMost(Daemon.PATIENCE)
+                .atMost(Daemon.TIMEOUT)
                 .pollDelay(Duration.ZERO)
                 .pollInSameThread()
-                .until(() -> ask(node, visit), answer -> answer.status() == status);
+                .until(() -> ask(node, visit), response -> response.status() == status);
     }
 
     public Answer awaitStatus(int status, FleetNode node, String url) {
@@ -91,14 +97,14 @@ public final class Visitor implements AutoCloseable {
 
     private Answer exchange(String key, Connection connection, Visit visit) throws IOException {
         try {
-            Answer answer = connection.exchange(visit);
+            Answer response = connection.exchange(visit);
             // A further request could reach the server before its close, which would then be a reset.
             if ("close".equals(visit.headers().get("Connection"))) {
                 connection.close();
             } else {
                 kept.put(key, connection);
             }
-            return answer;
+            return response;
         } catch (IOException failed) {
             connection.close();
             throw failed;

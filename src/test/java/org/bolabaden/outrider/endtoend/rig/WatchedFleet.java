@@ -11,7 +11,10 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.endtoend.rig.MoodyApplication.Mood;
 
-/** Three nodes with the PROXY hop and Traefik's metrics, and sites of every kind: discovered and written, with a twin and without. */
+/**
+ * Three nodes with the PROXY hop and Traefik's metrics, and sites of every kind: discovered and written, with a copy
+ * and without.
+ */
 public final class WatchedFleet implements AutoCloseable {
     public static final String WELL = "All is well";
     static final List<Site> SITES = List.of(
@@ -88,9 +91,9 @@ public final class WatchedFleet implements AutoCloseable {
 
     /** Waits until every node serves every site, and says that all is well. */
     public void awaitWell() {
-        Visitor visitor = fleet.newVisitor(Source.STRANGER);
+        Visitor client = fleet.newClient(Source.STRANGER);
         Reports.eventually(() -> fleet.nodes().forEach(node -> {
-            SITES.forEach(site -> assertThat(visitor.askOnce(
+            SITES.forEach(site -> assertThat(client.askOnce(
                                     node.publicAddress(), Visit.of(site.url()), Duration.ofSeconds(10), fleet.trust())
                             .status())
                     .as("%s at %s", site, node)
@@ -101,10 +104,10 @@ public final class WatchedFleet implements AutoCloseable {
         }));
     }
 
-    /** Visitors at that node who ask for all sites in turn. */
-    public Crowd crowdAt(FleetNode node, Duration pace, Duration patience) {
+    /** Clients at that node who ask for all sites in turn. */
+    public Crowd crowdAt(FleetNode node, Duration pace, Duration timeout) {
         return new Crowd(
-                fleet, node, pace, patience, SITES.stream().map(Site::url).toArray(String[]::new));
+                fleet, node, pace, timeout, SITES.stream().map(Site::url).toArray(String[]::new));
     }
 
     @Override

@@ -82,9 +82,9 @@ public final class WebServer implements AutoCloseable {
             HttpMessage request;
             do {
                 request = HttpMessage.readFrom(in, false);
-                HttpMessage answer = handler.answer(request, connection);
-                String body = request.method().equals("HEAD") ? "" : answer.body();
-                new HttpMessage(answer.firstLine(), answer.headers(), body).writeTo(connection.getOutputStream());
+                HttpMessage response = handler.answer(request, connection);
+                String body = request.method().equals("HEAD") ? "" : response.body();
+                new HttpMessage(response.firstLine(), response.headers(), body).writeTo(connection.getOutputStream());
             } while (!request.header("Connection").equalsIgnoreCase("close"));
         } catch (IOException gone) {
             // The client closed its connection.

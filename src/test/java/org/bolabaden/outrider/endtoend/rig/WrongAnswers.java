@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Containers whose ports are open and whose visitors get no application, all at once on a running fleet of installed nodes. */
+/**
+ * Containers whose ports are open and whose clients get no application, all at once on a running fleet of installed
+ * nodes.
+ */
 public record WrongAnswers(Fleet fleet, FleetNode owner, FleetNode other) {
 
     private static final String ROUTERS = "traefik.http.routers.";
@@ -41,14 +44,14 @@ public record WrongAnswers(Fleet fleet, FleetNode owner, FleetNode other) {
         assertThat(Reports.overview(other).path("causes").toString()).doesNotContain("notes.example.org");
 
         login.close();
-        assertThat(fleet.visitor(Source.STRANGER).ask(owner, Sites.url("notes")).status())
+        assertThat(fleet.client(Source.STRANGER).ask(owner, Sites.url("notes")).status())
                 .isEqualTo(500);
         awaitCause(other, "notes", ":" + LOGIN);
 
         owner.serve(LOGIN, (_, _) -> HttpMessage.answer(401, Map.of(), ""));
         List.of("blog", "panel", "photos", "nas", "teams", "chat", "broker").forEach(owner.docker()::remove);
         crmAt(owner.container("crm"));
-        new MistakeTrial(fleet, fleet.trust(), Daemon.PATIENCE).awaitWell();
+        new MistakeTrial(fleet, fleet.trust(), Daemon.TIMEOUT).awaitWell();
         assertThat(other.outrider().json("/api/v1/services/my_app.example.org").path("serving"))
                 .hasSize(1);
     }

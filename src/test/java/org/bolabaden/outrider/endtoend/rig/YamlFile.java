@@ -17,7 +17,10 @@ import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.common.FlowStyle;
 
-/** A file of the installer's that its owner edits. Each edit is one step for readers, and keeps the file's owner and mode. */
+/**
+ * A file of the installer's that its owner edits. Each edit is one step for readers, and keeps the file's owner and
+ * mode.
+ */
 public record YamlFile(Path path) {
     private static final ObjectMapper JSON = new ObjectMapper();
 

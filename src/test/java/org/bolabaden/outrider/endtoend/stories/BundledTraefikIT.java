@@ -23,7 +23,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What works with a plain Traefik container also works with the bundle's, which has a read-only root and the host's network. */
+/**
+ * What works with a plain Traefik container also works with the bundle's, which has a read-only root and the host's
+ * network.
+ */
 @Tag("long")
 class BundledTraefikIT {
     private static final String SIGNING_PLUGIN = """
@@ -81,10 +84,10 @@ class BundledTraefikIT {
                         "traefik.http.middlewares.buffered.buffering.memResponseBodyBytes=16");
         node.traefik().start();
 
-        Answer answer = served("shop");
+        Answer response = served("shop");
 
-        assertThat(answer.seen("x-listed")).isEqualTo("passed");
-        assertThat(answer.seen("x-own")).isEqualTo("passed");
+        assertThat(response.seen("x-listed")).isEqualTo("passed");
+        assertThat(response.seen("x-own")).isEqualTo("passed");
     }
 
     @Test
@@ -121,7 +124,7 @@ class BundledTraefikIT {
 
     private Answer served(String name) {
         try {
-            return fleet.visitor(Source.STRANGER).awaitStatus(200, node, "https://" + name + ".example.org/");
+            return fleet.client(Source.STRANGER).awaitStatus(200, node, "https://" + name + ".example.org/");
         } catch (ConditionTimeoutException never) {
             throw new AssertionError(
                     node.traefik()

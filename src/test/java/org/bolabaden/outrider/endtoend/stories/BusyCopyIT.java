@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** All visitors ask the first of two installed nodes. {@link LongBusyCopies} measures what they gain. */
+/** All clients ask the first of two installed nodes. {@link LongBusyCopies} measures what they gain. */
 @GuardsOrWrites
 @Tag("long")
 class BusyCopyIT {
@@ -34,7 +34,7 @@ class BusyCopyIT {
     Path directory;
 
     @Test
-    void aBusyCopySharesItsVisitorsBehindItsAllowlistUntilThePeakIsOver() throws IOException {
+    void aBusyCopySharesItsClientsBehindItsAllowlistUntilThePeakIsOver() throws IOException {
         try (Fleet fleet = Fleet.installed(directory, 2)) {
             FleetNode alder = fleet.node(1);
             new BusySites()
@@ -49,15 +49,15 @@ class BusyCopyIT {
             fleet.start();
             Reports.awaitHop(alder, fleet.node(2), "proxy");
             BusySites.awaitCopies(alder, "shop", 2);
-            Visitor visitor = fleet.visitor(Source.STRANGER);
-            assertThat(visitor.awaitStatus(200, alder, SHOP).seen("node")).isEqualTo("alder");
+            Visitor client = fleet.client(Source.STRANGER);
+            assertThat(client.awaitStatus(200, alder, SHOP).seen("node")).isEqualTo("alder");
 
             Regulars peak = new Regulars(8, () -> visit(fleet));
             try {
                 eventually(() -> assertThat(peak.latest(20)).containsOnly(served("alder", "1"), served("birch", "1")));
-                assertThat(Stream.generate(() -> fleet.visitor(Source.CDN).ask(alder, SHOP))
+                assertThat(Stream.generate(() -> fleet.client(Source.CDN).ask(alder, SHOP))
                                 .limit(6))
-                        .allMatch(answer -> answer.status() == 403);
+                        .allMatch(response -> response.status() == 403);
                 assertThat(alder.outrider()
                                 .json("/api/v1/services/shop.example.org")
                                 .toString())
@@ -68,8 +68,8 @@ class BusyCopyIT {
 
             assertThat(Stream.generate(() -> visit(fleet)).limit(4))
                     .as("the idle copy gets every request")
-                    .allMatch(answer -> answer.startsWith("alder "));
-            await().atMost(Daemon.PATIENCE)
+                    .allMatch(response -> response.startsWith("alder "));
+            await().atMost(Daemon.TIMEOUT)
                     .pollInterval(Duration.ofSeconds(2))
                     .untilAsserted(() -> assertThat(visit(fleet)).isEqualTo(served("alder", "")));
             assertThat(alder.outrider().json("/api/v1/events?limit=200").findValuesAsText("event"))
@@ -83,10 +83,10 @@ class BusyCopyIT {
     }
 
     private static String visit(Fleet fleet) {
-        Answer answer = fleet.visitor(Source.STRANGER)
-                .askOnce(fleet.node(1).publicAddress(), Visit.of(SHOP), Daemon.PATIENCE, fleet.trust());
-        return answer.status() == 200
-                ? answer.seen("node") + " " + answer.seen("x-real-ip") + " " + answer.seen("x-outrider-hop")
-                : answer.toString();
+        Answer response = fleet.client(Source.STRANGER)
+                .askOnce(fleet.node(1).publicAddress(), Visit.of(SHOP), Daemon.TIMEOUT, fleet.trust());
+        return response.status() == 200
+                ? response.seen("node") + " " + response.seen("x-real-ip") + " " + response.seen("x-outrider-hop")
+                : response.toString();
     }
 }

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Busy and slow backends behind the proxies whose files Outrider renders. Visitors ask the first of two nodes. */
+/** Busy and slow backends behind the proxies whose files Outrider renders. Clients ask the first of two nodes. */
 @Tag("long")
 class BusyPoolsIT {
     private static final int HAPROXY_PORT = 8081;
@@ -35,7 +35,7 @@ class BusyPoolsIT {
 
     enum Edge {
         INSTALLED("https://%s.example.org/"),
-        /** As in the first user's files, Traefik has no metrics, so no counter tells of visitors. */
+        /** As in the first user's files, Traefik has no metrics, so no counter tells of clients. */
         PLAIN_TRAEFIK("http://%s.example.org/"),
         HAPROXY("http://%s.example.org:" + HAPROXY_PORT + "/");
 
@@ -78,7 +78,7 @@ class BusyPoolsIT {
         for (String site : List.of("full", "near", "uneven")) {
             eventually(
                     () -> assertThat(service(site).findValuesAsText("passed")).containsExactly("true", "true"));
-            fleet.visitor(Source.STRANGER).awaitStatus(200, fleet.node(1), edge.url.formatted(site));
+            fleet.client(Source.STRANGER).awaitStatus(200, fleet.node(1), edge.url.formatted(site));
         }
     }
 
@@ -95,24 +95,24 @@ class BusyPoolsIT {
         return fleet.node(1).outrider().json("/api/v1/services/" + site + ".example.org");
     }
 
-    private Regulars visitors(int count, Edge edge, String site) {
-        ThreadLocal<Visitor> own = ThreadLocal.withInitial(this::newVisitor);
+    private Regulars clients(int count, Edge edge, String site) {
+        ThreadLocal<Visitor> own = ThreadLocal.withInitial(this::newClient);
         crowds.add(new Regulars(
                 count,
                 () -> own.get().ask(fleet.node(1), edge.url.formatted(site)).body()));
         return crowds.getLast();
     }
 
-    private synchronized Visitor newVisitor() {
-        return fleet.newVisitor(Source.STRANGER);
+    private synchronized Visitor newClient() {
+        return fleet.newClient(Source.STRANGER);
     }
 
     @ParameterizedTest
     @EnumSource
     void busyBackendsStayALocalOneSharesAndASlowOneIsSparedUntilOutriderStops(Edge edge) throws IOException {
         start(edge);
-        Regulars full = visitors(12, edge, "full");
-        Regulars near = visitors(6, edge, "near");
+        Regulars full = clients(12, edge, "full");
+        Regulars near = clients(6, edge, "near");
 
         eventually(() -> assertThat(service("near").toString()).contains("the local backend could not keep up"));
         eventually(() -> assertThat(near.latest(20)).containsOnly("local", "peer"));
@@ -126,7 +126,7 @@ class BusyPoolsIT {
         full.close();
 
         if (edge != Edge.PLAIN_TRAEFIK) {
-            Regulars uneven = visitors(6, edge, "uneven");
+            Regulars uneven = clients(6, edge, "uneven");
             await().atMost(Duration.ofMinutes(2))
                     .untilAsserted(() -> assertThat(uneven.latest(50))
                             .filteredOn("slow"::equals)

@@ -30,7 +30,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A container in alder's bridge network has alder's address at birch. The installer's rules keep it from speaking as a node. */
+/**
+ * A container in alder's bridge network has alder's address at birch. The installer's rules keep it from speaking as a
+ * node.
+ */
 @GuardsOrWrites
 class ContainerFirewallIT {
     private static final String BOX = "box";
@@ -99,7 +102,7 @@ class ContainerFirewallIT {
         assertThat(ended.exit()).as(ended.text()).isZero();
     }
 
-    /** The first line of the answer to the container, which claims the office's address in a PROXY line. */
+    /** The first line of the response to the container, which claims the office's address in a PROXY line. */
     private static String claimAt(String address) throws IOException {
         try (Socket plain = container.client().socket()) {
             plain.connect(new InetSocketAddress(address, 443), 30_000);
@@ -115,7 +118,7 @@ class ContainerFirewallIT {
         }
     }
 
-    /** The visitor's address as birch's shop sees it, when the container claims the office's in a header. */
+    /** The client's address as birch's shop sees it, when the container claims the office's in a header. */
     private static String headerClaimAt(String address) {
         try (Visitor inside = new Visitor(container, ADDRESS)) {
             return inside.askAt(address, Visit.of(Sites.url("shop")).with("X-Forwarded-For", OFFICE))
@@ -125,8 +128,8 @@ class ContainerFirewallIT {
 
     @Test
     void theRulesEndTheContainersClaimAndNothingElse() throws IOException {
-        fleet.visitor(Source.STRANGER).awaitStatus(403, birch, Sites.url("tools"));
-        Reports.awaitVisitorsAddress(fleet, alder, Sites.url("shop"));
+        fleet.client(Source.STRANGER).awaitStatus(403, birch, Sites.url("tools"));
+        Reports.awaitClientsAddress(fleet, alder, Sites.url("shop"));
         eventually(() -> assertThat(claimAt(birch.privateAddress())).contains(" 200"));
         assertThat(headerClaimAt(birch.privateAddress())).startsWith(OFFICE);
 
@@ -156,6 +159,6 @@ class ContainerFirewallIT {
     /** A connection that alder's proxies have kept from before the rule would prove nothing. */
     private static void assertTheHopMakesNewConnections() {
         birch.traefik().restart();
-        Reports.awaitVisitorsAddress(fleet, alder, Sites.url("shop"));
+        Reports.awaitClientsAddress(fleet, alder, Sites.url("shop"));
     }
 }

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("long")
 class CountedRequestsIT {
-    // Labels on one node, twins, labels with a written check, labels that answer 500, outrider.http, and a written
+    // Labels on one node, copies, labels with a written check, labels that answer 500, outrider.http, and a written
     // site.
     private static final List<String> SITES = List.of("wiki", "shop", "docs", "faulty", "pad", "blog");
     private static final List<String> LOADED =
@@ -74,10 +74,10 @@ class CountedRequestsIT {
         eventually(() -> assertThat(counted("outrider_traefik_up")).isEqualTo(2));
         prometheus = new FleetPrometheus(fleet);
         for (String site : List.of("news", "wiki", "shop", "docs", "pad", "blog")) {
-            fleet.nodes().forEach(node -> fleet.visitor(Source.STRANGER).awaitStatus(200, node, Sites.url(site)));
+            fleet.nodes().forEach(node -> fleet.client(Source.STRANGER).awaitStatus(200, node, Sites.url(site)));
         }
         Reports.awaitHop(other, owner, "proxy");
-        Reports.awaitVisitorsAddress(fleet, other, Sites.url("docs"));
+        Reports.awaitClientsAddress(fleet, other, Sites.url("docs"));
         eventually(() -> assertThat(prometheus.ask("up == 1", Instant.now())).hasSize(2));
         load = new KnownLoad(fleet);
         SITES.forEach(site -> load.add(host(site), Source.STRANGER, Visit.of(Sites.url(site) + "page")));
@@ -153,14 +153,14 @@ class CountedRequestsIT {
 
     private static void visit(FleetNode node, String site, int times, int status) {
         for (int i = 0; i < times; i++) {
-            assertThat(fleet.visitor(Source.STRANGER).ask(node, Sites.url(site)).status())
+            assertThat(fleet.client(Source.STRANGER).ask(node, Sites.url(site)).status())
                     .isEqualTo(status);
         }
     }
 
     @Test
     @Order(1)
-    void theOwnersVisitorsAndThoseOfTheProxyHopCountOnceInTheMetricsAndTheApi() {
+    void theOwnersClientsAndThoseOfTheProxyHopCountOnceInTheMetricsAndTheApi() {
         fleet.nodes().forEach(node -> visit(node, "news", 30, 200));
 
         // The start has asked each node once more. A check from before the first reading may be taken for such a
@@ -202,7 +202,7 @@ class CountedRequestsIT {
         }
         String errors = panels.get("fleet: Errors");
         // A HAProxy that waits for a processor can miss its 500 ms for a connection. It then tries again, and no
-        // visitor fails.
+        // client fails.
         rates.assertThat(prometheus.ask(errors, end))
                 .map(series -> series.at("/metric/service").asText() + " "
                         + series.at("/metric/kind").asText())
@@ -222,7 +222,7 @@ class CountedRequestsIT {
                 .toList();
     }
 
-    /** The visitors' own rate between the first and the last scrape, since a busy machine does not keep their pace. */
+    /** The clients' own rate between the first and the last scrape, since a busy machine does not keep their pace. */
     private static double sent(String service, List<List<Instant>> scrapes) {
         return scrapes.stream()
                 .mapToDouble(times -> load.perSecond(service, times.getFirst(), times.getLast()))
@@ -282,13 +282,13 @@ class CountedRequestsIT {
         long before = requests("news");
         other.haproxy().kill();
         Reports.awaitHop(other, owner, "headers");
-        fleet.visitor(Source.STRANGER).awaitStatus(200, other, Sites.url("news"));
+        fleet.client(Source.STRANGER).awaitStatus(200, other, Sites.url("news"));
         visit(other, "news", 29, 200);
         eventually(() -> assertThat(requests("news") - before).isBetween(30L, 32L));
-        // Two nodes have checked this site every two seconds all the time. The start's visitors count too.
+        // Two nodes have checked this site every two seconds all the time. The start's clients count too.
         assertThat(requests("docs") - load.total(host("docs"))).isBetween(0L, 12L);
 
-        // The front page of a site that fails its visitors is asked for by every node, which is a check too.
+        // The front page of a site that fails its clients is asked for by every node, which is a check too.
         eventually(() ->
                 assertThat(requests("faulty") - load.total(host("faulty"))).isBetween(0L, 4L));
 
@@ -301,7 +301,7 @@ class CountedRequestsIT {
                         .asInt(-1))
                 .isZero());
         for (int i = 0; i < 10; i++) {
-            assertThat(fleet.visitor(Source.STRANGER)
+            assertThat(fleet.client(Source.STRANGER)
                             .ask(other, Sites.url("news"))
                             .status())
                     .isBetween(502, 504);
@@ -309,7 +309,7 @@ class CountedRequestsIT {
         eventually(() -> assertThat(counted(errors)).isEqualTo(10));
 
         owner.traefik().start();
-        fleet.visitor(Source.STRANGER).awaitStatus(200, owner, Sites.url("news"));
+        fleet.client(Source.STRANGER).awaitStatus(200, owner, Sites.url("news"));
         visit(owner, "news", 39, 200);
         eventually(() -> assertThat(requests("news") - served).isBetween(48L, 54L));
     }

@@ -33,17 +33,17 @@ class DistantHopIT {
             Sites.publish(owner, "shop");
             Sites.publish(owner, "large", "tls: {}", Sites.serviceAt(9003).replace("http:", "h2c:"));
             fleet.start();
-            Reports.awaitVisitorsAddress(fleet, other, Sites.url("shop"));
+            Reports.awaitClientsAddress(fleet, other, Sites.url("shop"));
             Sites.awaitHeard(fleet, owner, other);
             SlowLink.insert(fleet, owner, ROUND_TRIP.dividedBy(2));
             Path copy = directory.resolve("copy");
             long began = System.nanoTime();
 
-            Answer answer = Curl.ask(fleet, other.publicAddress(), "large", "--http1.1", "-o", copy.toString());
+            Answer response = Curl.ask(fleet, other.publicAddress(), "large", "--http1.1", "-o", copy.toString());
 
             assertThat(Duration.ofNanos(System.nanoTime() - began))
                     .isLessThan(ROUND_TRIP.multipliedBy(WINDOWS * 2 / 3));
-            assertThat(answer.status()).isEqualTo(200);
+            assertThat(response.status()).isEqualTo(200);
             assertThat(copy).hasSize(WINDOWS * WINDOW);
             assertThat(Reports.hop(other, owner, "https").path("way").asText()).isEqualTo("proxy");
         }

@@ -32,11 +32,11 @@ import org.bolabaden.outrider.released.ReleasedProgram;
 import org.junit.jupiter.api.Test;
 
 /**
- * Runs a fleet of one release until it has written every kind of file, and records those files for {@code ReleasedFleetIT}. It is
- * run by hand, once for each release, as docs/development/testing.md describes.
+ * Runs a fleet of one release until it has written every kind of file, and records those files for
+ * {@code ReleasedFleetIT}. It is run by hand, once for each release, as docs/development/testing.md describes.
  *
- * <p>Alder, birch and cedar discover, and pass the registry to each other. Douglas has HAProxy at its edge, and pulls the registry
- * with git. Cedar is dead at the end.
+ * <p>Alder, birch and cedar discover, and pass the registry to each other. Douglas has HAProxy at its edge, and pulls
+ * the registry with git. Cedar is dead at the end.
  */
 class FleetRecorder {
     private static final String TRUSTED = "{trustedIPs: [" + Fleet.NODE_ADDRESSES + ", 10.99.0.14]}";
@@ -211,8 +211,8 @@ class FleetRecorder {
         });
         awaitStored(cedar, "dynamic/outrider-acme.yaml", "routers");
         Files.copy(cedar.dynamic().resolve("outrider-acme.yaml"), during.resolve("outrider-acme.yaml"));
-        Reports.awaitVisitorsAddress(fleet, birch, Sites.url("books"));
-        fleet.visitor(Source.STRANGER).awaitStatus(200, birch, Sites.url("maps"));
+        Reports.awaitClientsAddress(fleet, birch, Sites.url("books"));
+        fleet.client(Source.STRANGER).awaitStatus(200, birch, Sites.url("maps"));
         PassedSites.awaitServed(fleet, birch, "store", alder);
         PassedSites.awaitServed(fleet, alder, "vault", birch);
         alder.write("etc/sites/shops.yaml", SITES + "# An edit that travels.\n");
@@ -240,14 +240,14 @@ class FleetRecorder {
     }
 
     private void recordAnswers(FleetNode node) throws IOException {
-        Path answers = Files.createDirectories(record.resolve("answers").resolve(node.name()));
+        Path responses = Files.createDirectories(record.resolve("answers").resolve(node.name()));
         for (String command : List.of("discovered", "certificates")) {
             Files.writeString(
-                    answers.resolve(command + ".json"),
+                    responses.resolve(command + ".json"),
                     node.outrider().run(command, "--json").text());
         }
         Files.writeString(
-                answers.resolve("report.json"),
+                responses.resolve("report.json"),
                 RecordedFleet.report(
                         fleet.network(), node.name(), node.privateAddress(), Files.readString(fleet.peersToken())));
     }

@@ -25,8 +25,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A node whose backends are healthy while its own edge turns visitors away. The node has a written service at both edges. Each test
- * compares the verdict with what a visitor really gets.
+ * A node whose backends are healthy while its own edge turns clients away. The node has a written service at both
+ * edges. Each test compares the verdict with what a client really gets.
  */
 @Tag("long")
 class FrontDoorIT {
@@ -96,7 +96,7 @@ class FrontDoorIT {
     }
 
     private static Answer visit(String url) {
-        return fleet.visitor(Source.STRANGER).ask(node, url);
+        return fleet.client(Source.STRANGER).ask(node, url);
     }
 
     private static void awaitCause(String... words) {

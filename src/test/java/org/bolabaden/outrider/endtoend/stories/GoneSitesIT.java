@@ -45,7 +45,7 @@ class GoneSitesIT {
         Stream.of("shop", "preview", "blog").forEach(site -> owner.docker().run(site, rule(site)));
         runLedger(owner);
         fleet.start();
-        Reports.awaitVisitorsAddress(fleet, other, Sites.url("ledger"));
+        Reports.awaitClientsAddress(fleet, other, Sites.url("ledger"));
         runLedger(other);
     }
 
@@ -69,9 +69,12 @@ class GoneSitesIT {
                         "traefik.http.routers.ledger.middlewares=one");
     }
 
-    /** Stops the first copy while the other node cannot learn of that, and expects the second one to serve the owner's visitors. */
+    /**
+     * Stops the first copy while the other node cannot learn of that, and expects the second one to serve the owner's
+     * clients.
+     */
     static void assertHandsOverToAStaleNode(Fleet fleet, FleetNode owner, FleetNode other) {
-        Visitor stranger = fleet.visitor(Source.STRANGER);
+        Visitor stranger = fleet.client(Source.STRANGER);
         String url = Sites.url("ledger");
         for (FleetNode node : List.of(owner, other)) {
             eventually(() -> assertThat(node.outrider()
@@ -93,7 +96,7 @@ class GoneSitesIT {
     /** Expects the node to answer 503 for a dead node's site, and soon without another attempt to connect. */
     static void assertAnswersAtOnce(Fleet fleet, FleetNode node, String site) {
         eventually(() -> assertThat(node.outrider().rendered()).content().contains(site + ".example.org:dead"));
-        Visitor stranger = fleet.visitor(Source.STRANGER);
+        Visitor stranger = fleet.client(Source.STRANGER);
         eventually(() -> {
             long start = System.nanoTime();
             for (int visit = 0; visit < 10; visit++) {
@@ -110,7 +113,7 @@ class GoneSitesIT {
 
     @Test
     @Order(1)
-    void theFirstCopysOwnVisitorsGetTheSecondCopyBeforeItsNodeKnows() {
+    void theFirstCopysOwnClientsGetTheSecondCopyBeforeItsNodeKnows() {
         assertHandsOverToAStaleNode(fleet, owner, other);
     }
 
@@ -133,7 +136,7 @@ class GoneSitesIT {
                         .doesNotContain("outrider_service_healthy_backends{service=\"preview.example.org\"}");
             });
         }
-        try (Visitor peer = owner.visitor(owner.privateAddress())) {
+        try (Visitor peer = owner.client(owner.privateAddress())) {
             String url = "http://%s:%d/api/v1/gone/shop.example.org"
                     .formatted(other.privateAddress(), NodeOutrider.API_PORT);
             assertThat(peer.ask(other, Visit.of(url).by("DELETE")).status()).isEqualTo(401);
@@ -154,12 +157,12 @@ class GoneSitesIT {
     @Test
     @Order(3)
     void aDeadNodesOnlyCopyAnswers503AtOnceAndServesWhenTheNodeIsBack() {
-        Reports.awaitVisitorsAddress(fleet, other, Sites.url("blog"));
+        Reports.awaitClientsAddress(fleet, other, Sites.url("blog"));
         fleet.network().unplug(owner.name());
 
         assertAnswersAtOnce(fleet, other, "blog");
 
         fleet.network().plug(owner.name());
-        fleet.visitor(Source.STRANGER).awaitStatus(200, other, Sites.url("blog"));
+        fleet.client(Source.STRANGER).awaitStatus(200, other, Sites.url("blog"));
     }
 }

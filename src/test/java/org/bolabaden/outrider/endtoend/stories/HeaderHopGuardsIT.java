@@ -66,16 +66,16 @@ class HeaderHopGuardsIT {
         Visit claimingTheLan = visit.with("X-Forwarded-For", Source.LAN.address());
 
         for (Visit each : List.of(visit, claimingTheLan, visit.with("X-Outrider-Hop", "1"))) {
-            Answer answer = fleet.visitor(Source.STRANGER).ask(other, each);
-            assertThat(answer.status()).as("%s: %s", each, answer).isIn(401, 403, 404, 418);
+            Answer response = fleet.client(Source.STRANGER).ask(other, each);
+            assertThat(response.status()).as("%s: %s", each, response).isIn(401, 403, 404, 418);
         }
     }
 
     @Test
     void aListAtTheRouterIsRepeatedAtTheFirstNode() {
-        fleet.visitor(Source.LAN).awaitStatus(200, other, Sites.url("list"));
+        fleet.client(Source.LAN).awaitStatus(200, other, Sites.url("list"));
 
-        assertThat(fleet.visitor(Source.STRANGER).ask(other, Sites.url("list")).status())
+        assertThat(fleet.client(Source.STRANGER).ask(other, Sites.url("list")).status())
                 .isEqualTo(403);
     }
 
@@ -93,7 +93,7 @@ class HeaderHopGuardsIT {
 
     @Test
     void aForwardAuthIsPassedOnceItIsCalledHarmless() {
-        assertThat(fleet.visitor(Source.STRANGER)
+        assertThat(fleet.client(Source.STRANGER)
                         .ask(other, Visit.of(Sites.url("notes")).loggedIn())
                         .status())
                 .isIn(404, 418);
@@ -101,12 +101,12 @@ class HeaderHopGuardsIT {
         fleet.services("discovery: {harmless: [session@file]}");
 
         assertLoginWorks("notes");
-        assertThat(fleet.visitor(Source.STRANGER).ask(other, Sites.url("wiki")).status())
+        assertThat(fleet.client(Source.STRANGER).ask(other, Sites.url("wiki")).status())
                 .isIn(404, 418);
     }
 
     private static void assertLoginWorks(String site) {
-        Visitor stranger = fleet.visitor(Source.STRANGER);
+        Visitor stranger = fleet.client(Source.STRANGER);
         Visit visit = Visit.of(Sites.url(site));
         assertThat(stranger.awaitStatus(200, other, visit.loggedIn()).container())
                 .isEqualTo(site);

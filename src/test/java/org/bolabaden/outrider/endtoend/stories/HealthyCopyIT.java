@@ -88,18 +88,19 @@ class HealthyCopyIT {
         }
     }
 
-    /** Waits until six of alder's visitors in a row get that node's container, or that status. */
+    /** Waits until six of alder's clients in a row get that node's container, or that status. */
     private static void awaitAnswers(String site, String expected) {
-        eventually(() -> assertThat(Stream.generate(
-                                () -> fleet.visitor(Source.STRANGER).ask(alder, Sites.url(site)))
-                        .limit(6)
-                        .map(answer ->
-                                answer.reachedContainer() ? answer.seen("node") : String.valueOf(answer.status())))
+        eventually(() -> assertThat(
+                        Stream.generate(() -> fleet.client(Source.STRANGER).ask(alder, Sites.url(site)))
+                                .limit(6)
+                                .map(response -> response.reachedContainer()
+                                        ? response.seen("node")
+                                        : String.valueOf(response.status())))
                 .containsOnly(expected));
     }
 
     @Test
-    void aOneOffContainerGetsNoVisitors() {
+    void aOneOffContainerGetsNoClients() {
         run(alder, "wiki-run", "wiki", PORT, "com.docker.compose.oneoff=True");
         awaitBothSay("wiki", "docker compose run");
         awaitAnswers("wiki", "birch");
@@ -109,7 +110,7 @@ class HealthyCopyIT {
     }
 
     @Test
-    void anUpdateWithAnotherPortGetsVisitorsOnceItAnswers() {
+    void anUpdateWithAnotherPortGetsClientsOnceItAnswers() {
         alder.docker().remove("shop");
         run(alder, "shop-new", "shop", PORT + 1);
         awaitBothSay("shop", "its container is starting");

@@ -79,7 +79,7 @@ class HeldRequestsIT {
     private void start() {
         fleet.start();
         fleet.nodes().forEach(node -> {
-            fleet.visitor(Source.LAN).awaitStatus(200, node, Visit.of(URL).loggedIn());
+            fleet.client(Source.LAN).awaitStatus(200, node, Visit.of(URL).loggedIn());
             awaitShop(node, 1);
         });
     }
@@ -92,7 +92,10 @@ class HeldRequestsIT {
                 .isEqualTo(healthy));
     }
 
-    /** Redeploys the shop. The requests are sent when all nodes miss the old container, and the new one starts when they wait. */
+    /**
+     * Redeploys the shop. The requests are sent when all nodes miss the old container, and the new one starts when they
+     * wait.
+     */
     private Pki.Programs.Ended redeploy(Runnable requests) {
         return new Operator(fleet, alder)
                 .redeploys(
@@ -113,8 +116,8 @@ class HeldRequestsIT {
         sent.add(CompletableFuture.supplyAsync(
                 () -> {
                     String address = from == Source.LAN ? node.privateAddress() : node.publicAddress();
-                    try (Connection connection = fleet.visitor(from).connect(address, visit)) {
-                        return connection.waitingUpTo(Daemon.PATIENCE).exchange(visit);
+                    try (Connection connection = fleet.client(from).connect(address, visit)) {
+                        return connection.waitingUpTo(Daemon.TIMEOUT).exchange(visit);
                     } catch (IOException failed) {
                         return new Answer(0, Map.of(), failed.toString());
                     }
@@ -163,7 +166,7 @@ class HeldRequestsIT {
         assertThat(ended.exit()).as(ended.text()).isZero();
         assertThat(answers()).extracting(Answer::status).containsExactly(200, 401, 403, 200, 401, 403);
         assertThat(answers())
-                .filteredOn(answer -> answer.status() == 200)
+                .filteredOn(response -> response.status() == 200)
                 .extracting(Answer::body)
                 .containsOnly(Source.LAN.address());
         assertThat(posts).containsExactlyInAnyOrder("/alder", "/birch");
@@ -181,12 +184,11 @@ class HeldRequestsIT {
 
         assertThat(bad.exit()).isOne();
         assertThat(bad.text()).contains("clients get the maintenance page", "repeat this command");
-        Reports.eventually(
-                () -> assertThat(fleet.visitor(Source.STRANGER).ask(alder, URL).body())
-                        .contains("Down for maintenance"));
+        Reports.eventually(() ->
+                assertThat(fleet.client(Source.STRANGER).ask(alder, URL).body()).contains("Down for maintenance"));
         assertThat(Reports.headline(alder)).doesNotContain("All is well");
         assertThat(owner.redeploys(this::runShop, SHOP).text()).contains("answers, and is back");
-        fleet.visitor(Source.STRANGER).awaitStatus(200, alder, URL);
+        fleet.client(Source.STRANGER).awaitStatus(200, alder, URL);
     }
 
     @Test
@@ -201,7 +203,7 @@ class HeldRequestsIT {
 
         assertEachPostArrivedOnce(redeploy(() -> {
             fleet.nodes()
-                    .forEach(node -> assertThat(fleet.visitor(Source.STRANGER)
+                    .forEach(node -> assertThat(fleet.client(Source.STRANGER)
                                     .ask(node, URL + "api")
                                     .container())
                             .isEqualTo("api"));

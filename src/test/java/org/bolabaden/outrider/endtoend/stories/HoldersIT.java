@@ -39,8 +39,9 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Two installed nodes each have a copy of a {@code one-at-a-time} ledger and of a {@code single} vault, and each copy asks by all four kinds
- * of label. Birch has the holders. Alder begins with the last release that kept none, and then runs the one that held them by majorities.
+ * Two installed nodes each have a copy of a {@code one-at-a-time} ledger and of a {@code single} vault, and each copy
+ * asks by all four kinds of label. Birch has the holders. Alder begins with the last release that kept none, and then
+ * runs the one that held them by majorities.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @GuardsOrWrites
@@ -121,8 +122,8 @@ class HoldersIT {
                 Reports.eventually(() -> assertThat(Stream.concat(
                                         Stream.generate(() -> PassedSites.ask(fleet, Source.LAN, node, Visit.of(url)))
                                                 .limit(3),
-                                        Stream.of(fleet.visitor(Source.LAN).ask(node, application.atPort())))
-                                .map(answer -> answer.reachedContainer() ? answer.seen("node") : NO_CONTAINER))
+                                        Stream.of(fleet.client(Source.LAN).ask(node, application.atPort())))
+                                .map(response -> response.reachedContainer() ? response.seen("node") : NO_CONTAINER))
                         .as(() -> url + " at " + node + ": "
                                 + Reports.overview(node).path("causes"))
                         .containsOnly(expected));
@@ -150,7 +151,10 @@ class HoldersIT {
         }
     }
 
-    /** Opens sessions that last while the turn stays. A check that fails on a busy machine may pass it, so they are opened again then. */
+    /**
+     * Opens sessions that last while the turn stays. A check that fails on a busy machine may pass it, so they are
+     * opened again then.
+     */
     private static OpenSessions sessionsWithLedgerOn(FleetNode inTurn) {
         List<OpenSessions> tries = new ArrayList<>();
         Reports.eventually(() -> {
@@ -167,7 +171,7 @@ class HoldersIT {
     private static String tcpRouters(FleetNode node) throws IOException {
         String key = Files.readString(node.dynamic().resolve("bolabaden-api.yaml"))
                 .replaceFirst("(?s).*(Bearer [0-9a-f]{48}).*", "$1");
-        try (Visitor local = node.visitor("127.0.0.1")) {
+        try (Visitor local = node.client("127.0.0.1")) {
             return local.askAt(
                             "127.0.0.1",
                             Visit.of("http://localhost:8082/api/tcp/routers?search=ledger")
@@ -222,7 +226,7 @@ class HoldersIT {
             Visit direct =
                     Visit.of(Sites.url("ledger-site")).with("Host", "ledger-site." + node.name() + ".example.org");
             Reports.eventually(
-                    () -> assertThat(fleet.visitor(Source.LAN).ask(node, direct).seen("node"))
+                    () -> assertThat(fleet.client(Source.LAN).ask(node, direct).seen("node"))
                             .isEqualTo("alder"));
         }
 
@@ -363,8 +367,8 @@ class HoldersIT {
     }
 
     private static String notesAt(FleetNode node) {
-        Answer answer = PassedSites.ask(fleet, Source.LAN, node, Visit.of(Sites.url("notes")));
-        return answer.reachedContainer() ? answer.seen("node") : NO_CONTAINER;
+        Answer response = PassedSites.ask(fleet, Source.LAN, node, Visit.of(Sites.url("notes")));
+        return response.reachedContainer() ? response.seen("node") : NO_CONTAINER;
     }
 
     private static void awaitNotes(String expected) {

@@ -24,8 +24,8 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs a release on a {@link ContestedFleet}, and records each node's state and a backup of alder. It is run by hand, once for each
- * release, in a checkout that has the release's installer.
+ * Runs a release on a {@link ContestedFleet}, and records each node's state and a backup of alder. It is run by hand,
+ * once for each release, in a checkout that has the release's installer.
  */
 class HoldersRecorder {
     /** The certificate in the backup must outlast the tests that restore it. */

@@ -18,7 +18,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** On the hop by headers, lint names what another node changes for a visitor, with the line to add. The nodes are given by name. */
+/**
+ * On the hop by headers, lint names what another node changes for a client, with the line to add. The nodes are given
+ * by name.
+ */
 @Tag("long")
 class HopAdviceIT {
     @TempDir
@@ -112,7 +115,7 @@ class HopAdviceIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"gently", "few"})
-    void itNamesALimitThatTellsVisitorsApartByDepth(String middleware) {
+    void itNamesALimitThatTellsClientsApartByDepth(String middleware) {
         assertLine(atOwner, middleware + "@file");
     }
 

@@ -24,19 +24,22 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Three installed nodes do what the manual says, and each command prints what the page shows. Traefik, HAProxy, Redis and Outrider are
- * real; Docker and the applications are stand-ins.
+ * Three installed nodes do what the manual says, and each command prints what the page shows. Traefik, HAProxy, Redis
+ * and Outrider are real; Docker and the applications are stand-ins.
  *
  * <p>By default the README alone is followed. {@code -Doutrider.pages=all} follows all pages, in some minutes, and
- * {@code -Doutrider.pages=login,redis} the tasks named. {@code -Doutrider.update-docs=true} writes differing outputs into the pages.
- * Give a new command the output {@code ?} for that, and it is typed only once.
+ * {@code -Doutrider.pages=login,redis} the tasks named. {@code -Doutrider.update-docs=true} writes differing outputs
+ * into the pages. Give a new command the output {@code ?} for that, and it is typed only once.
  */
 class HowToPagesIT {
     private static final boolean UPDATE = Boolean.getBoolean("outrider.update-docs");
-    private static final Duration PATIENCE = UPDATE ? Duration.ofSeconds(12) : Daemon.PATIENCE;
+    private static final Duration TIMEOUT = UPDATE ? Duration.ofSeconds(12) : Daemon.TIMEOUT;
     private static final Duration SETTLING = Duration.ofSeconds(5);
 
-    /** Sections that are followed in order, on nodes of their own. {@code ADatabaseOnAnotherNode} follows those that need a real Docker. */
+    /**
+     * Sections that are followed in order, on nodes of their own. {@code ADatabaseOnAnotherNode} follows those that
+     * need a real Docker.
+     */
     enum Task {
         README(ManualSection.FLEET),
         DEPLOY(
@@ -87,7 +90,7 @@ class HowToPagesIT {
         try (ManualReader reader = new ManualReader(directory, "--profiles=" + profiles)) {
             reader.fleet().start();
             reader.hosts()
-                    .forEach(host -> await().atMost(Daemon.PATIENCE)
+                    .forEach(host -> await().atMost(Daemon.TIMEOUT)
                             .pollInterval(Duration.ofMillis(500))
                             .until(() -> host.node().outrider().run("peers").exit() == 0));
             for (ManualSection section : task.sections) {
@@ -105,7 +108,9 @@ class HowToPagesIT {
         }
     }
 
-    /** Types the command again until it prints what the page shows, since a change takes a moment to reach all nodes. */
+    /**
+     * Types the command again until it prints what the page shows, since a change takes a moment to reach all nodes.
+     */
     private static String outputOf(ManualReader reader, TypedCommand typed) {
         if (UPDATE && typed.shown().equals("?\n")) {
             await().pollDelay(SETTLING).until(() -> true);
@@ -113,7 +118,7 @@ class HowToPagesIT {
         }
         AtomicReference<String> printed = new AtomicReference<>("");
         try {
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .pollInSameThread()
                     .pollDelay(Duration.ZERO)
                     .pollInterval(Duration.ofMillis(700))

@@ -35,9 +35,9 @@ class InstalledFleetIT {
             owner.docker().run("shop", "traefik.http.routers.shop.rule=Host(`shop.example.org`)");
             fleet.start();
 
-            Visitor stranger = fleet.visitor(Source.STRANGER);
+            Visitor stranger = fleet.client(Source.STRANGER);
             assertThat(stranger.awaitStatus(200, other, SHOP).seen("node")).isEqualTo(owner.name());
-            await().atMost(Daemon.PATIENCE)
+            await().atMost(Daemon.TIMEOUT)
                     .pollInSameThread()
                     .untilAsserted(() -> assertThat(stranger.ask(other, SHOP).seen("x-forwarded-for"))
                             .isEqualTo(Source.STRANGER.address()));
@@ -45,13 +45,13 @@ class InstalledFleetIT {
             assertConfined(owner);
             assertThat(Files.readString(Path.of("/proc/self/mounts"))).doesNotContain(directory.toString());
 
-            assertMistakesAreNamedAndMended(fleet);
+            assertErrorsAreNamedAndMended(fleet);
             new WrongAnswers(fleet, owner, other).assertNoneIsWell();
             assertANewContainerIsSeenAfterALiveRestore(fleet);
             assertALoginAtOnlyOneEntryPointIsReported(other, owner);
 
             owner.docker().stop("shop");
-            await().atMost(Daemon.PATIENCE)
+            await().atMost(Daemon.TIMEOUT)
                     .pollInSameThread()
                     .until(() -> stranger.ask(owner, SHOP).status() != 200);
 
@@ -73,15 +73,15 @@ class InstalledFleetIT {
                         .contains("gate@file (access control: basicauth)", "has no middleware", "sudo outrider apply"));
     }
 
-    /** Three of the mistakes of {@link LongMistakes}, without its limit of time. */
-    private static void assertMistakesAreNamedAndMended(Fleet fleet) {
-        MistakeTrial trial = new MistakeTrial(fleet, fleet.trust(), Daemon.PATIENCE);
-        for (Mistake mistake :
+    /** Three of the errors of {@link LongMistakes}, without its limit of time. */
+    private static void assertErrorsAreNamedAndMended(Fleet fleet) {
+        MistakeTrial trial = new MistakeTrial(fleet, fleet.trust(), Daemon.TIMEOUT);
+        for (Mistake error :
                 List.of(LabelMistakes.ENTRY_POINT, LabelMistakes.MISSING_KEY, ContainerMistakes.PUBLISHED_PORT)) {
-            try (MistakenOwner owner = new MistakenOwner(fleet, Optional.empty(), mistake.name())) {
-                MistakeTrial.Outcome outcome = trial.run(mistake, owner);
+            try (MistakenOwner owner = new MistakenOwner(fleet, Optional.empty(), error.name())) {
+                MistakeTrial.Outcome outcome = trial.run(error, owner);
                 assertThat(outcome.mended())
-                        .as("%s: %s", mistake.name(), outcome.told())
+                        .as("%s: %s", error.name(), outcome.told())
                         .isPresent();
             }
         }
@@ -95,10 +95,10 @@ class InstalledFleetIT {
 
         node.docker().restart();
         node.docker().run("blog", "traefik.http.routers.blog.rule=Host(`blog.example.org`)");
-        await("the end of the filter").atMost(Daemon.PATIENCE).until(() -> !filter.isRunning());
+        await("the end of the filter").atMost(Daemon.TIMEOUT).until(() -> !filter.isRunning());
         filter.start();
 
-        fleet.visitor(Source.STRANGER).awaitStatus(200, fleet.node(2), "https://blog.example.org/");
+        fleet.client(Source.STRANGER).awaitStatus(200, fleet.node(2), "https://blog.example.org/");
     }
 
     private static void assertConfined(FleetNode node) throws IOException {

@@ -53,8 +53,8 @@ class InstalledHopsIT {
         owner.docker().run("shop", rule("shop", "Host(`shop.example.org`)"));
         runLedger(owner);
         fleet.start();
-        Reports.awaitVisitorsAddress(fleet, other, SHOP);
-        Reports.awaitVisitorsAddress(fleet, other, LEDGER);
+        Reports.awaitClientsAddress(fleet, other, SHOP);
+        Reports.awaitClientsAddress(fleet, other, LEDGER);
     }
 
     @AfterAll
@@ -78,7 +78,7 @@ class InstalledHopsIT {
     }
 
     private static Visitor stranger() {
-        return fleet.visitor(Source.STRANGER);
+        return fleet.client(Source.STRANGER);
     }
 
     @Test
@@ -95,8 +95,8 @@ class InstalledHopsIT {
                         "traefik.http.routers.both.entrypoints=web,websecure",
                         "traefik.http.routers.both.priority=2");
 
-        Reports.awaitVisitorsAddress(fleet, other, "http://shop.example.org/feed");
-        Reports.awaitVisitorsAddress(fleet, other, "http://both.example.org/");
+        Reports.awaitClientsAddress(fleet, other, "http://shop.example.org/feed");
+        Reports.awaitClientsAddress(fleet, other, "http://both.example.org/");
 
         for (String rest : List.of("shop.example.org/cart", "www.unknown.example.org/")) {
             assertThat(stranger().ask(other, "http://" + rest).headers()).containsEntry("location", "https://" + rest);
@@ -104,7 +104,7 @@ class InstalledHopsIT {
     }
 
     @Test
-    void anotherNodeTellsTheMistakesInLabelsAndTheStepAtWhichTheyFail() {
+    void anotherNodeTellsTheErrorsInLabelsAndTheStepAtWhichTheyFail() {
         String blog = rule("blog", "Host(`blog.example.org`)");
         String wiki = rule("wiki", "Host(`wiki.example.org`)");
         owner.docker().run("blog", blog, "traefik.http.routers.blog.entrypoints=https");
@@ -137,7 +137,7 @@ class InstalledHopsIT {
     }
 
     @Test
-    void aContainerWhoseAddressAnswersNothingGetsTheStatusThatIsRetriedBeforeAVisitorGivesUp() {
+    void aContainerWhoseAddressAnswersNothingGetsTheStatusThatIsRetriedBeforeAClientGivesUp() {
         Commands.iptables(fleet, owner, "-I OUTPUT -p tcp --dport 2 -j DROP");
         owner.docker()
                 .run(
@@ -159,30 +159,30 @@ class InstalledHopsIT {
     }
 
     @Test
-    void returningVisitorsKeepTheirConnectionsBetweenTheNodes() throws IOException {
+    void returningClientsKeepTheirConnectionsBetweenTheNodes() throws IOException {
         List<String> addresses = IntStream.range(100, 110)
                 .mapToObj(number -> Fleet.PUBLIC + number)
                 .toList();
-        addresses.forEach(address -> fleet.network().address(Fleet.VISITORS, address));
-        try (NamespaceSockets sockets = new NamespaceSockets(fleet.network().file(Fleet.VISITORS))) {
-            List<Visitor> visitors = addresses.stream()
+        addresses.forEach(address -> fleet.network().address(Fleet.CLIENTS, address));
+        try (NamespaceSockets sockets = new NamespaceSockets(fleet.network().file(Fleet.CLIENTS))) {
+            List<Visitor> clients = addresses.stream()
                     .map(address -> new Visitor(sockets, address))
                     .toList();
             long before = connectionsToOwner();
 
             for (int round = 0; round < 20; round++) {
-                visitors.forEach(
-                        visitor -> assertThat(visitor.ask(other, SHOP).status()).isEqualTo(200));
+                clients.forEach(
+                        client -> assertThat(client.ask(other, SHOP).status()).isEqualTo(200));
             }
 
-            visitors.forEach(Visitor::close);
+            clients.forEach(Visitor::close);
             assertThat(connectionsToOwner() - before).isBetween(10L, 50L);
         }
     }
 
     /** The number of connections that the other node's HAProxy has opened to the owner for HTTPS. */
     private static long connectionsToOwner() {
-        try (Visitor local = other.visitor("127.0.0.1")) {
+        try (Visitor local = other.client("127.0.0.1")) {
             return local.askAt("127.0.0.1", Visit.of("http://localhost:8404/metrics?scope=backend"))
                     .body()
                     .lines()
@@ -197,7 +197,7 @@ class InstalledHopsIT {
     void traefiksApiAnswersALocalUserOnlyWithTheKeyFromTheClosedDirectory() throws IOException {
         String key = Files.readString(other.dynamic().resolve("bolabaden-api.yaml"))
                 .replaceFirst("(?s).*(Bearer [0-9a-f]{48}).*", "$1");
-        try (Visitor local = other.visitor("127.0.0.1")) {
+        try (Visitor local = other.client("127.0.0.1")) {
             for (String path :
                     List.of("rawdata", "http/middlewares", "http/routers", "support-dump", "version/../rawdata")) {
                 assertThat(local.askAt("127.0.0.1", Visit.of("http://localhost:8082/api/" + path))
@@ -216,7 +216,7 @@ class InstalledHopsIT {
     }
 
     @Test
-    void aVisitorsOwnHopHeadersChangeNothingAndNeverReachTheCopyThatStandsBy() {
+    void aClientsOwnHopHeadersChangeNothingAndNeverReachTheCopyThatStandsBy() {
         runLedger(other);
         Reports.eventually(() -> assertThat(
                         other.outrider().run("explain", "ledger.example.org").text())
@@ -228,12 +228,12 @@ class InstalledHopsIT {
 
         for (Source source : Source.values()) {
             for (Visit visit : withHopHeaders(LEDGER)) {
-                assertThat(fleet.visitor(source).ask(other, visit).seen("node"))
+                assertThat(fleet.client(source).ask(other, visit).seen("node"))
                         .as(source + " " + visit)
                         .isEqualTo(owner.name());
             }
             for (Visit visit : withHopHeaders(SHOP)) {
-                assertThat(fleet.visitor(source).ask(other, visit).container())
+                assertThat(fleet.client(source).ask(other, visit).container())
                         .as(source + " " + visit)
                         .isEqualTo("shop");
             }
@@ -262,10 +262,10 @@ class InstalledHopsIT {
         other.haproxy().kill();
         Reports.awaitHop(other, owner, "headers");
 
-        Answer answer =
+        Answer response =
                 stranger().awaitStatus(200, other, Visit.of(SHOP).with("X-Forwarded-For", Source.LAN.address()));
 
-        assertThat(Map.of("for", answer.seen("x-forwarded-for"), "real", answer.seen("x-real-ip")))
+        assertThat(Map.of("for", response.seen("x-forwarded-for"), "real", response.seen("x-real-ip")))
                 .isEqualTo(Map.of("for", STRANGER + ", " + other.privateAddress(), "real", STRANGER));
     }
 }

@@ -19,7 +19,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The owner has an entry point "internal" at its private address, where the other node's hop arrives. Strangers never get there. */
+/**
+ * The owner has an entry point "internal" at its private address, where the other node's hop arrives. Strangers never
+ * get there.
+ */
 @GuardsOrWrites
 @Tag("long")
 class InternalEntryPointIT {
@@ -35,13 +38,13 @@ class InternalEntryPointIT {
     }
 
     @Test
-    void aNodeWithAnInternalEntryPointSendsItsVisitorsByTheProxyHop(@TempDir Path directory) throws IOException {
+    void aNodeWithAnInternalEntryPointSendsItsClientsByTheProxyHop(@TempDir Path directory) throws IOException {
         try (Fleet fleet = BothHops.fleet(directory, "")) {
             split(fleet.node(2));
             Sites.publish(fleet.node(1), "shop");
             fleet.start();
 
-            Reports.awaitVisitorsAddress(fleet, fleet.node(2), Sites.url("shop"));
+            Reports.awaitClientsAddress(fleet, fleet.node(2), Sites.url("shop"));
         }
     }
 
@@ -69,10 +72,10 @@ class InternalEntryPointIT {
             Sites.awaitHeard(fleet, owner, other);
 
             for (String url : List.of(Sites.url("nas"), "http://printer.example.org/", Sites.url("shop") + "admin")) {
-                String container = fleet.visitor(Source.LAN).ask(owner, url).container();
+                String container = fleet.client(Source.LAN).ask(owner, url).container();
                 assertThat(container).isIn("nas", "printer", "admin");
                 for (FleetNode node : fleet.nodes()) {
-                    assertThat(fleet.visitor(Source.STRANGER).ask(node, url).container())
+                    assertThat(fleet.client(Source.STRANGER).ask(node, url).container())
                             .as("%s at %s", url, node)
                             .isNotEqualTo(container);
                 }

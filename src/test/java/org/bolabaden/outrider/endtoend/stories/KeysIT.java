@@ -64,8 +64,7 @@ class KeysIT {
         Sites.awaitHeard(fleet, birch, birch);
         fleet.nodes().forEach(node -> node.outrider().start());
         birch.haproxy().start();
-        await().atMost(Daemon.PATIENCE)
-                .until(() -> Files.exists(alder.outrider().rendered()));
+        await().atMost(Daemon.TIMEOUT).until(() -> Files.exists(alder.outrider().rendered()));
         alder.traefik().start();
         BothHops.awaitWays(fleet);
         alder.label("hook", """
@@ -110,10 +109,10 @@ class KeysIT {
         for (FleetNode node : fleet.nodes()) {
             Visit visit =
                     Visit.of("http://%s:%d/api/v1/%s".formatted(node.privateAddress(), NodeOutrider.API_PORT, route));
-            Answer answer = fleet.visitor(Source.LAN).ask(node, visit.with("Authorization", "Bearer " + token));
+            Answer response = fleet.client(Source.LAN).ask(node, visit.with("Authorization", "Bearer " + token));
 
-            assertThat(answer.status()).isEqualTo(200);
-            assertThat(answer.body()).doesNotContain(KEYS).doesNotContainPattern(API_PASSWORD);
+            assertThat(response.status()).isEqualTo(200);
+            assertThat(response.body()).doesNotContain(KEYS).doesNotContainPattern(API_PASSWORD);
         }
     }
 
@@ -138,13 +137,15 @@ class KeysIT {
     void noApplicationIsSentAKey() {
         for (FleetNode owner : fleet.nodes()) {
             Sites.publish(owner, "shop-of-node-" + fleet.nodes().indexOf(owner));
-            Answer answer = fleet.visitor(Source.STRANGER)
+            Answer response = fleet.client(Source.STRANGER)
                     .awaitStatus(
                             200,
                             BothHops.otherThan(fleet, owner),
                             Sites.url("shop-of-node-" + fleet.nodes().indexOf(owner)));
 
-            assertThat(answer.body() + answer.headers()).doesNotContain(KEYS).doesNotContainPattern(API_PASSWORD);
+            assertThat(response.body() + response.headers())
+                    .doesNotContain(KEYS)
+                    .doesNotContainPattern(API_PASSWORD);
         }
     }
 
@@ -186,7 +187,7 @@ class KeysIT {
             Visit visit = Visit.of("https://" + find(API_HOST, apiFile(node)) + "/api/rawdata");
             String credentials = Base64.getEncoder()
                     .encodeToString(find(API_HASH, apiFile(node)).getBytes(UTF_8));
-            try (Visitor local = node.visitor("127.0.0.1")) {
+            try (Visitor local = node.client("127.0.0.1")) {
                 assertThat(local.askAt("127.0.0.1", visit).status()).isEqualTo(401);
                 assertThat(local.askAt("127.0.0.1", visit.with("Authorization", "Basic " + credentials))
                                 .status())

@@ -27,7 +27,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Over the PROXY hop a visitor gets at every node what he gets at the owner, and the application sees the same request. */
+/**
+ * Over the PROXY hop a client gets at every node what he gets at the owner, and the application sees the same request.
+ */
 @GuardsOrWrites
 class LikeOneHostIT {
     private static final String KEYS = NodeTraefik.TRUSTS_PROXY + ", forwardedHeaders: {trustedIPs: [127.0.0.1, "
@@ -60,8 +62,8 @@ class LikeOneHostIT {
         Sites.publish(owner, "blog", "entryPoints: [web]");
         fleet.start();
         for (FleetNode node : others) {
-            Reports.awaitVisitorsAddress(fleet, node, Sites.url("open"));
-            Reports.awaitVisitorsAddress(fleet, node, PLAIN);
+            Reports.awaitClientsAddress(fleet, node, Sites.url("open"));
+            Reports.awaitClientsAddress(fleet, node, PLAIN);
             Sites.awaitHeard(fleet, owner, node);
         }
     }
@@ -73,22 +75,25 @@ class LikeOneHostIT {
         }
     }
 
-    /** The status and the request as the application saw it, without Outrider's own headers and the name of Traefik's machine. */
-    private static List<String> outcome(Answer answer) {
-        if (answer.status() == 404 || answer.status() == 418) {
+    /**
+     * The status and the request as the application saw it, without Outrider's own headers and the name of Traefik's
+     * machine.
+     */
+    private static List<String> outcome(Answer response) {
+        if (response.status() == 404 || response.status() == 418) {
             return List.of("no router");
         }
         Stream<String> lines =
-                answer.body().lines().filter(line -> !line.matches("(x-outrider-|x-forwarded-server=).*"));
-        return Stream.concat(Stream.of("status " + answer.status()), lines).toList();
+                response.body().lines().filter(line -> !line.matches("(x-outrider-|x-forwarded-server=).*"));
+        return Stream.concat(Stream.of("status " + response.status()), lines).toList();
     }
 
     private static void assertLikeAtTheOwner(Visit visit) {
         for (Source source : Source.values()) {
-            Visitor visitor = fleet.visitor(source);
-            List<String> right = outcome(visitor.ask(owner, visit));
+            Visitor client = fleet.client(source);
+            List<String> right = outcome(client.ask(owner, visit));
             for (FleetNode node : others) {
-                assertThat(outcome(visitor.ask(node, visit)))
+                assertThat(outcome(client.ask(node, visit)))
                         .as("%s, %s at %s", source, visit, node)
                         .isEqualTo(right);
             }
@@ -131,32 +136,32 @@ class LikeOneHostIT {
     }
 
     @Test
-    void aTunnelThatEndsTlsOnAnyNodeHandsOnTheVisitorAndHisScheme() {
+    void aTunnelThatEndsTlsOnAnyNodeHandsOnTheClientAndHisScheme() {
         Visit visit = Visit.of(PLAIN).with("X-Forwarded-Proto", "https").with("X-Forwarded-For", "203.0.113.23");
         for (FleetNode node : fleet.nodes()) {
-            try (Visitor tunnel = node.visitor("127.0.0.1")) {
-                Answer answer = tunnel.askAt("127.0.0.1", visit);
+            try (Visitor tunnel = node.client("127.0.0.1")) {
+                Answer response = tunnel.askAt("127.0.0.1", visit);
 
-                assertThat(answer.seen("x-forwarded-proto"))
-                        .as("%s: %s", node, answer)
+                assertThat(response.seen("x-forwarded-proto"))
+                        .as("%s: %s", node, response)
                         .isEqualTo("https");
-                assertThat(answer.seen("x-forwarded-for")).isEqualTo("203.0.113.23, 127.0.0.1");
+                assertThat(response.seen("x-forwarded-for")).isEqualTo("203.0.113.23, 127.0.0.1");
             }
         }
     }
 
     @Test
-    void aRateLimitCountsEachVisitorOfTheCdnApartAndOverAllNodes() {
-        AtomicInteger visitors = new AtomicInteger();
-        // Traefik forgets its counts whenever it loads a file. Each attempt has twelve new visitors, and all must be
+    void aRateLimitCountsEachClientOfTheCdnApartAndOverAllNodes() {
+        AtomicInteger clients = new AtomicInteger();
+        // Traefik forgets its counts whenever it loads a file. Each attempt has twelve new clients, and all must be
         // counted.
         Reports.eventually(() -> {
             for (int count = 0; count < 12; count++) {
                 Visit visit = Visit.of(Sites.url("forum"))
-                        .with("X-Forwarded-For", "203.0.113." + (1 + visitors.getAndIncrement() % 250));
+                        .with("X-Forwarded-For", "203.0.113." + (1 + clients.getAndIncrement() % 250));
 
                 assertThat(fleet.nodes().reversed().stream()
-                                .map(node -> fleet.visitor(Source.CDN)
+                                .map(node -> fleet.client(Source.CDN)
                                         .ask(node, visit)
                                         .status()))
                         .containsExactly(200, 200, 429);
@@ -165,7 +170,7 @@ class LikeOneHostIT {
     }
 
     @Test
-    void lintHasNoAdviceOnAddresses() {
+    void lintHasNoRemedyOnAddresses() {
         for (FleetNode node : fleet.nodes().subList(0, 2)) {
             assertThat(node.outrider().run("lint").text()).doesNotContain("trustedIPs", "by-depth", "trusted proxies");
         }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The login server runs on alder. An application on birch asks it by its public name, which leads to birch itself. */
+/** The auth server runs on alder. An application on birch asks it by its public name, which leads to birch itself. */
 @GuardsOrWrites
 class LoginOnAnotherNodeIT {
     @ParameterizedTest(name = "by the PROXY hop: {0}")
@@ -43,7 +43,7 @@ class LoginOnAnotherNodeIT {
             Reports.awaitHop(birch, fleet.node(1), byProxy ? "proxy" : "headers");
 
             Visit notes = Visit.of(Sites.url("notes"));
-            Visitor stranger = fleet.visitor(Source.STRANGER);
+            Visitor stranger = fleet.client(Source.STRANGER);
             for (FleetNode node : fleet.nodes()) {
                 assertThat(stranger.awaitStatus(200, node, notes.loggedIn()).container())
                         .isEqualTo("notes");

@@ -33,7 +33,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Logins fail on two installed nodes, and then a container and a node do. Both nodes have the manual's phone, and the first has a webhook. */
+/**
+ * Logins fail on two installed nodes, and then a container and a node do. Both nodes have the manual's phone, and the
+ * first has a webhook.
+ */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @GuardsOrWrites
 @Tag("long")
@@ -81,8 +84,8 @@ class LoginsAndPhoneIT {
         birch.docker().run("wiki", GoneSitesIT.rule("wiki"));
         birch.docker().run("blog", GoneSitesIT.rule("blog"));
         fleet.start();
-        stranger = fleet.visitor(Source.STRANGER);
-        Reports.awaitVisitorsAddress(fleet, alder, Sites.url("wiki"));
+        stranger = fleet.client(Source.STRANGER);
+        Reports.awaitClientsAddress(fleet, alder, Sites.url("wiki"));
     }
 
     @AfterAll

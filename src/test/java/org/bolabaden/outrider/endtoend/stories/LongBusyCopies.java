@@ -32,14 +32,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Measures what visitors get from busy copies on three installed nodes. They come at a steady pace, and leave after five seconds. */
+/**
+ * Measures what clients get from busy copies on three installed nodes. They come at a steady pace, and leave after five
+ * seconds.
+ */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class LongBusyCopies {
-    // The visitors' handshakes take most of the processor time, so the pages are slow and few.
+    // The clients' handshakes take most of the processor time, so the pages are slow and few.
     private static final Duration PAGE = Duration.ofMillis(520);
     private static final int WORKERS = 2;
     private static final Duration PEAK = Duration.ofSeconds(35);
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final BusySites SITES = new BusySites();
 
     @TempDir
@@ -50,26 +53,29 @@ class LongBusyCopies {
     private static FleetNode birch;
     private static FleetNode cedar;
 
-    /** Visitors of a site at a node, as a multiple of what one copy can do. */
+    /** Clients of a site at a node, as a multiple of what one copy can do. */
     private record Load(String site, FleetNode node, double times, String path) {
         Load(String site, FleetNode node, double times) {
             this(site, node, times, "page");
         }
     }
 
-    private record Got(List<Answer> answers) {
+    private record Got(List<Answer> responses) {
         long failed() {
-            return answers.stream().filter(answer -> answer.status() != 200).count();
+            return responses.stream()
+                    .filter(response -> response.status() != 200)
+                    .count();
         }
 
         Map<String, Long> by(String line) {
-            return answers.stream()
-                    .filter(answer -> answer.status() == 200)
-                    .collect(Collectors.groupingBy(answer -> answer.seen(line), TreeMap::new, Collectors.counting()));
+            return responses.stream()
+                    .filter(response -> response.status() == 200)
+                    .collect(Collectors.groupingBy(
+                            response -> response.seen(line), TreeMap::new, Collectors.counting()));
         }
 
         void isServedBy(String... nodes) {
-            assertThat(failed()).isLessThanOrEqualTo(answers.size() / 50);
+            assertThat(failed()).isLessThanOrEqualTo(responses.size() / 50);
             assertThat(by("node")).containsOnlyKeys(nodes);
             assertThat(by("x-real-ip")).containsOnlyKeys(Source.STRANGER.address());
         }
@@ -91,7 +97,7 @@ class LongBusyCopies {
         Reports.awaitHop(birch, alder, "proxy");
         // The first handshakes of this JVM take seconds, and would turn the steady pace into a burst.
         SITES.run("warm", List.of(alder), 100, Duration.ZERO);
-        fleet.visitor(Source.STRANGER).awaitStatus(200, alder, Sites.url("warm"));
+        fleet.client(Source.STRANGER).awaitStatus(200, alder, Sites.url("warm"));
         visit(Duration.ofSeconds(4), new Load("warm", alder, 3));
     }
 
@@ -102,11 +108,11 @@ class LongBusyCopies {
         }
     }
 
-    private static void twins(String site, String... labels) {
+    private static void copies(String site, String... labels) {
         SITES.run(site, List.of(alder, birch), WORKERS, PAGE, labels);
     }
 
-    private static void awaitTwins(String... sites) {
+    private static void awaitCopies(String... sites) {
         for (String site : sites) {
             BusySites.awaitCopies(alder, site, 2);
         }
@@ -127,7 +133,7 @@ class LongBusyCopies {
             Got got = all.get(at);
             System.out.printf(
                     "%s: %d of %d failed, served by %s%n",
-                    loads[at], got.failed(), got.answers().size(), got.by("node"));
+                    loads[at], got.failed(), got.responses().size(), got.by("node"));
         }
         return all;
     }
@@ -135,12 +141,12 @@ class LongBusyCopies {
     private static List<CompletableFuture<Answer>> send(Load load, Duration time) {
         long pace = Math.round((double) PAGE.toMillis() / WORKERS / load.times());
         Visit visit = Visit.of(Sites.url(load.site()) + load.path()).loggedIn();
-        Visitor visitor = fleet.visitor(Source.STRANGER);
+        Visitor client = fleet.client(Source.STRANGER);
         X509TrustManager trust = fleet.trust();
-        Duration patience = load.path().equals("poll") ? PEAK : PATIENCE;
+        Duration timeout = load.path().equals("poll") ? PEAK : TIMEOUT;
         return LongStream.range(0, time.toMillis() / pace)
                 .mapToObj(number -> CompletableFuture.supplyAsync(
-                        () -> visitor.askOnce(load.node().publicAddress(), visit, patience, trust),
+                        () -> client.askOnce(load.node().publicAddress(), visit, timeout, trust),
                         CompletableFuture.delayedExecutor(
                                 number * pace, TimeUnit.MILLISECONDS, Thread::startVirtualThread)))
                 .toList();
@@ -149,9 +155,9 @@ class LongBusyCopies {
     @Test
     @Order(1)
     void aPeakAtOneNodeIsShared() {
-        twins("shop");
+        copies("shop");
         SITES.runAtAPort("pad", List.of(alder, birch), WORKERS, PAGE);
-        awaitTwins("shop", "pad");
+        awaitCopies("shop", "pad");
 
         peak(new Load("shop", alder, 1.3), new Load("pad", alder, 1.3))
                 .forEach(got -> got.isServedBy("alder", "birch"));
@@ -160,17 +166,17 @@ class LongBusyCopies {
     @Test
     @Order(1)
     void aPeakIsSharedBehindALoginAndAmongThreeCopies() {
-        twins(
+        copies(
                 "staff",
                 "@routers.staff.middlewares=login",
                 "@middlewares.login.basicauth.users=ann:{SHA}W6ph5Mm5Pz8GgiULbPgzG37mj9g=");
         SITES.run("three", fleet.nodes(), WORKERS, PAGE);
-        awaitTwins("staff");
+        awaitCopies("staff");
         BusySites.awaitCopies(alder, "three", 3);
 
         List<Got> got = peak(new Load("staff", alder, 1.3), new Load("three", alder, 1.3));
 
-        assertThat(fleet.visitor(Source.STRANGER).ask(alder, Sites.url("staff")).status())
+        assertThat(fleet.client(Source.STRANGER).ask(alder, Sites.url("staff")).status())
                 .isEqualTo(401);
         got.getFirst().isServedBy("alder", "birch");
         got.getLast().isServedBy("alder", "birch", "cedar");
@@ -178,11 +184,11 @@ class LongBusyCopies {
 
     @Test
     @Order(2)
-    void twoBusyCopiesKeepTheirVisitorsAndFareAsWithoutSharing() {
-        twins("both");
-        twins("apart", "outrider.copies=this-node-only");
-        awaitTwins("both");
-        // Each of the first requests to a new site would hold up four visitors.
+    void twoBusyCopiesKeepTheirClientsAndFareAsWithoutSharing() {
+        copies("both");
+        copies("apart", "outrider.copies=this-node-only");
+        awaitCopies("both");
+        // Each of the first requests to a new site would hold up four clients.
         BusySites.awaitCopies(birch, "both", 2);
         BusySites.awaitCopies(cedar, "both", 2);
         Reports.eventually(
@@ -202,12 +208,12 @@ class LongBusyCopies {
 
     @Test
     @Order(3)
-    void lightLoadsSlowPagesAndCopiesThatMustNotShareKeepTheirVisitors() {
-        twins("light");
-        twins("limited", "@routers.limited.middlewares=limit", "@middlewares.limit.ratelimit.average=100");
-        twins("turns", "outrider.copies=one-at-a-time");
+    void lightLoadsSlowPagesAndCopiesThatMustNotShareKeepTheirClients() {
+        copies("light");
+        copies("limited", "@routers.limited.middlewares=limit", "@middlewares.limit.ratelimit.average=100");
+        copies("turns", "outrider.copies=one-at-a-time");
         SITES.run("slow", List.of(alder, birch), 100, Duration.ofSeconds(2));
-        awaitTwins("light", "limited", "turns", "slow");
+        awaitCopies("light", "limited", "turns", "slow");
 
         List<Got> got = visit(
                 Duration.ofSeconds(14),
@@ -215,7 +221,7 @@ class LongBusyCopies {
                 new Load("slow", alder, 0.6),
                 new Load("limited", alder, 1.3),
                 new Load("turns", alder, 1.3),
-                // These long polls stay open until their visitors leave.
+                // These long polls stay open until their clients leave.
                 new Load("light", alder, 0.2, "poll"));
 
         got.subList(0, 3).forEach(Got::tookNoHop);
@@ -224,9 +230,9 @@ class LongBusyCopies {
 
     @Test
     @Order(4)
-    void sharingOutlastsOutriderAndThenTheTwin() {
-        twins("static");
-        awaitTwins("static");
+    void sharingOutlastsOutriderAndThenTheCopy() {
+        copies("static");
+        awaitCopies("static");
         visit(Duration.ofSeconds(14), new Load("static", alder, 1.3));
 
         alder.outrider().stop();
@@ -252,10 +258,10 @@ class LongBusyCopies {
         birch.outrider().stop();
         birch.outrider().program(ReleasedProgram.command("633e50a")).start();
         alder.haproxy().stop();
-        twins("plain");
-        twins("far");
+        copies("plain");
+        copies("far");
         Reports.awaitHop(alder, birch, "headers");
-        awaitTwins("plain", "far");
+        awaitCopies("plain", "far");
         BusySites.awaitCopies(cedar, "far", 2);
 
         peak(new Load("plain", alder, 1.3), new Load("far", cedar, 1.3))

@@ -17,7 +17,10 @@ import org.bolabaden.outrider.endtoend.rig.Visit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The hosts that Outrider's routers must name, for their TLS options or because a TCP router would take their connections. */
+/**
+ * The hosts that Outrider's routers must name, for their TLS options or because a TCP router would take their
+ * connections.
+ */
 class LongChangedTlsOptions {
     private static final String MODERN = "tls: {options: modern}";
     private static final List<String> SITES = List.of("twin", "far", "taken-far", "taken-written");

@@ -21,7 +21,7 @@ import org.bolabaden.outrider.endtoend.rig.Reports;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** DNS keeps visitors away from a node that cannot serve them. It needs no Docker. */
+/** DNS keeps clients away from a node that cannot serve them. It needs no Docker. */
 class LongDeadAddresses {
     private static final Duration TWO_MINUTES = Duration.ofMinutes(2);
 
@@ -46,7 +46,7 @@ class LongDeadAddresses {
             await(node + " serves")
                     .atMost(Duration.ofMinutes(3))
                     .pollInterval(Duration.ofSeconds(1))
-                    .until(() -> Commands.on(fleet, Fleet.VISITORS, curl).exit() == 0);
+                    .until(() -> Commands.on(fleet, Fleet.CLIENTS, curl).exit() == 0);
         }
     }
 
@@ -60,7 +60,7 @@ class LongDeadAddresses {
                 .atMost(TWO_MINUTES.plus(during))
                 .pollInterval(Duration.ofSeconds(1))
                 .until(
-                        () -> Commands.on(fleet, Fleet.VISITORS, dig)
+                        () -> Commands.on(fleet, Fleet.CLIENTS, dig)
                                 .text()
                                 .lines()
                                 .sorted()

@@ -21,28 +21,28 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A node dies and returns, with and without an Outrider that notices it. It prints how long the visitors waited. */
+/** A node dies and returns, with and without an Outrider that notices it. It prints how long the clients waited. */
 class LongDeadNodes {
 
     private static final String BLOG = Sites.url("blog");
 
     @ParameterizedTest
     @ValueSource(strings = {"proxy", "headers"})
-    void visitorsDoNotWaitAndTheProxiesRecoverByThemselves(String hop, @TempDir Path directory) throws IOException {
+    void clientsDoNotWaitAndTheProxiesRecoverByThemselves(String hop, @TempDir Path directory) throws IOException {
         try (Fleet fleet = Fleet.installed(directory, 2)) {
             FleetNode owner = fleet.node(1);
             FleetNode other = fleet.node(2);
             owner.docker().run("blog", GoneSitesIT.rule("blog"));
             GoneSitesIT.runLedger(owner);
             fleet.start();
-            Reports.awaitVisitorsAddress(fleet, other, Sites.url("ledger"));
+            Reports.awaitClientsAddress(fleet, other, Sites.url("ledger"));
             GoneSitesIT.runLedger(other);
             if (hop.equals("headers")) {
                 fleet.nodes().forEach(node -> node.haproxy().kill());
             }
             Reports.awaitHop(other, owner, hop);
             Reports.awaitHop(owner, other, hop);
-            Visitor stranger = fleet.visitor(Source.STRANGER);
+            Visitor stranger = fleet.client(Source.STRANGER);
             Runnable served = () -> stranger.awaitStatus(200, other, BLOG);
 
             fleet.network().unplug(owner.name());
@@ -69,15 +69,15 @@ class LongDeadNodes {
     }
 
     /** The time is long enough for the circuit breaker to try the dead node once more. */
-    private static Duration slowestOfTwelveSeconds(String hop, Visitor visitor, FleetNode node) {
+    private static Duration slowestOfTwelveSeconds(String hop, Visitor client, FleetNode node) {
         List<Duration> waits = new ArrayList<>();
         await().during(Duration.ofSeconds(12))
-                .atMost(Daemon.PATIENCE)
+                .atMost(Daemon.TIMEOUT)
                 .pollInterval(Duration.ofMillis(100))
                 .pollInSameThread()
                 .until(() -> {
                     long start = System.nanoTime();
-                    assertThat(visitor.ask(node, BLOG).status()).isEqualTo(503);
+                    assertThat(client.ask(node, BLOG).status()).isEqualTo(503);
                     return waits.add(Duration.ofNanos(System.nanoTime() - start));
                 });
         Collections.sort(waits);

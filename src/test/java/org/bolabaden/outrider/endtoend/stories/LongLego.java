@@ -14,7 +14,10 @@ import org.bolabaden.outrider.endtoend.rig.FleetWithAuthority;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the manual's script against Pebble and BIND, with Debian's lego or the one in the directory that {@code -Doutrider.lego} names. */
+/**
+ * Runs the manual's script against Pebble and BIND, with Debian's lego or the one in the directory that
+ * {@code -Doutrider.lego} names.
+ */
 class LongLego {
     @TempDir
     Path directory;

@@ -27,10 +27,13 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Mistakes from public threads, one after the other on the same nodes. Its limit of time needs a machine that does nothing else. */
+/**
+ * Errors from public threads, one after the other on the same nodes. Its limit of time needs a machine that does
+ * nothing else.
+ */
 class LongMistakes {
     private static final Duration LIMIT = Duration.ofSeconds(15);
-    private static final Duration PATIENCE = Duration.ofSeconds(45);
+    private static final Duration TIMEOUT = Duration.ofSeconds(45);
     private static final String SELECTION = "outrider.mistakes";
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
@@ -48,21 +51,21 @@ class LongMistakes {
 
     @Test
     @EnabledIfSystemProperty(named = SELECTION, matches = ".+")
-    void theFirstCauseNamesEachMistakeAndItsRemedyMendsIt() throws IOException {
+    void theFirstCauseNamesEachErrorAndItsRemedyMendsIt() throws IOException {
         Map<String, List<Mistake>> groups =
                 selected(List.of(System.getProperty(SELECTION).split(",", -1)));
         assertThat(groups).as("the mistakes that -D%s selects", SELECTION).isNotEmpty();
         List<String> missed = new ArrayList<>();
         try (MistakeFleet whole = new MistakeFleet(directory)) {
-            MistakeTrial start = new MistakeTrial(whole.fleet(), whole.trust(), Daemon.PATIENCE);
+            MistakeTrial start = new MistakeTrial(whole.fleet(), whole.trust(), Daemon.TIMEOUT);
             start.awaitServed(MistakeFleet.SITE);
-            groups.forEach((group, mistakes) -> {
+            groups.forEach((group, errors) -> {
                 System.out.printf("%n%-20s %8s %8s%n", group, "named", "mended");
-                List<String> misses = mistakes.stream()
+                List<String> misses = errors.stream()
                         .filter(one -> !passes(one, whole, start))
                         .map(Mistake::name)
                         .toList();
-                System.out.printf("%s: %d of %d%n", group, mistakes.size() - misses.size(), mistakes.size());
+                System.out.printf("%s: %d of %d%n", group, errors.size() - misses.size(), errors.size());
                 missed.addAll(misses);
             });
         }
@@ -71,26 +74,26 @@ class LongMistakes {
 
     private static Map<String, List<Mistake>> selected(List<String> words) {
         Map<String, List<Mistake>> groups = groups();
-        groups.replaceAll((group, mistakes) -> mistakes.stream()
+        groups.replaceAll((group, errors) -> errors.stream()
                 .filter(one -> Stream.of("all", group, one.name()).anyMatch(words::contains))
                 .toList());
         groups.values().removeIf(List::isEmpty);
         return groups;
     }
 
-    private static boolean passes(Mistake mistake, MistakeFleet whole, MistakeTrial start) {
+    private static boolean passes(Mistake error, MistakeFleet whole, MistakeTrial start) {
         start.awaitWell();
-        try (MistakenOwner owner = new MistakenOwner(whole.fleet(), Optional.of(whole), mistake.name())) {
-            MistakeTrial.Outcome outcome = new MistakeTrial(whole.fleet(), whole.trust(), PATIENCE).run(mistake, owner);
+        try (MistakenOwner owner = new MistakenOwner(whole.fleet(), Optional.of(whole), error.name())) {
+            MistakeTrial.Outcome outcome = new MistakeTrial(whole.fleet(), whole.trust(), TIMEOUT).run(error, owner);
             boolean passed = outcome.mended().isPresent()
-                    && (mistake.isUnseen() || outcome.named().orElseThrow().compareTo(LIMIT) <= 0);
+                    && (error.isUnseen() || outcome.named().orElseThrow().compareTo(LIMIT) <= 0);
             System.out.printf(
                     "%-20s %8s %8s  %-4s  %s%n%s",
-                    mistake.name(),
+                    error.name(),
                     seconds(outcome.named()),
                     seconds(outcome.mended()),
                     passed ? "" : "MISS",
-                    mistake.thread(),
+                    error.thread(),
                     outcome.told().indent(4));
             return passed;
         }

@@ -22,7 +22,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Times how soon all nodes serve a new container, while the nodes start one after the other in turn, beside forty others. */
+/**
+ * Times how soon all nodes serve a new container, while the nodes start one after the other in turn, beside forty
+ * others.
+ */
 class LongNewContainers {
     private static final int CONTAINERS = 9;
     private static final int RUNNING_ON_EACH = 14;
@@ -41,7 +44,7 @@ class LongNewContainers {
             }
             fleet.start();
             for (FleetNode node : fleet.nodes()) {
-                fleet.nodes().forEach(owner -> Reports.awaitVisitorsAddress(fleet, node, Sites.url(owner.name() + 0)));
+                fleet.nodes().forEach(owner -> Reports.awaitClientsAddress(fleet, node, Sites.url(owner.name() + 0)));
             }
 
             double[] seconds = IntStream.range(0, CONTAINERS)
@@ -62,14 +65,14 @@ class LongNewContainers {
 
     /** Returns the time from the first node's first page to the last node's. */
     private static double secondsUntilAllServe(Fleet fleet, FleetNode owner, String name) {
-        Visitor visitor = fleet.visitor(Source.STRANGER);
+        Visitor client = fleet.client(Source.STRANGER);
         List<FleetNode> waiting = new ArrayList<>(fleet.nodes());
         List<Long> served = new ArrayList<>();
-        waiting.forEach(node -> visitor.ask(node, Sites.url(name)));
+        waiting.forEach(node -> client.ask(node, Sites.url(name)));
         run(owner, name);
-        for (Deadline end = Deadline.after(Daemon.PATIENCE); !waiting.isEmpty() && !end.hasPassed(); ) {
+        for (Deadline deadline = Deadline.after(Daemon.TIMEOUT); !waiting.isEmpty() && !deadline.hasPassed(); ) {
             for (FleetNode node : List.copyOf(waiting)) {
-                if (visitor.ask(node, Sites.url(name)).reachedContainer()) {
+                if (client.ask(node, Sites.url(name)).reachedContainer()) {
                     served.add(System.nanoTime());
                     waiting.remove(node);
                 }

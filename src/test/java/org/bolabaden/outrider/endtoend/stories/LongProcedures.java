@@ -36,7 +36,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Each procedure of the guide is done, meets a restart, and is undone or repeated. Both nodes have a further site, and the recipe's error page. */
+/**
+ * Each procedure of the guide is done, meets a restart, and is undone or repeated. Both nodes have a further site, and
+ * the recipe's error page.
+ */
 @GuardsOrWrites
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class LongProcedures {
@@ -145,7 +148,7 @@ class LongProcedures {
         String office = "http://desk.example.org:8081/";
         for (String message : List.of("Back at two", "Back at three")) {
             awaitCopies("desk", alder, alder);
-            fleet.visitor(Source.LAN).awaitStatus(200, alder, office);
+            fleet.client(Source.LAN).awaitStatus(200, alder, office);
             on(birch).types("drain", "desk.example.org", "--message", message, "--wait");
             assertThat(ask(alder, office).status()).isEqualTo(503);
 
@@ -258,12 +261,12 @@ class LongProcedures {
             "traefik.http.middlewares.family.basicauth.users=" + LoginServer.BASIC_USER
         };
         run(alder, "diary", login);
-        fleet.visitor(Source.LAN).awaitStatus(401, birch, Sites.url("diary"));
+        fleet.client(Source.LAN).awaitStatus(401, birch, Sites.url("diary"));
         run(birch, "diary");
         eventually(() -> assertThat(Reports.overview(birch).toString())
                 .contains("copy the middleware labels from alder to birch"));
         run(birch, "diary", login);
-        fleet.visitor(Source.LAN).awaitStatus(401, birch, Sites.url("diary"));
+        fleet.client(Source.LAN).awaitStatus(401, birch, Sites.url("diary"));
         awaitWell();
     }
 
@@ -340,6 +343,6 @@ class LongProcedures {
     }
 
     private static void awaitWell() {
-        new MistakeTrial(fleet, fleet.trust(), Daemon.PATIENCE).awaitWell();
+        new MistakeTrial(fleet, fleet.trust(), Daemon.TIMEOUT).awaitWell();
     }
 }

@@ -17,7 +17,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Measures HAProxy's memory on an installed node that gets fifty new ports, with a WebSocket through it opened before each. */
+/**
+ * Measures HAProxy's memory on an installed node that gets fifty new ports, with a WebSocket through it opened before
+ * each.
+ */
 class LongReloads {
     private static final int RELOADS = 50;
     // These two stand in docs/limits.md.
@@ -35,7 +38,7 @@ class LongReloads {
             fleet.node(1).docker().run("chat", "traefik.http.routers.chat.rule=Host(`chat.example.org`)");
             fleet.start();
             Reports.awaitHop(node, fleet.node(1), "proxy");
-            Reports.awaitVisitorsAddress(fleet, node, Sites.url("chat"));
+            Reports.awaitClientsAddress(fleet, node, Sites.url("chat"));
             long before = mebibytes(node);
 
             StringBuilder ports = new StringBuilder("tcp:\n");

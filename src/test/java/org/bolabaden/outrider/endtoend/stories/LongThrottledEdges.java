@@ -29,21 +29,22 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Three Traefiks with forty names, a key of 4,096 bits and a quarter of a core each. Their visitors ask while no Outrider
- * runs, when all Outriders have just started, and when all Traefiks have just started, with and without Outrider.
+ * Three Traefiks with forty names, a key of 4,096 bits and a quarter of a core each. Their clients ask while no
+ * Outrider runs, when all Outriders have just started, and when all Traefiks have just started, with and without
+ * Outrider.
  */
 class LongThrottledEdges {
     private static final int NAMES = 40;
     private static final double CORES = Double.parseDouble(System.getProperty("outrider.throttled.cores", "0.25"));
     private static final Duration LIMIT = Duration.ofSeconds(10);
     private static final Duration GIVEN_UP = Duration.ofMinutes(1);
-    private static final Duration WITHOUT_VISITORS = Duration.ofSeconds(10);
+    private static final Duration WITHOUT_CLIENTS = Duration.ofSeconds(10);
     private static final Duration RESTART = Duration.ofSeconds(3);
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path directory;
 
-    /** How long a visitor needed to get every name from one node, and how many of the visits failed. */
+    /** How long a client needed to get every name from one node, and how many of the visits failed. */
     private record Round(Duration took, int failed) {
         @Override
         public String toString() {
@@ -82,7 +83,7 @@ class LongThrottledEdges {
         }
     }
 
-    /** Kills all Traefiks, starts them under their quotas once their backends are out, and has the visitors come. */
+    /** Kills all Traefiks, starts them under their quotas once their backends are out, and has the clients come. */
     private static List<Round> afterRestart(Fleet fleet, List<CpuQuota> quotas) {
         fleet.nodes().forEach(node -> node.traefik().kill());
         pass(RESTART);
@@ -94,8 +95,8 @@ class LongThrottledEdges {
     }
 
     private static void pass(Duration time) {
-        for (Deadline end = Deadline.after(time); !end.hasPassed(); ) {
-            LockSupport.parkNanos(end.remaining().toNanos());
+        for (Deadline deadline = Deadline.after(time); !deadline.hasPassed(); ) {
+            LockSupport.parkNanos(deadline.remaining().toNanos());
         }
     }
 
@@ -109,7 +110,7 @@ class LongThrottledEdges {
         fleet.start();
         for (FleetNode node : fleet.nodes()) {
             IntStream.range(0, NAMES)
-                    .forEach(number -> fleet.visitor(Source.STRANGER).awaitStatus(200, node, visitOf(number)));
+                    .forEach(number -> fleet.client(Source.STRANGER).awaitStatus(200, node, visitOf(number)));
             fleet.nodes().stream()
                     .filter(other -> !other.equals(node))
                     .forEach(other -> Reports.awaitHop(node, other, "proxy"));
@@ -140,15 +141,17 @@ class LongThrottledEdges {
         return Visit.of("https://app" + number + ".example.org/").loggedIn();
     }
 
-    /** Asks for each name on a new connection until it is served. A visitor leaves after two seconds, and comes again. */
+    /**
+     * Asks for each name on a new connection until it is served. A client leaves after two seconds, and comes again.
+     */
     private static Round visit(Fleet fleet, FleetNode node) {
         long began = System.nanoTime();
-        Deadline end = Deadline.after(GIVEN_UP);
+        Deadline deadline = Deadline.after(GIVEN_UP);
         int failed = 0;
-        try (Visitor visitor = fleet.newVisitor(Source.STRANGER)) {
-            for (int served = 0; served < NAMES && !end.hasPassed(); ) {
-                Answer answer = visitor.askOnce(node.publicAddress(), visitOf(served), Crowd.PATIENCE, fleet.trust());
-                if (answer.status() == 200) {
+        try (Visitor client = fleet.newClient(Source.STRANGER)) {
+            for (int served = 0; served < NAMES && !deadline.hasPassed(); ) {
+                Answer response = client.askOnce(node.publicAddress(), visitOf(served), Crowd.TIMEOUT, fleet.trust());
+                if (response.status() == 200) {
                     served++;
                 } else {
                     failed++;
@@ -161,8 +164,8 @@ class LongThrottledEdges {
 
     private static long load(FleetNode node) {
         Duration before = processorTime(node);
-        pass(WITHOUT_VISITORS);
-        return 100 * processorTime(node).minus(before).toMillis() / WITHOUT_VISITORS.toMillis();
+        pass(WITHOUT_CLIENTS);
+        return 100 * processorTime(node).minus(before).toMillis() / WITHOUT_CLIENTS.toMillis();
     }
 
     private static Duration processorTime(FleetNode node) {

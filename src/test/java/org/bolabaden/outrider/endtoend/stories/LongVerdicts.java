@@ -43,7 +43,7 @@ class LongVerdicts {
 
     @Test
     @EnabledIfSystemProperty(named = "outrider.verdicts.faults", matches = "[1-9]\\d*")
-    void tenSecondsAfterAFaultAllIsWellMeansThatVisitorsAreServed() throws IOException {
+    void tenSecondsAfterAFaultAllIsWellMeansThatClientsAreServed() throws IOException {
         List<String> late = new ArrayList<>();
         try (WatchedFleet watched = new WatchedFleet(directory)) {
             // The same backends fail again and again, and damping would rightly hold them for minutes.
@@ -62,7 +62,7 @@ class LongVerdicts {
         Duration limit = fault.kind() == GeneratedFault.Kind.INNER_PAGES_HANG ? LIMIT_FOR_INNER_PAGES_THAT_HANG : LIMIT;
         Duration watchedFor = limit.plus(WATCHED_PAST_THE_LIMIT);
         try (FaultTrial trial = new FaultTrial(watched, fault)) {
-            await().atMost(watchedFor.plus(Daemon.PATIENCE))
+            await().atMost(watchedFor.plus(Daemon.TIMEOUT))
                     .until(() -> trial.age().compareTo(watchedFor) > 0);
             Optional<FaultTrial.Untruth> last = trial.lastUntruth();
             System.out.printf(
@@ -74,10 +74,12 @@ class LongVerdicts {
         }
     }
 
-    /** The round trips between the nodes take 100, 200 and 300 ms. Two minutes with visitors alternate with two without. */
+    /**
+     * The round trips between the nodes take 100, 200 and 300 ms. Two minutes with clients alternate with two without.
+     */
     @Test
     @EnabledIfSystemProperty(named = "outrider.verdicts.minutes", matches = "[1-9]\\d*")
-    void withoutAFaultThereIsNoAlarmOnSlowLinks() throws IOException {
+    void withoutAFaultThereIsNoAlertOnSlowLinks() throws IOException {
         try (WatchedFleet watched = new WatchedFleet(directory)) {
             Fleet fleet = watched.fleet();
             SlowLink.insert(fleet, fleet.node(2), Duration.ofMillis(50));
@@ -94,24 +96,24 @@ class LongVerdicts {
             List<Crowd.Seen> visits = visit(watched, Duration.ofMinutes(Long.getLong("outrider.verdicts.minutes")));
 
             verdicts.values().forEach(VerdictLog::close);
-            List<String> alarms = fleet.nodes().stream()
+            List<String> alerts = fleet.nodes().stream()
                     .flatMap(node -> Stream.concat(
-                                    verdicts.get(node).alarms().values().stream()
+                                    verdicts.get(node).alerts().values().stream()
                                             .map(JsonNode::toString),
                                     node.outrider()
                                             .log()
                                             .substring(logged.get(node))
                                             .lines()
                                             .filter(line -> line.matches(".*\"level\":\"(warn|error)\".*")))
-                            .map(alarm -> node + ": " + alarm))
+                            .map(alert -> node + ": " + alert))
                     .distinct()
                     .toList();
             List<Answer> failed = visits.stream()
-                    .map(Crowd.Seen::answer)
-                    .filter(answer -> answer.status() != 200)
+                    .map(Crowd.Seen::response)
+                    .filter(response -> response.status() != 200)
                     .toList();
-            System.out.printf("%d alarms; %d of %d visits failed%n", alarms.size(), failed.size(), visits.size());
-            assertThat(alarms).isEmpty();
+            System.out.printf("%d alarms; %d of %d visits failed%n", alerts.size(), failed.size(), visits.size());
+            assertThat(alerts).isEmpty();
             assertThat(failed).isEmpty();
         }
     }

@@ -80,12 +80,12 @@ class LongWildcardHosts {
             fleet.start();
             awaitNamedSites();
 
-            try (SteadyVisitors visitors = new SteadyVisitors(fleet)) {
-                fleet.nodes().forEach(node -> visitors.at(node, NAMED));
-                visitors.at(fleet.node(1), PREVIEW).at(cedar, Sites.url("pr-7.old"));
+            try (SteadyVisitors clients = new SteadyVisitors(fleet)) {
+                fleet.nodes().forEach(node -> clients.at(node, NAMED));
+                clients.at(fleet.node(1), PREVIEW).at(cedar, Sites.url("pr-7.old"));
 
                 fleet.services(ENTRY);
-                Reports.awaitVisitorsAddress(fleet, birch, PREVIEW);
+                Reports.awaitClientsAddress(fleet, birch, PREVIEW);
                 assertNewSitesArriveAndNothingOpens();
 
                 cedar.write("etc/services.yaml", without + ENTRY);
@@ -96,9 +96,9 @@ class LongWildcardHosts {
                 assertNewSitesArriveAndNothingOpens();
 
                 cedar.outrider().program(Artefact.command()).restart();
-                Reports.awaitVisitorsAddress(fleet, cedar, PREVIEW);
-                visitors.awaitRounds(5);
-                assertThat(visitors.failures()).isEmpty();
+                Reports.awaitClientsAddress(fleet, cedar, PREVIEW);
+                clients.awaitRounds(5);
+                assertThat(clients.failures()).isEmpty();
             }
         }
     }
@@ -132,7 +132,7 @@ class LongWildcardHosts {
     private void awaitNamedSites() {
         for (FleetNode node : fleet.nodes()) {
             for (String url : NAMED) {
-                Reports.awaitVisitorsAddress(fleet, node, url);
+                Reports.awaitClientsAddress(fleet, node, url);
                 eventually(() -> assertThat(url).contains("//" + ask(node, url).container() + "."));
             }
         }
@@ -152,6 +152,6 @@ class LongWildcardHosts {
     }
 
     private Answer ask(FleetNode node, String url) {
-        return fleet.visitor(Source.STRANGER).ask(node, url);
+        return fleet.client(Source.STRANGER).ask(node, url);
     }
 }

@@ -23,7 +23,7 @@ class LostAddressIT {
             FleetNode alder = fleet.node(1);
             Stream.of("wiki", "blog").forEach(site -> alder.docker().run(site, GoneSitesIT.rule(site)));
             fleet.start();
-            Reports.awaitVisitorsAddress(fleet, fleet.node(2), Sites.url("wiki"));
+            Reports.awaitClientsAddress(fleet, fleet.node(2), Sites.url("wiki"));
             String address = alder.privateAddress() + "/24 dev eth0";
 
             fleet.network().ip(alder.name(), "addr del " + address);

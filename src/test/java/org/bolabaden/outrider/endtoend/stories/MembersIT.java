@@ -32,7 +32,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** birch loses its state directory, has its node list cut short, is removed while it is dead, boots again, and is added again. */
+/**
+ * birch loses its state directory, has its node list cut short, is removed while it is dead, boots again, and is added
+ * again.
+ */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("long")
 class MembersIT {
@@ -113,7 +116,7 @@ class MembersIT {
         List.of("intranet", "store").forEach(site -> awaitServed(Source.LAN, birch, Sites.url(site)));
     }
 
-    private static SteadyVisitors visitors() {
+    private static SteadyVisitors clients() {
         return new SteadyVisitors(fleet).at(alder, foreignAt(alder)).at(birch, foreignAt(birch));
     }
 
@@ -124,8 +127,8 @@ class MembersIT {
 
     /** Asks over a new connection, since Traefik chooses a TCP router only once for each. */
     private static int status(Source source, FleetNode node, String url) {
-        try (Visitor visitor = fleet.newVisitor(source)) {
-            return visitor.ask(node, url).status();
+        try (Visitor client = fleet.newClient(source)) {
+            return client.ask(node, url).status();
         }
     }
 
@@ -142,8 +145,8 @@ class MembersIT {
     @Order(1)
     void aLostStateDirectoryCostsNoRequest() throws IOException {
         eventually(() -> assertThat(birch.haproxy().rendered()).content().contains(":7000"));
-        try (SteadyVisitors visitors = visitors()) {
-            visitors.awaitRounds(2);
+        try (SteadyVisitors clients = clients()) {
+            clients.awaitRounds(2);
             birch.outrider().stop();
             for (Path entry : DirectoryListing.of(birch.installed().pathOf("outrider", "/var/lib/outrider"))) {
                 DirectoryListing.delete(entry);
@@ -152,9 +155,9 @@ class MembersIT {
             birch.outrider().start();
             Sites.awaitHeard(fleet, alder, birch);
             Sites.awaitHeard(fleet, birch, alder);
-            visitors.awaitRounds(10);
+            clients.awaitRounds(10);
 
-            assertThat(visitors.failures())
+            assertThat(clients.failures())
                     .as(birch.outrider().log().substring(logged))
                     .isEmpty();
             assertThat(birch.outrider().log().substring(logged))
@@ -165,16 +168,16 @@ class MembersIT {
 
     @Test
     @Order(2)
-    void aHalfSavedNodeListIsHeldAndNoVisitorNotices() {
-        try (SteadyVisitors visitors = visitors()) {
+    void aHalfSavedNodeListIsHeldAndNoClientNotices() {
+        try (SteadyVisitors clients = clients()) {
             birch.installed().registry().edit(_ -> cutShort());
             awaitCause(birch, "a change that removes most nodes needs confirmation", "it lacks 1 of 2 nodes (birch)");
-            visitors.awaitRounds(5);
+            clients.awaitRounds(5);
             assertThat(alder.installed().registry().text()).isEqualTo(whole);
 
             birch.installed().registry().edit(_ -> whole + "# whole again\n");
             eventually(() -> assertThat(alder.installed().registry().text()).endsWith("# whole again\n"));
-            assertThat(visitors.failures()).isEmpty();
+            assertThat(clients.failures()).isEmpty();
         }
     }
 
@@ -184,7 +187,7 @@ class MembersIT {
 
     @Test
     @Order(3)
-    void aCorrectionTravelsAsFarAsAMistakeThatWasForcedThrough() {
+    void aCorrectionTravelsAsFarAsAnErrorThatWasForcedThrough() {
         birch.installed().registry().edit(_ -> cutShort());
         birch.outrider().run("render", "--allow-shrink");
         eventually(() -> assertThat(alder.installed().registry().text()).isEqualTo(cutShort()));

@@ -67,36 +67,36 @@ class MissingLinkIT {
             Visit visit = Visit.of(url);
             for (Visit each : List.of(
                     visit, visit.with("X-Forwarded-For", Source.LAN.address()), visit.with("X-Outrider-Hop", "1"))) {
-                Answer answer = fleet.visitor(Source.STRANGER).ask(alder, each);
-                assertThat(answer.status()).as("%s: %s", each, answer).isIn(401, 403, 404, 418);
+                Answer response = fleet.client(Source.STRANGER).ask(alder, each);
+                assertThat(response.status()).as("%s: %s", each, response).isIn(401, 403, 404, 418);
             }
         }
     }
 
     @Test
-    void nodesThatNeverReachedEachOtherServeEachOthersNamesWithTheVisitorsAddressUntilTheLinkIsMended()
+    void nodesThatNeverReachedEachOtherServeEachOthersNamesWithTheClientsAddressUntilTheLinkIsMended()
             throws IOException {
         threeNodes();
         Sites.publish(alder, "blog");
         bothWays(fleet.network()::deafen);
         fleet.withProxyHop().start();
 
-        Reports.awaitVisitorsAddress(fleet, alder, Sites.url("shop"));
-        Reports.awaitVisitorsAddress(fleet, cedar, Sites.url("blog"));
-        GuardedSites.urls().forEach(url -> fleet.visitor(Source.LAN).awaitStatus(200, alder, url));
+        Reports.awaitClientsAddress(fleet, alder, Sites.url("shop"));
+        Reports.awaitClientsAddress(fleet, cedar, Sites.url("blog"));
+        GuardedSites.urls().forEach(url -> fleet.client(Source.LAN).awaitStatus(200, alder, url));
         assertNoStrangerPassesAGuardAtAlder();
         assertThat(Reports.awaitOutput(alder, "status", "sites are up; no direct link to cedar"))
                 .contains("birch")
                 .doesNotContain("is down", "cedar does not answer");
 
-        try (SteadyVisitors visitors = new SteadyVisitors(fleet).at(alder, Sites.url("shop"))) {
-            visitors.awaitRounds(2);
+        try (SteadyVisitors clients = new SteadyVisitors(fleet).at(alder, Sites.url("shop"))) {
+            clients.awaitRounds(2);
             bothWays(fleet.network()::undeafen);
             awaitDetour("");
             Reports.awaitOutput(alder, "status", "All is well");
-            assertThat(visitors.stop())
-                    .allSatisfy(answer -> assertThat(answer.seen("x-forwarded-for"))
-                            .as("%s", answer)
+            assertThat(clients.stop())
+                    .allSatisfy(response -> assertThat(response.seen("x-forwarded-for"))
+                            .as("%s", response)
                             .isEqualTo(Source.STRANGER.address()));
         }
     }
@@ -105,15 +105,15 @@ class MissingLinkIT {
     void aLinkThatBreaksIsGoneRoundByHeadersAndANodeThatDiesIsDown() throws IOException {
         threeNodes();
         fleet.start();
-        fleet.visitor(Source.STRANGER).awaitStatus(200, alder, Sites.url("shop"));
+        fleet.client(Source.STRANGER).awaitStatus(200, alder, Sites.url("shop"));
 
         bothWays(fleet.network()::deafen);
         awaitDetour(birch.name());
         Sites.awaitHeard(fleet, cedar, alder);
 
-        assertThat(fleet.visitor(Source.STRANGER).ask(alder, Sites.url("shop")).seen("node"))
+        assertThat(fleet.client(Source.STRANGER).ask(alder, Sites.url("shop")).seen("node"))
                 .isEqualTo(cedar.name());
-        fleet.visitor(Source.LAN).awaitStatus(200, alder, Sites.url("list"));
+        fleet.client(Source.LAN).awaitStatus(200, alder, Sites.url("list"));
         assertNoStrangerPassesAGuardAtAlder();
         Reports.awaitOutput(alder, "peers", "no direct link: its status is relayed through birch");
         Reports.awaitOutput(alder, "discovered", "no direct link: requests are relayed through birch");

@@ -18,7 +18,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** birch gets another address and then another name, while visitors ask both nodes for its open site and its guarded one. */
+/**
+ * birch gets another address and then another name, while clients ask both nodes for its open site and its guarded one.
+ */
 @Tag("long")
 class MovedNodeIT {
     private static final String NEW_ADDRESS = "10.99.0.13";
@@ -38,30 +40,30 @@ class MovedNodeIT {
             Sites.publish(birch, "blog");
             birch.label("office", GUARDED.formatted(Source.STRANGER.address(), birch.service("office")));
             fleet.start();
-            List.of("blog", "office").forEach(site -> Reports.awaitVisitorsAddress(fleet, alder, Sites.url(site)));
-            Reports.awaitVisitorsAddress(fleet, birch, Sites.url("wiki"));
+            List.of("blog", "office").forEach(site -> Reports.awaitClientsAddress(fleet, alder, Sites.url(site)));
+            Reports.awaitClientsAddress(fleet, birch, Sites.url("wiki"));
             String since = route(alder, "since");
-            try (SteadyVisitors visitors = new SteadyVisitors(fleet)) {
+            try (SteadyVisitors clients = new SteadyVisitors(fleet)) {
                 fleet.nodes()
-                        .forEach(node -> visitors.at(node, Sites.url("blog"), Sites.url("office"), Sites.url("wiki")));
+                        .forEach(node -> clients.at(node, Sites.url("blog"), Sites.url("office"), Sites.url("wiki")));
 
-                changeAddress(fleet, visitors);
-                rename(fleet, visitors);
+                changeAddress(fleet, clients);
+                rename(fleet, clients);
 
-                assertThat(visitors.failures()).isEmpty();
+                assertThat(clients.failures()).isEmpty();
             }
             assertThat(route(alder, "since")).isEqualTo(since);
         }
     }
 
-    private static void changeAddress(Fleet fleet, SteadyVisitors visitors) {
+    private static void changeAddress(Fleet fleet, SteadyVisitors clients) {
         FleetNode alder = fleet.node(1);
         FleetNode birch = fleet.node(2);
         fleet.network().ip(birch.name(), "addr add " + NEW_ADDRESS + "/24 dev eth0");
         fleet.services(nodes("birch"), "");
         eventually(
                 () -> assertThat(alder.outrider().get("/api/v1/peers").body()).contains(NEW_ADDRESS));
-        visitors.awaitRounds(20);
+        clients.awaitRounds(20);
 
         birch.outrider()
                 .set("api", "{listen: '%s:%d'}".formatted(NEW_ADDRESS, NodeOutrider.API_PORT))
@@ -69,21 +71,21 @@ class MovedNodeIT {
 
         eventually(
                 () -> assertThat(Files.readString(alder.haproxy().rendered())).contains(NEW_ADDRESS + ":443"));
-        visitors.awaitRounds(20);
+        clients.awaitRounds(20);
     }
 
-    private static void rename(Fleet fleet, SteadyVisitors visitors) {
+    private static void rename(Fleet fleet, SteadyVisitors clients) {
         FleetNode alder = fleet.node(1);
         fleet.services(nodes("beech"), "");
         eventually(
                 () -> assertThat(alder.outrider().get("/api/v1/peers").body()).contains("beech"));
-        visitors.awaitRounds(20);
+        clients.awaitRounds(20);
 
         fleet.node(2).outrider().set("node", "beech").restart();
 
         eventually(() -> assertThat(route(alder, "nodes")).isEqualTo("[\"beech\"]"));
         eventually(() -> assertThat(alder.outrider().rendered()).content().doesNotContain("birch"));
-        visitors.awaitRounds(20);
+        clients.awaitRounds(20);
     }
 
     private static String nodes(String second) {

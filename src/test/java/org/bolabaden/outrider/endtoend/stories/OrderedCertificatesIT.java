@@ -171,17 +171,17 @@ class OrderedCertificatesIT {
                             .formatted(FleetWithAuthority.SHOP));
             site.fleet.start();
             site.awaitTrusted(node);
-            List<String> answers = new ArrayList<>();
+            List<String> responses = new ArrayList<>();
 
             site.letOrder(node);
             Path delivered = node.dynamic().resolve("outrider-certificates.yaml");
-            await().atMost(Daemon.PATIENCE)
+            await().atMost(Daemon.TIMEOUT)
                     .pollInSameThread()
-                    .until(() -> answers.add(site.visit(node)) && has(delivered, "BEGIN CERTIFICATE"));
+                    .until(() -> responses.add(site.visit(node)) && has(delivered, "BEGIN CERTIFICATE"));
             node.unlabel("resolver");
-            IntStream.range(0, 20).forEach(again -> answers.add(site.visit(node)));
+            IntStream.range(0, 20).forEach(again -> responses.add(site.visit(node)));
 
-            assertThat(answers).containsOnly("200");
+            assertThat(responses).containsOnly("200");
             assertThat(site.authority.issued()).isEqualTo(2);
             // upgrade.sh drains a node for this step. The new Traefik needs neither the authority nor Outrider.
             site.authority.stop();

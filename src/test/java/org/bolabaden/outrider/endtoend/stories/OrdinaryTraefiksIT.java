@@ -54,9 +54,9 @@ class OrdinaryTraefiksIT {
         BothHops.awaitWays(fleet);
         for (FleetNode owner : fleet.nodes()) {
             Visit visit = Visit.of(Sites.url(site(owner))).loggedIn();
-            Answer answer = fleet.visitor(source).awaitStatus(200, BothHops.otherThan(fleet, owner), visit);
-            assertThat(answer.seen("node")).isEqualTo(owner.name());
-            assertThat(answer.seen("x-forwarded-for")).startsWith(source.address());
+            Answer response = fleet.client(source).awaitStatus(200, BothHops.otherThan(fleet, owner), visit);
+            assertThat(response.seen("node")).isEqualTo(owner.name());
+            assertThat(response.seen("x-forwarded-for")).startsWith(source.address());
             assertThat(Reports.discovered(owner).path("at_home")).isEmpty();
         }
     }
@@ -64,7 +64,7 @@ class OrdinaryTraefiksIT {
     private void assertStrangersGet(int status) {
         for (FleetNode node : fleet.nodes()) {
             for (FleetNode owner : fleet.nodes()) {
-                assertThat(fleet.visitor(Source.STRANGER)
+                assertThat(fleet.client(Source.STRANGER)
                                 .ask(node, Sites.url(site(owner)))
                                 .status())
                         .isEqualTo(status);

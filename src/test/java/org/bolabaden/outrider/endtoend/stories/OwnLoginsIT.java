@@ -22,7 +22,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
-/** services.yaml names hosts for which the user's own routers ask for a login. Outrider's routers do not go round it. */
+/**
+ * services.yaml names hosts for which the user's own routers ask for a login. Outrider's routers do not go round it.
+ */
 @GuardsOrWrites
 class OwnLoginsIT {
     private static final List<String> HOSTS = List.of(
@@ -67,7 +69,7 @@ class OwnLoginsIT {
                 ]
                 """);
         fleet.start();
-        fleet.visitor(Source.STRANGER).awaitStatus(200, node, Sites.url("open"));
+        fleet.client(Source.STRANGER).awaitStatus(200, node, Sites.url("open"));
     }
 
     @AfterAll
@@ -81,7 +83,7 @@ class OwnLoginsIT {
     @FieldSource("HOSTS")
     void theLoginHolds(String host) {
         Visit visit = Visit.of("https://" + host + "/");
-        Visitor stranger = fleet.visitor(Source.STRANGER);
+        Visitor stranger = fleet.client(Source.STRANGER);
 
         assertThat(stranger.ask(node, visit).status()).isEqualTo(401);
         assertThat(stranger.ask(node, visit.loggedIn()).status()).isEqualTo(200);

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** All containers run on alder and have no visitors. birch must come to the same verdict. */
+/** All containers run on alder and have no clients. birch must come to the same verdict. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("long")
 class OwnRequestsIT {
@@ -202,7 +202,7 @@ class OwnRequestsIT {
 
     @Test
     @Order(4)
-    void sitesThatBreakBehindARedirectAPasswordOrClientCertificatesAreDownWithoutAVisitor() {
+    void sitesThatBreakBehindARedirectAPasswordOrClientCertificatesAreDownWithoutAClient() {
         Stream.of("forum", "admin", "office").forEach(site -> awaitCause(site, "down visit"));
     }
 

@@ -65,7 +65,7 @@ class OwnersIT {
         Stream.of("shop", "vault").forEach(site -> run(cedar, site, site, LOGIN, cedar.service(site)));
         Stream.of("git", "bound", "wiki", "blog").forEach(site -> run(cedar, site, site, OPEN, cedar.service(site)));
         fleet.start();
-        List.of(alder, birch).forEach(node -> Reports.awaitVisitorsAddress(fleet, node, Sites.url("git")));
+        List.of(alder, birch).forEach(node -> Reports.awaitClientsAddress(fleet, node, Sites.url("git")));
     }
 
     @AfterAll
@@ -93,9 +93,10 @@ class OwnersIT {
     private static List<String> answers(String site, FleetNode... asked) {
         return Stream.of(asked)
                 .flatMap(node -> Stream.generate(
-                                () -> fleet.visitor(Source.STRANGER).ask(node, Sites.url(site)))
+                                () -> fleet.client(Source.STRANGER).ask(node, Sites.url(site)))
                         .limit(10))
-                .map(answer -> answer.reachedContainer() ? answer.seen("node") : String.valueOf(answer.status()))
+                .map(response ->
+                        response.reachedContainer() ? response.seen("node") : String.valueOf(response.status()))
                 .toList();
     }
 
@@ -141,7 +142,7 @@ class OwnersIT {
     }
 
     @Test
-    void aCopyWithTheBouncerButWithoutTheLoginGetsNoVisitorOfAnotherNodeEvenWhileTheOwnerRestarts() {
+    void aCopyWithTheBouncerButWithoutTheLoginGetsNoClientOfAnotherNodeEvenWhileTheOwnerRestarts() {
         String photos = """
                 http:
                   routers: {photos: {rule: 'Host(`photos.example.org`)', service: photos, middlewares: [%s], tls: {}}}
@@ -189,7 +190,7 @@ class OwnersIT {
     }
 
     @Test
-    void aCopyOutsideOfTheHostsNodesGetsNoVisitorOfAnyNode() {
+    void aCopyOutsideOfTheHostsNodesGetsNoClientOfAnyNode() {
         run(birch, "bound", "bound", OPEN, birch.service("bound"));
         eventually(() -> assertThat(Reports.whyNotServed(alder, birch, "bound.example.org"))
                 .contains("to cedar"));

@@ -53,7 +53,7 @@ class OwnersOtherRoutersIT {
                     () -> assertThat(Reports.discovered(node).toString()).contains("wiki.example.org"));
             Reports.eventually(
                     () -> assertThat(node.outrider().rendered()).content().contains(":guarded:admin"));
-            fleet.visitor(Source.STRANGER).awaitStatus(418, node, "https://shop.example.org/ADMIN");
+            fleet.client(Source.STRANGER).awaitStatus(418, node, "https://shop.example.org/ADMIN");
 
             Reports.eventually(() -> assertThat(greeting(fleet, node)).contains(GREETING));
         }
@@ -62,7 +62,7 @@ class OwnersOtherRoutersIT {
     private static String greeting(Fleet fleet, FleetNode node) {
         return Commands.on(
                         fleet,
-                        Fleet.VISITORS,
+                        Fleet.CLIENTS,
                         List.of("sh", "-c", "timeout 3 socat -u TCP:$0:25 - || true", node.publicAddress()))
                 .text();
     }
@@ -77,7 +77,7 @@ class OwnersOtherRoutersIT {
             Sites.publish(node, "plain", "entryPoints: [web], middlewares: [http-to-https-redirect-simple]");
             Sites.publish(fleet.node(2), "shop");
             fleet.start();
-            Visitor stranger = fleet.visitor(Source.STRANGER);
+            Visitor stranger = fleet.client(Source.STRANGER);
 
             stranger.awaitStatus(200, node, Sites.url("shop"));
 

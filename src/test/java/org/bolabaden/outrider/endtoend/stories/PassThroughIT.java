@@ -29,7 +29,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** TCP routers and hosts with client certificates on three nodes without HAProxy, whose Traefiks are 3.0, 3.6 and 3.7. */
+/**
+ * TCP routers and hosts with client certificates on three nodes without HAProxy, whose Traefiks are 3.0, 3.6 and 3.7.
+ */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @GuardsOrWrites
 class PassThroughIT {
@@ -83,10 +85,10 @@ class PassThroughIT {
         return PassedSites.ask(fleet, source, node, visit);
     }
 
-    private static String outcome(Answer answer) {
-        return answer.reachedContainer()
-                ? answer.toString()
-                : "refused " + (answer.status() == 418 ? 404 : answer.status());
+    private static String outcome(Answer response) {
+        return response.reachedContainer()
+                ? response.toString()
+                : "refused " + (response.status() == 418 ? 404 : response.status());
     }
 
     @ParameterizedTest
@@ -136,7 +138,7 @@ class PassThroughIT {
                     "card" + other, "store" + other, "store" + (fleet.nodes().indexOf(node) + 1))) {
                 Visit reused = Visit.of(Sites.url("wiki")).with("Host", site + ".example.org");
 
-                fleet.visitor(Source.STRANGER).awaitStatus(421, node, reused);
+                fleet.client(Source.STRANGER).awaitStatus(421, node, reused);
             }
         }
     }
@@ -200,7 +202,7 @@ class PassThroughIT {
     }
 
     @Test
-    void aTcpRouterDoesNotGetTheNameThatAnotherNodeKeepsForVisitorsWithACertificate() {
+    void aTcpRouterDoesNotGetTheNameThatAnotherNodeKeepsForClientsWithACertificate() {
         alder.label("badge", """
                 http:
                   middlewares: {badge: {headers: {customRequestHeaders: {X-Outrider-Copies: this-node-only}}}}
@@ -228,7 +230,7 @@ class PassThroughIT {
                 "discovery: {}\nhttp: {safe.example.org: {backends: ['%1$s']}, written.example.org: {backends: ['%1$s']}}"
                         .formatted("birch:" + EchoApplication.PORT));
 
-        fleet.visitor(Source.STRANGER).awaitStatus(200, birch, Sites.url("written"));
+        fleet.client(Source.STRANGER).awaitStatus(200, birch, Sites.url("written"));
         assertThat(ask(Source.STRANGER, birch, Visit.of(Sites.url("safe"))).reachedContainer())
                 .isFalse();
         assertThat(ask(Source.LAN, birch, Visit.of(Sites.url("safe"))).container())
@@ -264,7 +266,7 @@ class PassThroughIT {
     }
 
     @Test
-    void twinsFailOverWhenTheFirstStopsListeningAndWhenItsRouterGoes() {
+    void copiesFailOverWhenTheFirstStopsListeningAndWhenItsRouterGoes() {
         WebServer first = alder.serveContainers(9100);
         PassedSites.publish(alder, "cache", "", "tls: {}", "127.0.0.1:9100");
         PassedSites.awaitServed(fleet, cedar, "cache", alder);
@@ -332,7 +334,7 @@ class PassThroughIT {
     }
 
     @Test
-    void withOneAtATimeTheStandbysNodePassesItsOwnVisitorsOnToo() {
+    void withOneAtATimeTheStandbysNodePassesItsOwnClientsOnToo() {
         WebServer first = alder.serveContainers(9102);
         PassedSites.publish(alder, "books", "", "tls: {}", "127.0.0.1:9102");
         PassedSites.awaitServed(fleet, cedar, "books", alder);
@@ -370,7 +372,7 @@ class PassThroughIT {
 
     @Test
     @Order(Order.DEFAULT + 1)
-    void aTwinTakesOverFromADeadTraefikAndNoNameIsPassedToOneThatIgnoresTheAddress() {
+    void aCopyTakesOverFromADeadTraefikAndNoNameIsPassedToOneThatIgnoresTheAddress() {
         PassedSites.publish(birch, "queue");
         PassedSites.awaitServed(fleet, alder, "queue", birch);
         PassedSites.publish(cedar, "queue");
@@ -380,7 +382,7 @@ class PassThroughIT {
         birch.traefik().kill();
         PassedSites.awaitServed(fleet, alder, "queue", cedar);
 
-        // It reads the header, and takes the sender for the visitor.
+        // It reads the header, and takes the sender for the client.
         birch.traefik()
                 .entryPoints(
                         "websecure: {address: ':443', proxyProtocol: {trustedIPs: [192.0.2.1]}}",
@@ -414,7 +416,7 @@ class PassThroughIT {
         PassedSites.publish(birch, "moved");
         PassedSites.awaitServed(fleet, cedar, "moved", birch);
 
-        // Each twin goes on believing in the other, and alder in birch.
+        // Each copy goes on believing in the other, and alder in birch.
         Commands.iptables(fleet, alder, "-I INPUT -s 10.99.0.12 -p tcp -m multiport --ports 9180 -j DROP");
         Commands.iptables(fleet, birch, "-I INPUT -s 10.99.0.11 -p tcp -m multiport --ports 9180 -j DROP");
         List.of(alder, birch).forEach(node -> node.unlabel("both"));

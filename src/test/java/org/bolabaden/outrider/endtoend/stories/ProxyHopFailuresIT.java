@@ -33,7 +33,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** When the PROXY hop cannot be used, birch says why, serves what is safe by headers, and lets no stranger past a guard. */
+/**
+ * When the PROXY hop cannot be used, birch says why, serves what is safe by headers, and lets no stranger past a guard.
+ */
 @GuardsOrWrites
 @Tag("long")
 class ProxyHopFailuresIT {
@@ -63,15 +65,15 @@ class ProxyHopFailuresIT {
 
     private void startWithTheHop() {
         fleet.start();
-        Reports.awaitVisitorsAddress(fleet, other, OPEN);
-        fleet.visitor(Source.LAN).awaitStatus(200, other, Sites.url("nas"));
+        Reports.awaitClientsAddress(fleet, other, OPEN);
+        fleet.client(Source.LAN).awaitStatus(200, other, Sites.url("nas"));
     }
 
     private void assertServedByHeaders() {
         Reports.awaitHop(other, owner, "headers");
-        fleet.visitor(Source.STRANGER).awaitStatus(200, other, OPEN);
+        fleet.client(Source.STRANGER).awaitStatus(200, other, OPEN);
         for (String url : GUARDED) {
-            assertThat(fleet.visitor(Source.STRANGER).ask(other, url).status())
+            assertThat(fleet.client(Source.STRANGER).ask(other, url).status())
                     .as(url)
                     .isNotEqualTo(200);
         }
@@ -91,7 +93,7 @@ class ProxyHopFailuresIT {
                 .contains("this node does not serve all sites of the other nodes");
         assertServedByHeaders();
         other.haproxy().start();
-        Reports.awaitVisitorsAddress(fleet, other, OPEN);
+        Reports.awaitClientsAddress(fleet, other, OPEN);
     }
 
     @Test
@@ -107,7 +109,7 @@ class ProxyHopFailuresIT {
         Sites.publish(owner, "busy", "tls: {}", Sites.serviceAt(8111));
         Sites.publish(other, "local");
         startWithTheHop();
-        fleet.visitor(Source.STRANGER).awaitStatus(200, other, Sites.url("busy"));
+        fleet.client(Source.STRANGER).awaitStatus(200, other, Sites.url("busy"));
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             IntStream.range(0, kept).forEach(any -> threads.execute(() -> askAnew(Sites.url("busy") + "together")));
         }
@@ -126,8 +128,8 @@ class ProxyHopFailuresIT {
     }
 
     private int askAnew(String url) {
-        try (Visitor visitor = fleet.newVisitor(Source.STRANGER)) {
-            return visitor.ask(other, url).status();
+        try (Visitor client = fleet.newClient(Source.STRANGER)) {
+            return client.ask(other, url).status();
         }
     }
 

@@ -44,7 +44,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Every kind of traffic passes the PROXY hop with the visitor's own address, and only Traefik can use HAProxy's listener. */
+/**
+ * Every kind of traffic passes the PROXY hop with the client's own address, and only Traefik can use HAProxy's
+ * listener.
+ */
 @Tag("long")
 class ProxyHopTrafficIT {
     private static final String STRANGER = Source.STRANGER.address();
@@ -68,8 +71,8 @@ class ProxyHopTrafficIT {
         Sites.publish(owner, "stream", "tls: {}", Sites.serviceAt(StreamApplication.PORT));
         Sites.publish(owner, "grpc", "tls: {}", Sites.serviceAt(GrpcEcho.PORT).replace("http:", "h2c:"));
         fleet.start();
-        Reports.awaitVisitorsAddress(fleet, other, Sites.url("shop"));
-        Reports.awaitVisitorsAddress(fleet, other, Sites.url("stream"));
+        Reports.awaitClientsAddress(fleet, other, Sites.url("shop"));
+        Reports.awaitClientsAddress(fleet, other, Sites.url("stream"));
         Sites.awaitHeard(fleet, owner, other);
     }
 
@@ -125,9 +128,9 @@ class ProxyHopTrafficIT {
                 .with("Sec-WebSocket-Version", "13")
                 .with("Sec-WebSocket-Key", "dGhlIHNhbXBsZSBub25jZQ==");
 
-        Answer answer = assertEchoes(handshake, HexFormat.of().parseHex("818537fa213d7f9f4d5158"));
+        Answer response = assertEchoes(handshake, HexFormat.of().parseHex("818537fa213d7f9f4d5158"));
 
-        assertThat(answer.headers()).containsEntry("sec-websocket-accept", "s3pPLMBiTxaQ9kYGzzhZRbK+xOo=");
+        assertThat(response.headers()).containsEntry("sec-websocket-accept", "s3pPLMBiTxaQ9kYGzzhZRbK+xOo=");
     }
 
     @Test
@@ -140,14 +143,14 @@ class ProxyHopTrafficIT {
     }
 
     private static Answer assertEchoes(Visit upgrade, byte[] bytes) throws IOException {
-        try (NamespaceSockets sockets = new NamespaceSockets(fleet.network().file(Fleet.VISITORS));
+        try (NamespaceSockets sockets = new NamespaceSockets(fleet.network().file(Fleet.CLIENTS));
                 Connection connection = new Connection(sockets, STRANGER, other.publicAddress(), upgrade)) {
-            Answer answer = connection.exchange(upgrade);
-            assertThat(answer.status()).as(answer.body()).isEqualTo(101);
-            assertThat(answer.headers()).containsEntry("seen-visitor", STRANGER);
+            Answer response = connection.exchange(upgrade);
+            assertThat(response.status()).as(response.body()).isEqualTo(101);
+            assertThat(response.headers()).containsEntry("seen-visitor", STRANGER);
             assertThat(connection.exchange(bytes)).isEqualTo(bytes);
             assertThat(connection.exchange(bytes)).isEqualTo(bytes);
-            return answer;
+            return response;
         }
     }
 
@@ -159,29 +162,29 @@ class ProxyHopTrafficIT {
         String text = Base64.getEncoder().encodeToString(random);
         Path file = Files.writeString(directory.resolve("upload"), text);
 
-        Answer answer =
+        Answer response =
                 Curl.ask(fleet, other.publicAddress(), "stream", version, "-H", header, "--data-binary", "@" + file);
 
-        assertThat(answer.seen("digest")).as(answer.toString()).isEqualTo(StreamApplication.digest(text));
+        assertThat(response.seen("digest")).as(response.toString()).isEqualTo(StreamApplication.digest(text));
     }
 
     @Test
-    void aVisitorByIpv6IsSeenWithHisAddress() {
-        fleet.network().ip(Fleet.VISITORS, "addr add 2001:db8::99/64 dev eth0 nodad");
+    void aClientByIpv6IsSeenWithHisAddress() {
+        fleet.network().ip(Fleet.CLIENTS, "addr add 2001:db8::99/64 dev eth0 nodad");
         fleet.network().ip(other.name(), "addr add 2001:db8::12/64 dev eth0 nodad");
 
-        Answer answer = Curl.ask(fleet, "[2001:db8::12]", "shop");
+        Answer response = Curl.ask(fleet, "[2001:db8::12]", "shop");
 
-        assertThat(answer.seen("x-forwarded-for")).as(answer.toString()).isEqualTo("2001:db8::99");
+        assertThat(response.seen("x-forwarded-for")).as(response.toString()).isEqualTo("2001:db8::99");
     }
 
     @Test
-    void twentyVisitorsAtOnceNeverGetAnothersAddress() throws IOException {
+    void twentyClientsAtOnceNeverGetAnothersAddress() throws IOException {
         List<String> addresses = IntStream.range(100, 120)
                 .mapToObj(number -> Fleet.PUBLIC + number)
                 .toList();
-        addresses.forEach(address -> fleet.network().address(Fleet.VISITORS, address));
-        try (NamespaceSockets sockets = new NamespaceSockets(fleet.network().file(Fleet.VISITORS));
+        addresses.forEach(address -> fleet.network().address(Fleet.CLIENTS, address));
+        try (NamespaceSockets sockets = new NamespaceSockets(fleet.network().file(Fleet.CLIENTS));
                 ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             List<CompletableFuture<Set<String>>> seen = addresses.stream()
                     .map(address -> CompletableFuture.supplyAsync(() -> seenAs(new Visitor(sockets, address)), threads))
@@ -192,18 +195,18 @@ class ProxyHopTrafficIT {
         }
     }
 
-    private static Set<String> seenAs(Visitor visitor) {
-        try (visitor) {
-            return Stream.generate(() -> visitor.ask(other, Sites.url("shop")))
+    private static Set<String> seenAs(Visitor client) {
+        try (client) {
+            return Stream.generate(() -> client.ask(other, Sites.url("shop")))
                     .limit(50)
-                    .map(answer -> answer.status() == 200 ? answer.seen("x-forwarded-for") : answer.toString())
+                    .map(response -> response.status() == 200 ? response.seen("x-forwarded-for") : response.toString())
                     .collect(Collectors.toSet());
         }
     }
 
     @Test
     void theListenerRefusesALocalProgramThatHasNoKey() {
-        Answer passed = fleet.visitor(Source.STRANGER).ask(other, Sites.url("shop"));
+        Answer passed = fleet.client(Source.STRANGER).ask(other, Sites.url("shop"));
         Visit visit = Visit.of("http://shop.example.org:9444/")
                 .with("Host", "shop.example.org")
                 .with("X-Forwarded-For", Source.LAN.address());
@@ -215,10 +218,10 @@ class ProxyHopTrafficIT {
             visit = visit.with(header.split("=", 2)[0], header.split("=", 2)[1]);
         }
 
-        try (Visitor local = other.visitor("127.0.0.1")) {
+        try (Visitor local = other.client("127.0.0.1")) {
             assertThat(local.askAt("127.0.0.1", visit).status()).isEqualTo(403);
         }
-        assertThat(fleet.visitor(Source.LAN).ask(other, visit).status())
+        assertThat(fleet.client(Source.LAN).ask(other, visit).status())
                 .as("from another host")
                 .isZero();
     }

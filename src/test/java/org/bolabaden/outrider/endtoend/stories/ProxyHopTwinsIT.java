@@ -43,7 +43,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** alder and birch run the same containers, and cedar spreads its visitors over both by the PROXY hop. */
+/** alder and birch run the same containers, and cedar spreads its clients over both by the PROXY hop. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @GuardsOrWrites
 @Tag("long")
@@ -65,16 +65,16 @@ class ProxyHopTwinsIT {
         fleet = new Fleet(directory, 3).withProxyHop();
         alder = fleet.node(1);
         cedar = fleet.node(3);
-        // On a busy machine checks time out now and then, and damping would hold a twin that comes back for two
+        // On a busy machine checks time out now and then, and damping would hold a copy that comes back for two
         // minutes.
         cedar.outrider().set("health_checks", "{flap: off}");
-        for (FleetNode twin : fleet.nodes().subList(0, 2)) {
-            PORTS.forEach((site, port) -> ON_ALDER.putIfAbsent(site, run(twin, site)));
+        for (FleetNode copy : fleet.nodes().subList(0, 2)) {
+            PORTS.forEach((site, port) -> ON_ALDER.putIfAbsent(site, run(copy, site)));
             Sites.publish(
-                    twin,
+                    copy,
                     "cart",
                     "tls: {}",
-                    twin.service("cart").replace("servers:", "sticky: {cookie: {}}, servers:"));
+                    copy.service("cart").replace("servers:", "sticky: {cookie: {}}, servers:"));
         }
         fleet.start();
         Stream.concat(PORTS.keySet().stream(), Stream.of("cart"))
@@ -94,22 +94,22 @@ class ProxyHopTwinsIT {
         return container;
     }
 
-    /** Waits until twenty requests in a row at cedar all come to those nodes with the visitor's address. */
+    /** Waits until twenty requests in a row at cedar all come to those nodes with the client's address. */
     private static void awaitServedBy(String site, String... nodes) {
         eventually(() -> assertThat(Stream.generate(
-                                () -> fleet.visitor(Source.STRANGER).ask(cedar, Sites.url(site)))
+                                () -> fleet.client(Source.STRANGER).ask(cedar, Sites.url(site)))
                         .limit(20)
-                        .map(answer -> answer.seen("x-forwarded-for").equals(Source.STRANGER.address())
-                                ? answer.seen("node")
-                                : answer.toString()))
+                        .map(response -> response.seen("x-forwarded-for").equals(Source.STRANGER.address())
+                                ? response.seen("node")
+                                : response.toString()))
                 .containsOnly(nodes));
     }
 
-    private static SteadyVisitors visitorsAtAllNodes(String site) {
-        SteadyVisitors visitors = new SteadyVisitors(fleet);
-        fleet.nodes().forEach(node -> visitors.at(node, Sites.url(site)));
-        visitors.awaitRounds(2);
-        return visitors;
+    private static SteadyVisitors clientsAtAllNodes(String site) {
+        SteadyVisitors clients = new SteadyVisitors(fleet);
+        fleet.nodes().forEach(node -> clients.at(node, Sites.url(site)));
+        clients.awaitRounds(2);
+        return clients;
     }
 
     /** The processes below the master of cedar's HAProxy. A reload starts a new one. */
@@ -122,46 +122,46 @@ class ProxyHopTwinsIT {
     }
 
     @Test
-    void aVisitorWithAStickyCookieStaysWithHisTwin() {
-        Visitor visitor = fleet.visitor(Source.STRANGER);
-        Set<String> twins = new TreeSet<>();
+    void aClientWithAStickyCookieStaysWithHisCopy() {
+        Visitor client = fleet.client(Source.STRANGER);
+        Set<String> copies = new TreeSet<>();
         for (int session = 0; session < 20; session++) {
-            Answer first = visitor.ask(cedar, Sites.url("cart"));
+            Answer first = client.ask(cedar, Sites.url("cart"));
             String cookies = cookiesOf(first);
             Visit again = Visit.of(Sites.url("cart")).with("Cookie", cookies);
 
-            assertThat(Stream.generate(() -> visitor.ask(cedar, again).seen("node"))
+            assertThat(Stream.generate(() -> client.ask(cedar, again).seen("node"))
                             .limit(5))
                     .as(cookies)
                     .containsOnly(first.seen("node"));
-            twins.add(first.seen("node"));
+            copies.add(first.seen("node"));
         }
-        assertThat(twins).containsExactly("alder", "birch");
+        assertThat(copies).containsExactly("alder", "birch");
     }
 
     @Test
-    void aStickySessionBeginsAtTheNodesOwnTwinAndHoldsAtEveryNode() {
-        Visitor visitor = fleet.visitor(Source.STRANGER);
-        for (FleetNode twin : fleet.nodes().subList(0, 2)) {
+    void aStickySessionBeginsAtTheNodesOwnCopyAndHoldsAtEveryNode() {
+        Visitor client = fleet.client(Source.STRANGER);
+        for (FleetNode copy : fleet.nodes().subList(0, 2)) {
             eventually(() -> {
-                Answer first = visitor.ask(twin, Sites.url("cart"));
+                Answer first = client.ask(copy, Sites.url("cart"));
                 Visit again = Visit.of(Sites.url("cart")).with("Cookie", cookiesOf(first));
 
-                assertThat(first.seen("node")).isEqualTo(twin.name());
+                assertThat(first.seen("node")).isEqualTo(copy.name());
                 assertThat(first.seen("x-forwarded-for")).isEqualTo(Source.STRANGER.address());
-                assertThat(visitor.ask(twin, again).body()).doesNotContain("x-outrider-hop");
+                assertThat(client.ask(copy, again).body()).doesNotContain("x-outrider-hop");
                 for (FleetNode node : fleet.nodes()) {
-                    assertThat(Stream.generate(() -> visitor.ask(node, again).seen("node"))
+                    assertThat(Stream.generate(() -> client.ask(node, again).seen("node"))
                                     .limit(4))
                             .as("at " + node.name())
-                            .containsOnly(twin.name());
+                            .containsOnly(copy.name());
                 }
             });
         }
     }
 
-    private static String cookiesOf(Answer answer) {
-        return COOKIE.matcher(answer.headers().getOrDefault("set-cookie", ""))
+    private static String cookiesOf(Answer response) {
+        return COOKIE.matcher(response.headers().getOrDefault("set-cookie", ""))
                 .results()
                 .map(cookie -> cookie.group(1))
                 .collect(Collectors.joining("; "));
@@ -169,29 +169,29 @@ class ProxyHopTwinsIT {
 
     @ParameterizedTest(name = "by a command on node {1}")
     @CsvSource({"drained, 1", "afar, 2"})
-    void aTwinIsDrainedAndStoppedWithoutAFailedRequest(String site, int typedOn) {
-        try (SteadyVisitors visitors = visitorsAtAllNodes(site)) {
+    void aCopyIsDrainedAndStoppedWithoutAFailedRequest(String site, int typedOn) {
+        try (SteadyVisitors clients = clientsAtAllNodes(site)) {
             Pki.Programs.Ended drain = fleet.node(typedOn)
                     .outrider()
                     .run("drain", site + ".example.org/" + alder.privateAddress() + ":443", "--wait");
             assertThat(drain.exit()).as(drain.text()).isZero();
             ON_ALDER.get(site).close();
-            visitors.awaitRounds(10);
+            clients.awaitRounds(10);
             alder.unlabel(site);
             Sites.awaitHeard(fleet, alder, cedar);
-            visitors.awaitRounds(10);
+            clients.awaitRounds(10);
 
-            assertThat(visitors.failures()).isEmpty();
+            assertThat(clients.failures()).isEmpty();
         }
     }
 
     @Test
-    void aSiteWhoseTwinsHaveAllGoneAnswers503AtEveryNodeAndFailsStatus() {
-        List<FleetNode> twins = fleet.nodes().subList(0, 2);
-        twins.forEach(twin -> Sites.publish(twin, "lost"));
+    void aSiteWhoseCopiesHaveAllGoneAnswers503AtEveryNodeAndFailsStatus() {
+        List<FleetNode> copies = fleet.nodes().subList(0, 2);
+        copies.forEach(copy -> Sites.publish(copy, "lost"));
         awaitServedBy("lost", "alder", "birch");
 
-        twins.forEach(twin -> twin.unlabel("lost"));
+        copies.forEach(copy -> copy.unlabel("lost"));
         for (FleetNode node : fleet.nodes()) {
             eventually(() ->
                     assertThat(node.outrider().run("events").text()).containsPattern("route_lost.*lost.example.org"));
@@ -200,16 +200,16 @@ class ProxyHopTwinsIT {
         Sites.awaitHeard(fleet, fleet.node(2), alder);
 
         await().during(Duration.ofSeconds(2))
-                .atMost(Daemon.PATIENCE)
+                .atMost(Daemon.TIMEOUT)
                 .untilAsserted(() -> assertThat(fleet.nodes())
-                        .map(node -> fleet.visitor(Source.STRANGER)
+                        .map(node -> fleet.client(Source.STRANGER)
                                 .ask(node, Sites.url("lost"))
                                 .status())
                         .containsOnly(503));
         assertThat(cedar.outrider().run("status").exit()).isOne();
 
         Sites.publish(fleet.node(2), "lost");
-        fleet.nodes().forEach(node -> Reports.awaitVisitorsAddress(fleet, node, Sites.url("lost")));
+        fleet.nodes().forEach(node -> Reports.awaitClientsAddress(fleet, node, Sites.url("lost")));
     }
 
     @Test
@@ -222,30 +222,30 @@ class ProxyHopTwinsIT {
     }
 
     @Test
-    void aTwinIsRedeployedWithoutAFailedRequest() throws IOException {
+    void aCopyIsRedeployedWithoutAFailedRequest() throws IOException {
         String script = "touch begun; until [ -e done ] || [ ! -e begun ]; do sleep 0.05; done";
         String config = alder.directory().resolve("etc").toString();
-        try (SteadyVisitors visitors = visitorsAtAllNodes("replaced")) {
+        try (SteadyVisitors clients = clientsAtAllNodes("replaced")) {
             CompletableFuture<Pki.Programs.Ended> redeploy = CompletableFuture.supplyAsync(
                     () -> alder.outrider().run("--config", config, "redeploy", "replaced", "--", "sh", "-c", script));
-            await().atMost(Daemon.PATIENCE)
+            await().atMost(Daemon.TIMEOUT)
                     .until(() -> Files.exists(alder.directory().resolve("begun")) || redeploy.isDone());
             ON_ALDER.get("replaced").close();
             alder.unlabel("replaced");
             Sites.awaitHeard(fleet, alder, cedar);
-            visitors.awaitRounds(5);
+            clients.awaitRounds(5);
             run(alder, "replaced");
             Files.createFile(alder.directory().resolve("done"));
 
             assertThat(redeploy.join().text()).contains("replaced.example.org answers, and is back");
             awaitServedBy("replaced", "alder", "birch");
-            assertThat(visitors.failures()).isEmpty();
+            assertThat(clients.failures()).isEmpty();
         }
     }
 
     @Test
     @Order(1)
-    void aDeadTwinGoesOutAndComesBackWithoutAChangeOfTraefiksFileOrAReload() throws IOException {
+    void aDeadCopyGoesOutAndComesBackWithoutAChangeOfTraefiksFileOrAReload() throws IOException {
         Object written = Files.getLastModifiedTime(cedar.outrider().rendered());
         List<Long> workers = workers();
 
@@ -294,19 +294,19 @@ class ProxyHopTwinsIT {
     @Order(Integer.MAX_VALUE)
     void everythingIsServedOnAndANewLoginHoldsAfterAllOutridersAreKilled() {
         Sites.publish(alder, "last");
-        fleet.nodes().forEach(node -> Reports.awaitVisitorsAddress(fleet, node, Sites.url("last")));
+        fleet.nodes().forEach(node -> Reports.awaitClientsAddress(fleet, node, Sites.url("last")));
 
         fleet.nodes().forEach(node -> node.outrider().kill());
 
-        try (SteadyVisitors visitors = visitorsAtAllNodes("last").at(cedar, Sites.url("cart"))) {
-            visitors.awaitRounds(20);
-            assertThat(visitors.stop())
-                    .allMatch(answer -> answer.seen("x-forwarded-for").equals(Source.STRANGER.address()));
+        try (SteadyVisitors clients = clientsAtAllNodes("last").at(cedar, Sites.url("cart"))) {
+            clients.awaitRounds(20);
+            assertThat(clients.stop())
+                    .allMatch(response -> response.seen("x-forwarded-for").equals(Source.STRANGER.address()));
         }
         String cart = alder.service("cart").replace("servers:", "sticky: {cookie: {}}, servers:");
         alder.label("staff", "http: {middlewares: {staff: {basicAuth: {users: ['ann:{SHA}none']}}}}");
         Sites.publish(alder, "cart", "tls: {}, middlewares: [staff]", cart);
-        fleet.visitor(Source.STRANGER).awaitStatus(401, alder, Sites.url("cart"));
+        fleet.client(Source.STRANGER).awaitStatus(401, alder, Sites.url("cart"));
         Sites.publish(alder, "cart", "tls: {}", cart);
 
         cedar.haproxy().restart();

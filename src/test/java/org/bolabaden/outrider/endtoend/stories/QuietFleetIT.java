@@ -28,7 +28,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Containers for which no check is written get one request a minute at most, and their faults are found all the same. */
+/**
+ * Containers for which no check is written get one request a minute at most, and their faults are found all the same.
+ */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("long")
 class QuietFleetIT {
@@ -162,12 +164,12 @@ class QuietFleetIT {
 
     @Test
     @Order(2)
-    void aSlowFrontPageIsNoFaultAndItsTwinTakesOverWhenItDies() {
+    void aSlowFrontPageIsNoFaultAndItsCopyTakesOverWhenItDies() {
         assertNeverDown("slow");
 
         slowOnAlder.close();
 
-        eventually(() -> assertThat(fleet.visitor(Source.STRANGER)
+        eventually(() -> assertThat(fleet.client(Source.STRANGER)
                         .ask(alder, Sites.url("slow"))
                         .seen("node"))
                 .isEqualTo("birch"));
@@ -180,7 +182,7 @@ class QuietFleetIT {
 
     @Test
     @Order(3)
-    void anApplicationThatSleepsStaysAsleepWithoutAnAlarmAndAVisitorOfAnyNodeWakesIt() {
+    void anApplicationThatSleepsStaysAsleepWithoutAnAlertAndAClientOfAnyNodeWakesIt() {
         eventually(() -> {
             putToSleep();
             awaitRoundsOfChecks();
@@ -188,7 +190,7 @@ class QuietFleetIT {
         });
 
         assertNeverDown("paint");
-        assertThat(fleet.visitor(Source.STRANGER).ask(birch, Sites.url("paint")).status())
+        assertThat(fleet.client(Source.STRANGER).ask(birch, Sites.url("paint")).status())
                 .isEqualTo(200);
     }
 
@@ -217,7 +219,7 @@ class QuietFleetIT {
 
     @Test
     @Order(6)
-    void aCertificateThatNoLongerFitsIsNoticedWithoutAVisitor() {
+    void aCertificateThatNoLongerFitsIsNoticedWithoutAClient() {
         fleet.certify("*.example.net");
 
         eventually(() -> assertThat(samples(birch, "outrider_backend_up{", "\"on-birch."))

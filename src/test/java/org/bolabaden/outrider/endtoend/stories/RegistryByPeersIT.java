@@ -60,7 +60,7 @@ class RegistryByPeersIT {
 
     private void add(FleetNode node, String site, List<FleetNode> servedBy) throws IOException {
         Files.writeString(file(node), service(site), StandardOpenOption.APPEND);
-        servedBy.forEach(other -> fleet.visitor(Source.STRANGER).awaitStatus(200, other, Sites.url(site)));
+        servedBy.forEach(other -> fleet.client(Source.STRANGER).awaitStatus(200, other, Sites.url(site)));
     }
 
     private void assertThatAChmodTravels(FleetNode from) throws IOException {
@@ -77,7 +77,7 @@ class RegistryByPeersIT {
         FleetNode birch = fleet.node(2);
         FleetNode cedar = fleet.node(3);
         alder.serveContainers(9400);
-        fleet.nodes().forEach(node -> fleet.visitor(Source.STRANGER).awaitStatus(200, node, Sites.url("start")));
+        fleet.nodes().forEach(node -> fleet.client(Source.STRANGER).awaitStatus(200, node, Sites.url("start")));
         add(birch, "first", fleet.nodes());
         add(alder, "second", fleet.nodes());
         assertThat(file(cedar)).content().contains("first", "second");
@@ -92,7 +92,7 @@ class RegistryByPeersIT {
                 assertThat(cedar.outrider().get("/api/v1/services").body()).contains("alone"));
         fleet.network().plug(cedar.name());
 
-        fleet.visitor(Source.STRANGER).awaitStatus(200, cedar, Sites.url("fourth"));
+        fleet.client(Source.STRANGER).awaitStatus(200, cedar, Sites.url("fourth"));
         assertThat(file(cedar)).hasSameTextualContentAs(file(alder));
         Reports.awaitOutput(cedar, "status", "services.sync-conflict-");
         try (Stream<Path> files = Files.list(file(cedar).getParent())) {

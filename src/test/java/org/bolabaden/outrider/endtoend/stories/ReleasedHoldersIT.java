@@ -24,10 +24,12 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * A {@link ContestedFleet} boots with today's build on the state of a release, and each name and port has the holder that it had.
+ * A {@link ContestedFleet} boots with today's build on the state of a release, and each name and port has the holder
+ * that it had.
  *
- * <p>Only the state can tell who was first: all containers are there from the start, the proxies have no files of the release, and the
- * rivals' node boots before the holders'. The tests ask as clients do, so they hold however the state is read.
+ * <p>Only the state can tell who was first: all containers are there from the start, the proxies have no files of the
+ * release, and the rivals' node boots before the holders'. The tests ask as clients do, so they hold however the state
+ * is read.
  */
 @ParameterizedClass
 @MethodSource("releases")

@@ -107,7 +107,7 @@ class RouterRanksIT {
 
         for (FleetNode node : fleet.nodes()) {
             for (String old : List.of("old0", "old0-app", "old1", "old1-app")) {
-                assertThat(fleet.visitor(Source.STRANGER)
+                assertThat(fleet.client(Source.STRANGER)
                                 .awaitStatus(302, node, Sites.url(old) + "x")
                                 .headers())
                         .containsEntry("location", "https://new.example.org/x");
@@ -181,7 +181,7 @@ class RouterRanksIT {
     }
 
     private static Answer ask(FleetNode node, String place) {
-        return fleet.visitor(Source.STRANGER).ask(node, "https://" + place);
+        return fleet.client(Source.STRANGER).ask(node, "https://" + place);
     }
 
     private static String explain(FleetNode node, String place) {

@@ -84,9 +84,9 @@ class RuleValuesIT {
                                 .map(route -> "/api/v1/" + route),
                         Stream.of("/", "/metrics"))
                 .forEach(route -> {
-                    Answer answer = node.outrider().get(route);
-                    assertThat(answer.status()).as(route).isEqualTo(200);
-                    assertThat(answer.body()).as("%s of %s", route, node).doesNotContain(KEY);
+                    Answer response = node.outrider().get(route);
+                    assertThat(response.status()).as(route).isEqualTo(200);
+                    assertThat(response.body()).as("%s of %s", route, node).doesNotContain(KEY);
                 });
         assertThat(node.outrider().log()).doesNotContain(KEY);
     }

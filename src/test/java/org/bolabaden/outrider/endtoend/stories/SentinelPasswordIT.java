@@ -23,7 +23,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three installed Sentinels refuse a client without the password, and the first node's Outrider follows their failover. */
+/**
+ * Three installed Sentinels refuse a client without the password, and the first node's Outrider follows their failover.
+ */
 @GuardsOrWrites
 @Tag("long")
 class SentinelPasswordIT {
@@ -93,7 +95,7 @@ class SentinelPasswordIT {
         start();
         assertThat(first.outrider().run("lint").text()).contains("sudo " + STEP);
 
-        List<String> answers = shell("""
+        List<String> responses = shell("""
                 BOLABADEN_ETC='%s' '%s' >/dev/null &
                 while kill -0 $! 2>/dev/null; do echo INCR count; sleep 0.01; done | %s
                 wait $! || echo the step has failed
@@ -104,12 +106,12 @@ class SentinelPasswordIT {
                 .lines()
                 .toList();
 
-        assertThat(answers).isNotEmpty().allMatch(answer -> answer.matches("[0-9]+"));
+        assertThat(responses).isNotEmpty().allMatch(response -> response.matches("[0-9]+"));
         assertProtected();
         // Open connections stay logged in, so only new ones prove that all logins work.
         fleet.nodes().forEach(node -> node.installed().program("sentinel").restart());
         awaitSentinels();
-        assertAFailoverKeeps(answers.size());
+        assertAFailoverKeeps(responses.size());
     }
 
     private void changeThePassword() {

@@ -60,7 +60,7 @@ class ServiceByNameIT {
         return new Container(name, "172.18.9.2", Map.of("outrider.tcp", port + ":" + EchoApplication.PORT));
     }
 
-    /** Returns the status that a client on the other node gets, or 000 for no answer. */
+    /** Returns the status that a client on the other node gets, or 000 for no response. */
     private static String answerAt(String address, int port) {
         return Commands.on(
                         fleet,

@@ -76,8 +76,8 @@ class SharedCertificatesIT {
     void aCertificateInOneNodesDirectoryIsServedByTraefikAndHaproxy() throws IOException {
         all.awaitShown(all.renewAt(alder), alder, birch);
 
-        all.fleet.visitor(Source.STRANGER).awaitStatus(200, alder, VISIT);
-        all.fleet.visitor(Source.STRANGER).awaitStatus(200, birch, VISIT);
+        all.fleet.client(Source.STRANGER).awaitStatus(200, alder, VISIT);
+        all.fleet.client(Source.STRANGER).awaitStatus(200, birch, VISIT);
     }
 
     @Test
@@ -103,7 +103,7 @@ class SharedCertificatesIT {
     }
 
     private static String haproxyWorker() throws IOException {
-        return new RuntimeSocket(birch.haproxy().socket().toString(), Daemon.PATIENCE)
+        return new RuntimeSocket(birch.haproxy().socket().toString(), Daemon.TIMEOUT)
                 .say("show info")
                 .lines()
                 .filter(line -> line.startsWith("Pid:"))
@@ -129,7 +129,7 @@ class SharedCertificatesIT {
     void aNewNodeFetchesFromAPeersDiskWhileTheNodeThatImportedIsAway() {
         birch.outrider().start();
         cedar.traefik().start();
-        await().atMost(Daemon.PATIENCE)
+        await().atMost(Daemon.TIMEOUT)
                 .until(() -> birch.outrider().get("/health/started").status() == 200);
         long began = System.nanoTime();
         cedar.outrider().start();
@@ -185,7 +185,7 @@ class SharedCertificatesIT {
     }
 
     private static Answer asBearer(String token, String url) {
-        try (Visitor peer = birch.visitor(birch.privateAddress())) {
+        try (Visitor peer = birch.client(birch.privateAddress())) {
             return peer.ask(
                     alder,
                     Visit.of(url)
@@ -197,7 +197,7 @@ class SharedCertificatesIT {
     @Test
     @Order(8)
     void theListNamesOriginAndHoldersAndNoOutputHoldsAKey() throws IOException {
-        await().atMost(Daemon.PATIENCE)
+        await().atMost(Daemon.TIMEOUT)
                 .untilAsserted(() -> assertThat(
                                 alder.outrider().json("/api/v1/certificates").at("/certificates/0/held_by"))
                         .hasSize(3));
@@ -207,7 +207,7 @@ class SharedCertificatesIT {
         TestAuthority.Issued decoy = all.authority.issue("decoy.example.org");
         String name = HexFormat.of().formatHex(KeySearch.secret(decoy), 0, 20) + "-cut.key";
         alder.write("import/" + name, cut.substring(0, cut.length() - 20));
-        await().atMost(Daemon.PATIENCE).until(() -> alder.outrider().log().contains("cut.key"));
+        await().atMost(Daemon.TIMEOUT).until(() -> alder.outrider().log().contains("cut.key"));
         Map<String, String> outputs = outputs();
         KeySearch search = new KeySearch(all.issued);
 
@@ -263,7 +263,7 @@ class SharedCertificatesIT {
 
         all.awaitShown(all.renewAt(alder), alder, birch);
 
-        await().atMost(Daemon.PATIENCE)
+        await().atMost(Daemon.TIMEOUT)
                 .untilAsserted(() -> assertThat(cedar.outrider().json("/api/v1/peers"))
                         .hasSize(2)
                         .allSatisfy(

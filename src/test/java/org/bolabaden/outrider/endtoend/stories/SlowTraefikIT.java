@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A Traefik that gets the processor only now and then. {@link LongThrottledEdges} measures what its visitors get. */
+/** A Traefik that gets the processor only now and then. {@link LongThrottledEdges} measures what its clients get. */
 @Tag("long")
 class SlowTraefikIT {
     // Traefik runs for a twentieth of the time. The loop ends by itself, and with Traefik.
@@ -34,8 +34,8 @@ class SlowTraefikIT {
             run(alder, "wiki");
             run(alder, "shop");
             fleet.start();
-            Reports.awaitVisitorsAddress(fleet, fleet.node(2), Sites.url("wiki"));
-            Reports.awaitVisitorsAddress(fleet, fleet.node(2), Sites.url("shop"));
+            Reports.awaitClientsAddress(fleet, fleet.node(2), Sites.url("wiki"));
+            Reports.awaitClientsAddress(fleet, fleet.node(2), Sites.url("shop"));
             Daemon starving = alder.application(
                     "starve", "sh", "-c", STARVE, Long.toString(alder.traefik().pid()));
 

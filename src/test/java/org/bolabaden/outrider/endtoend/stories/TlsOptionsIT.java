@@ -23,7 +23,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** No router of Outrider's takes a host's demand for client certificates away. Both nodes have a wildcard router for card.example.org. */
+/**
+ * No router of Outrider's takes a host's demand for client certificates away. Both nodes have a wildcard router for
+ * card.example.org.
+ */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @GuardsOrWrites
 class TlsOptionsIT {
@@ -134,7 +137,7 @@ class TlsOptionsIT {
     @Order(4)
     void optionsThatAreAddedWhileOutriderIsStoppedHold() {
         List<String> sites = List.of("own", "twin", "far", "strict", "written", "written.alder");
-        sites.forEach(site -> fleet.visitor(Source.STRANGER).awaitStatus(200, alder, Sites.url(site)));
+        sites.forEach(site -> fleet.client(Source.STRANGER).awaitStatus(200, alder, Sites.url(site)));
         alder.outrider().stop();
 
         sites.forEach(site -> route(alder, site.replace('.', '-'), "Host(`" + site + ".example.org`)", CARDS));

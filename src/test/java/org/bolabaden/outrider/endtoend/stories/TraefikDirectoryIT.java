@@ -19,7 +19,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A starting Traefik gives up its file provider for good if a file vanishes right after it has listed the directory. */
+/**
+ * A starting Traefik gives up its file provider for good if a file vanishes right after it has listed the directory.
+ */
 @Tag("long")
 class TraefikDirectoryIT {
     @Test

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A first user's mistakes in watcher.yaml. Each time {@code status} names the mistake, and not what follows from it. */
+/** A first user's errors in watcher.yaml. Each time {@code status} names the error, and not what follows from it. */
 @Tag("long")
 class TrueCausesIT {
     @TempDir

@@ -27,7 +27,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** watcher.yaml names no entry point, no API and no discovery, and Traefik's entry point for HTTPS leaves TLS to the routers. */
+/**
+ * watcher.yaml names no entry point, no API and no discovery, and Traefik's entry point for HTTPS leaves TLS to the
+ * routers.
+ */
 @GuardsOrWrites
 class UnnamedEntryPointsIT {
     private static final int USUAL_API_PORT = 8080;
@@ -65,7 +68,7 @@ class UnnamedEntryPointsIT {
                     passed: {rule: 'HostSNI(`passed.example.org`)', tls: {passthrough: true}, service: passed}
                 """.formatted(LoginServer.BASIC_USER, node.service("own")));
         fleet.start();
-        stranger = fleet.visitor(Source.STRANGER);
+        stranger = fleet.client(Source.STRANGER);
         stranger.awaitStatus(200, node, Sites.url("open"));
     }
 

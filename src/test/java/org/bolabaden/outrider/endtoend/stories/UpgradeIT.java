@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A fleet of an earlier release is upgraded one node after the other, while visitors come. */
+/** A fleet of an earlier release is upgraded one node after the other, while clients come. */
 @GuardsOrWrites
 class UpgradeIT {
     private Fleet fleet;
@@ -84,19 +84,19 @@ class UpgradeIT {
         fleet.start();
         fleet.nodes()
                 .forEach(node -> Stream.of(urls)
-                        .forEach(url -> fleet.visitor(Source.STRANGER).awaitStatus(200, node, url)));
+                        .forEach(url -> fleet.client(Source.STRANGER).awaitStatus(200, node, url)));
 
-        try (SteadyVisitors visitors =
+        try (SteadyVisitors clients =
                 new SteadyVisitors(fleet).at(alder, urls[1], urls[2]).at(birch, urls[0])) {
             upgrade(alder);
             Sites.awaitHeard(fleet, birch, alder);
-            visitors.awaitRounds(10);
+            clients.awaitRounds(10);
             upgrade(birch);
-            Reports.awaitVisitorsAddress(fleet, birch, urls[0]);
-            Reports.awaitVisitorsAddress(fleet, alder, urls[1]);
-            visitors.awaitRounds(10);
+            Reports.awaitClientsAddress(fleet, birch, urls[0]);
+            Reports.awaitClientsAddress(fleet, alder, urls[1]);
+            clients.awaitRounds(10);
 
-            assertThat(visitors.failures()).isEmpty();
+            assertThat(clients.failures()).isEmpty();
         }
     }
 
@@ -108,21 +108,21 @@ class UpgradeIT {
         List<String> open = List.of(Sites.url("nas"), Sites.url("intranet"));
         publishGuardedSitesOnAlder();
         fleet.start();
-        Visitor stranger = fleet.visitor(Source.STRANGER);
+        Visitor stranger = fleet.client(Source.STRANGER);
         open.forEach(url -> stranger.awaitStatus(200, birch, url));
         stranger.awaitStatus(200, birch, Sites.url("banning"));
         stranger.awaitStatus(401, birch, Sites.url("notes"));
 
-        try (SteadyVisitors visitors = new SteadyVisitors(fleet).at(birch, Sites.url("banning"), Sites.url("notes"))) {
+        try (SteadyVisitors clients = new SteadyVisitors(fleet).at(birch, Sites.url("banning"), Sites.url("notes"))) {
             upgrade(fleet.node(first));
             if (fleet.node(first) == alder) {
                 open.forEach(url ->
                         assertThat(stranger.ask(birch, url).status()).as(url).isNotIn(0, 200));
             }
             upgrade(fleet.node(3 - first));
-            visitors.awaitRounds(5);
+            clients.awaitRounds(5);
 
-            assertThat(visitors.failures()).allMatch(answer -> answer.status() == 401);
+            assertThat(clients.failures()).allMatch(response -> response.status() == 401);
         }
         open.forEach(
                 url -> assertThat(stranger.ask(birch, url).status()).as(url).isNotIn(0, 200));

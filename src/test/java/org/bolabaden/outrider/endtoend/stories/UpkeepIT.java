@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Sites on alder are closed and updated, and visitors at both nodes get what the commands say. */
+/** Sites on alder are closed and updated, and clients at both nodes get what the commands say. */
 @GuardsOrWrites
 @Tag("long")
 class UpkeepIT {
@@ -61,7 +61,7 @@ class UpkeepIT {
         alder.serveContainers(9301);
         fleet.services("discovery: {}\nhttp: {written.example.org: {backends: ['alder:9301']}}");
         fleet.start();
-        Reports.awaitVisitorsAddress(fleet, birch, Sites.url("wiki"));
+        Reports.awaitClientsAddress(fleet, birch, Sites.url("wiki"));
     }
 
     private static void runWiki() {
@@ -76,12 +76,12 @@ class UpkeepIT {
 
     private static List<Answer> answers(Visit visit) {
         return fleet.nodes().stream()
-                .map(node -> fleet.visitor(Source.STRANGER).ask(node, visit))
+                .map(node -> fleet.client(Source.STRANGER).ask(node, visit))
                 .toList();
     }
 
     private static void awaitOpen(String url) {
-        fleet.nodes().forEach(node -> fleet.visitor(Source.STRANGER).awaitStatus(200, node, url));
+        fleet.nodes().forEach(node -> fleet.client(Source.STRANGER).awaitStatus(200, node, url));
     }
 
     private static void assertClosed(Visit visit) {
@@ -89,10 +89,12 @@ class UpkeepIT {
     }
 
     private static void awaitPage(String url, String text) {
-        Reports.eventually(() -> assertThat(answers(Visit.of(url))).allSatisfy(answer -> {
-            assertThat(answer.status()).isEqualTo(503);
-            assertThat(answer.headers()).containsEntry("retry-after", "120").containsEntry("content-type", "text/html");
-            assertThat(answer.body()).contains(text).doesNotContain("migration");
+        Reports.eventually(() -> assertThat(answers(Visit.of(url))).allSatisfy(response -> {
+            assertThat(response.status()).isEqualTo(503);
+            assertThat(response.headers())
+                    .containsEntry("retry-after", "120")
+                    .containsEntry("content-type", "text/html");
+            assertThat(response.body()).contains(text).doesNotContain("migration");
         }));
     }
 
@@ -127,7 +129,7 @@ class UpkeepIT {
         assertThat(birch.outrider().run("status").text()).contains("drained").doesNotContain("is down");
 
         alder.docker().remove("wiki");
-        fleet.visitor(Source.STRANGER).awaitStatus(503, alder, Sites.url("docs"));
+        fleet.client(Source.STRANGER).awaitStatus(503, alder, Sites.url("docs"));
         awaitPage(wiki, SHOWN);
         runWiki();
         awaitOpen(Sites.url("docs"));
@@ -167,7 +169,7 @@ class UpkeepIT {
     @Test
     void aServiceOfServicesYamlGetsTheUsualPage() {
         String url = Sites.url("written");
-        try (Visitor leaving = fleet.newVisitor(Source.STRANGER)) {
+        try (Visitor leaving = fleet.newClient(Source.STRANGER)) {
             fleet.nodes().forEach(node -> leaving.awaitStatus(200, node, url));
         }
 

@@ -34,8 +34,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Backends whose health path passes while visitors' requests fail. alder is an edge with Traefik's counters alone, and cedar one with
- * HAProxy's alone. All sites fail at once, each in its own way, so that the tests wait together.
+ * Backends whose health path passes while clients' requests fail. alder is an edge with Traefik's counters alone, and
+ * cedar one with HAProxy's alone. All sites fail at once, each in its own way, so that the tests wait together.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("long")
@@ -49,7 +49,10 @@ class VisitorsResultsIT {
 
     private static Fleet fleet;
 
-    /** A site: whether services.yaml has it, the node that visitors ask, the nodes that run it, and what the first of these does. */
+    /**
+     * A site: whether services.yaml has it, the node that clients ask, the nodes that run it, and what the first of
+     * these does.
+     */
     enum Case {
         HAPROXY_FAILS(true, 3, Mood.FAILS, 1, 2),
         HAPROXY_HANGS_IN_PART(true, 3, Mood.HANGS_BEHIND_THE_FRONT_PAGE, 1, 2),
@@ -118,7 +121,7 @@ class VisitorsResultsIT {
                             .findValuesAsText("status"))
                     .filteredOn("up"::equals)
                     .hasSize(site.nodes.size()));
-            fleet.visitor(Source.STRANGER).awaitStatus(200, site.edge(), site.url("/"));
+            fleet.client(Source.STRANGER).awaitStatus(200, site.edge(), site.url("/"));
         }
         for (Case site : Case.values()) {
             SICK.get(site).becomes(site.mood);
@@ -129,7 +132,7 @@ class VisitorsResultsIT {
 
     private static void setUpEdges(FleetNode alder, FleetNode cedar) {
         for (FleetNode node : fleet.nodes()) {
-            // On a busy machine a check must not take a backend out before its visitors' results do.
+            // On a busy machine a check must not take a backend out before its clients' results do.
             node.outrider().set("health_checks", "{timeout: 5s, flap: off}");
             node.traefik()
                     .entryPoints(
@@ -198,11 +201,11 @@ class VisitorsResultsIT {
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.MATCH_ALL, names = ".*_(FAILS|HANGS).*")
     @Order(1)
-    void aTwinThatFailsVisitorsIsEjectedAndTheOtherServesThem(Case site) {
+    void aCopyThatFailsClientsIsEjectedAndTheOtherServesThem(Case site) {
         eventually(() -> assertThat(events(site, "backend_ejected")).isNotEmpty());
 
         eventually(() -> assertThat(CROWDS.get(site).latest(20))
-                .extracting(answer -> answer.status() + " " + answer.body())
+                .extracting(response -> response.status() + " " + response.body())
                 .containsOnly("200 " + fleet.node(site.nodes.getLast()).name()));
         assertThat(events(site, "backend_ejected"))
                 .allMatch(line -> line.contains(
@@ -211,13 +214,13 @@ class VisitorsResultsIT {
 
     @Test
     @Order(2)
-    void aSiteWithoutATwinStaysInServiceAndStatusSaysThatItIsFailing() {
+    void aSiteWithoutACopyStaysInServiceAndStatusSaysThatItIsFailing() {
         String status = Reports.awaitOutput(
                 Case.ALONE.edge(), "status", Case.ALONE.host() + " fails through the proxy", "is answered with 500");
 
         assertThat(status).doesNotContain("All is well");
         assertThat(CROWDS.get(Case.ALONE).latest(5))
-                .allMatch(answer -> answer.body().equals("birch"));
+                .allMatch(response -> response.body().equals("birch"));
         assertThat(events(Case.ALONE, "site_failing")).isNotEmpty();
         assertThat(Case.ALONE.edge().outrider().get("/metrics").body())
                 .containsPattern("outrider_service_failing\\{service=\"alone.example.org\",?} 1")
@@ -232,21 +235,21 @@ class VisitorsResultsIT {
 
         assertThat(events(site, "backend_ejected")).isEmpty();
         eventually(() -> assertThat(CROWDS.get(site).latest(20))
-                .filteredOn(answer -> answer.body().equals(site.sick().name()))
+                .filteredOn(response -> response.body().equals(site.sick().name()))
                 .hasSizeGreaterThanOrEqualTo(8));
     }
 
     @Test
     @Order(4)
-    void backendsThatRecoverGetTheirVisitorsBack() {
+    void backendsThatRecoverGetTheirClientsBack() {
         List<Case> sites = List.of(Case.HAPROXY_FAILS, Case.TRAEFIK_FAILS, Case.OWN_CONTAINER_FAILS, Case.ALONE);
 
         sites.forEach(site -> SICK.get(site).becomes(Mood.WELL));
 
         for (Case site : sites) {
             eventually(() -> assertThat(CROWDS.get(site).latest(10))
-                    .allMatch(answer -> answer.status() == 200)
-                    .anyMatch(answer -> answer.body().equals(site.sick().name())));
+                    .allMatch(response -> response.status() == 200)
+                    .anyMatch(response -> response.body().equals(site.sick().name())));
             eventually(() -> assertThat(events(site, site == Case.ALONE ? "site_recovered" : "backend_readmitted"))
                     .isNotEmpty());
         }

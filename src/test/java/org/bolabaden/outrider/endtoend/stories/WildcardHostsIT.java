@@ -141,10 +141,10 @@ class WildcardHostsIT {
     }
 
     private static Answer ask(FleetNode node, String url) {
-        return fleet.visitor(Source.STRANGER).ask(node, url);
+        return fleet.client(Source.STRANGER).ask(node, url);
     }
 
-    /** Where the application refuses Outrider's made-up name, only its visitors can verify the site. */
+    /** Where the application refuses Outrider's made-up name, only its clients can verify the site. */
     private static void visitUntilAllIsWell() {
         eventually(() -> {
             fleet.nodes().forEach(node -> KNOWN.forEach(url -> ask(node, url)));
@@ -158,7 +158,7 @@ class WildcardHostsIT {
     @Test
     @Order(1)
     void withoutAnEntryThePatternStaysLocalAndStatusPrintsTheLine() {
-        Reports.awaitVisitorsAddress(fleet, birch, url("shop"));
+        Reports.awaitClientsAddress(fleet, birch, url("shop"));
 
         fleet.nodes().forEach(node -> Reports.awaitOutput(node, "status", "http: {\"*.apps.example.org\": {}}"));
         assertThat(ask(alder, PREVIEW).container()).isEqualTo("apps");
@@ -171,7 +171,7 @@ class WildcardHostsIT {
         fleet.services("http: {'*.apps.example.org': {}, '*.of404.example.org': {}, '*.of502.example.org': {}}");
 
         for (FleetNode node : fleet.nodes()) {
-            Reports.awaitVisitorsAddress(fleet, node, PREVIEW);
+            Reports.awaitClientsAddress(fleet, node, PREVIEW);
             for (String url : KNOWN) {
                 eventually(() -> assertThat(statusForABrowser(node, url)).isEqualTo("200"));
             }
@@ -192,14 +192,14 @@ class WildcardHostsIT {
     private static String statusForABrowser(FleetNode node, String url) {
         String curl = "curl -sS -m 20 --noproxy * -o /dev/null -w %%{http_code} --cacert %s --connect-to ::%s: %s"
                 .formatted(authority.root(), node.publicAddress(), url);
-        return Commands.on(fleet, Fleet.VISITORS, List.of(curl.split(" ")))
+        return Commands.on(fleet, Fleet.CLIENTS, List.of(curl.split(" ")))
                 .text()
                 .strip();
     }
 
     @Test
     @Order(3)
-    void manyNamesAddNoSeriesOrderOrReloadAndRefusedOnesRaiseNoAlarm() throws IOException {
+    void manyNamesAddNoSeriesOrderOrReloadAndRefusedOnesRaiseNoAlert() throws IOException {
         try (VerdictLog atAlder = new VerdictLog(alder);
                 VerdictLog atBirch = new VerdictLog(birch)) {
             for (int status : REFUSALS.keySet()) {
@@ -215,19 +215,22 @@ class WildcardHostsIT {
 
             assertThat(footprint()).containsExactlyInAnyOrderEntriesOf(before);
             assertThat(Stream.of(atAlder, atBirch)
-                            .flatMap(log -> log.alarms().values().stream())
+                            .flatMap(log -> log.alerts().values().stream())
                             .distinct())
                     .isEmpty();
         }
     }
 
-    /** Asks the nodes in turn for that many names, each on a new connection. Returns what the count of requests must reach. */
+    /**
+     * Asks the nodes in turn for that many names, each on a new connection. Returns what the count of requests must
+     * reach.
+     */
     private static double visit(String prefix, int names) {
         double before = counted();
         for (int number = 0; number < names; number++) {
-            try (Visitor visitor = fleet.newVisitor(Source.STRANGER)) {
-                Answer answer = visitor.ask(fleet.node(number % 2 + 1), url(prefix + "-" + number));
-                assertThat(answer.container()).as("%s", answer).isEqualTo("apps");
+            try (Visitor client = fleet.newClient(Source.STRANGER)) {
+                Answer response = client.ask(fleet.node(number % 2 + 1), url(prefix + "-" + number));
+                assertThat(response.container()).as("%s", response).isEqualTo("apps");
             }
         }
         return before + names;
@@ -293,7 +296,7 @@ class WildcardHostsIT {
             assertThat(ask(node, "https://ann.of404.example.org/").status()).isEqualTo(200);
         }
         birch.outrider().run("undrain", "wildcard.apps.example.org");
-        fleet.nodes().forEach(node -> fleet.visitor(Source.STRANGER).awaitStatus(200, node, PREVIEW));
+        fleet.nodes().forEach(node -> fleet.client(Source.STRANGER).awaitStatus(200, node, PREVIEW));
     }
 
     @Test
@@ -306,9 +309,9 @@ class WildcardHostsIT {
         run(birch, "slip", "ROUTER.middlewares=missing");
 
         Map.of("vault", 401, "notes", 401, "printer", 418, "typo", 418, "slip", 418)
-                .forEach((site, status) -> fleet.visitor(Source.STRANGER).awaitStatus(status, birch, url(site)));
+                .forEach((site, status) -> fleet.client(Source.STRANGER).awaitStatus(status, birch, url(site)));
         assertThat(ask(alder, url("printer")).container()).isEqualTo("printer");
-        assertThat(fleet.visitor(Source.STRANGER)
+        assertThat(fleet.client(Source.STRANGER)
                         .ask(birch, Visit.of(url("notes")).loggedIn())
                         .container())
                 .isEqualTo("notes");
@@ -317,7 +320,7 @@ class WildcardHostsIT {
             birch.docker().stop("notes");
             alder.docker().stop("shop");
             Stream.of("notes", "shop")
-                    .forEach(site -> fleet.visitor(Source.STRANGER).awaitStatus(503, birch, url(site)));
+                    .forEach(site -> fleet.client(Source.STRANGER).awaitStatus(503, birch, url(site)));
             strangers.awaitRounds(5);
             assertThat(strangers.stop()).noneMatch(Answer::reachedContainer);
         }
@@ -333,8 +336,8 @@ class WildcardHostsIT {
         alder.docker().stop("apps");
 
         eventually(() -> assertThat(ask(alder, PREVIEW))
-                .returns(birch.name(), answer -> answer.seen("node"))
-                .returns(Source.STRANGER.address(), answer -> answer.seen("x-forwarded-for")));
+                .returns(birch.name(), response -> response.seen("node"))
+                .returns(Source.STRANGER.address(), response -> response.seen("x-forwarded-for")));
         assertThat(ask(alder, url("slip")).reachedContainer()).isFalse();
     }
 }

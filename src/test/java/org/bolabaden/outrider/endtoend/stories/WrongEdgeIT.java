@@ -21,7 +21,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** alder's discovery.edge is a mistake, and leads to something else at birch. birch sends no request there, and says why. */
+/**
+ * alder's discovery.edge is an error, and leads to something else at birch. birch sends no request there, and says why.
+ */
 @Tag("long")
 class WrongEdgeIT {
     @ParameterizedTest
@@ -46,13 +48,13 @@ class WrongEdgeIT {
             alder.traefik().settings("api: {insecure: true}");
             Sites.publish(alder, "blog", "entryPoints: [web]");
             fleet.start();
-            fleet.visitor(Source.STRANGER).awaitStatus(200, alder, "http://blog.example.org/");
+            fleet.client(Source.STRANGER).awaitStatus(200, alder, "http://blog.example.org/");
 
             Reports.awaitOutput(birch, "status", edge + " is not at its address", "discovery.edge");
 
-            await().atMost(Daemon.PATIENCE)
+            await().atMost(Daemon.TIMEOUT)
                     .until(() -> Files.exists(birch.outrider().rendered()));
-            assertThat(fleet.visitor(Source.STRANGER)
+            assertThat(fleet.client(Source.STRANGER)
                             .ask(birch, "http://blog.example.org/admin")
                             .status())
                     .isNotIn(0, 200);

@@ -23,21 +23,20 @@ class LocalContainerPortStatesTest {
     private static final Endpoint REPLICA = new Endpoint("172.18.0.6", 80);
 
     private final LocalContainerPortStates own = new LocalContainerPortStates();
-    private DiscoveredBackend name;
+    private DiscoveredBackend backend;
     private RegistrySection checked = RegistrySection.HTTP;
     private Instant now = Instant.EPOCH;
 
     private void given(boolean login, boolean mayWake, Endpoint... ports) {
-        RouteContainer container =
-                new RouteContainer(RouteContainer.Kind.SERVERS, List.of(ports), login, mayWake);
-        name = new DiscoveredBackend(
+        RouteContainer container = new RouteContainer(RouteContainer.Kind.SERVERS, List.of(ports), login, mayWake);
+        backend = new DiscoveredBackend(
                 TestBackends.local("shop", "node1", 443)
                         .with(ContainerServiceRegistrar.check(checked, NodeSettings.HealthChecks.DEFAULT.schedule())),
                 "shop",
                 false,
                 false,
                 Optional.of(container));
-        assertThat(own.follow(List.of(name))).hasSize(ports.length);
+        assertThat(own.follow(List.of(backend))).hasSize(ports.length);
     }
 
     private ProbeResult result(Optional<Kind> failure, int status) {
@@ -48,18 +47,18 @@ class LocalContainerPortStatesTest {
 
     private ContainerProbeDecision opens(Endpoint port) {
         own.seen(port, result(Optional.empty(), 0));
-        return own.advice(name);
+        return own.remedy(backend);
     }
 
     private ContainerProbeDecision fails(Kind kind) {
         own.seen(PORT, result(Optional.of(kind), 0));
-        return own.advice(name);
+        return own.remedy(backend);
     }
 
     private ContainerProbeDecision answers(int status) {
-        own.asking(name);
-        own.answered(name, result(Optional.of(Kind.STATUS).filter(any -> status == 502), status));
-        return own.advice(name);
+        own.asking(backend);
+        own.answered(backend, result(Optional.of(Kind.STATUS).filter(any -> status == 502), status));
+        return own.remedy(backend);
     }
 
     @Test
@@ -84,7 +83,7 @@ class LocalContainerPortStatesTest {
 
         own.seen(named, result(Optional.of(Kind.REFUSED), 0));
 
-        assertThat(own.advice(name)).isEqualTo(ContainerProbeDecision.WELL);
+        assertThat(own.remedy(backend)).isEqualTo(ContainerProbeDecision.WELL);
     }
 
     @Test

@@ -21,7 +21,7 @@ class UnreachableTraefikBackendTrackerTest {
     private static final ConsecutiveProbeFailures PASSED =
             ConsecutiveProbeFailures.NONE.after(result(Optional.empty()));
 
-    private final TraefikProbeRateLimiter budget = new TraefikProbeRateLimiter(() -> 0);
+    private final TraefikProbeRateLimiter rateLimiter = new TraefikProbeRateLimiter(() -> 0);
 
     private static ProbeResult result(Optional<FailureReason> failure) {
         return new ProbeResult(Instant.EPOCH, new ProbeResult.Timings(0, 0, 0, 0, 0), failure, Optional.empty(), 0);
@@ -31,40 +31,40 @@ class UnreachableTraefikBackendTrackerTest {
         return times == 0 ? PASSED : failed(kind, times - 1).after(result(Optional.of(new FailureReason(kind))));
     }
 
-    private ContainerProbeDecision advice(ConsecutiveProbeFailures greetings, boolean promptTwin) {
-        return UnreachableTraefikBackendTracker.advice(
-                greetings, ContainerProbeDecision.WELL, budget, () -> promptTwin);
+    private ContainerProbeDecision remedy(ConsecutiveProbeFailures failures, boolean promptCopy) {
+        return UnreachableTraefikBackendTracker.remedy(
+                failures, ContainerProbeDecision.WELL, rateLimiter, () -> promptCopy);
     }
 
     @Test
-    void onlyAnEdgeThatTakesNoConnectionBringsOnRequestsForItsTwins() {
+    void onlyAnEdgeThatTakesNoConnectionBringsOnRequestsForItsCopies() {
         Backend backend = DiscoveredServices.of("shop.example.org")
                 .at("birch", "https://10.8.0.2")
                 .build()
                 .backends()
                 .getFirst();
-        DiscoveredBackend twin = new DiscoveredBackend(backend, "shop", true, false, Optional.empty());
+        DiscoveredBackend copy = new DiscoveredBackend(backend, "shop", true, false, Optional.empty());
         UnreachableTraefikBackendTracker byEdge = new UnreachableTraefikBackendTracker();
-        byEdge.follow(List.of(twin));
+        byEdge.follow(List.of(copy));
 
         assertThat(byEdge.seen(backend.address(), failed(Kind.CONNECT_TIMEOUT, 1)))
-                .containsExactly(twin);
-        assertThat(advice(failed(Kind.CONNECT_TIMEOUT, 1), true)).isEqualTo(ContainerProbeDecision.ASK);
+                .containsExactly(copy);
+        assertThat(remedy(failed(Kind.CONNECT_TIMEOUT, 1), true)).isEqualTo(ContainerProbeDecision.ASK);
         assertThat(byEdge.seen(backend.address(), failed(Kind.RESPONSE_TIMEOUT, 1)))
                 .isEmpty();
-        assertThat(advice(failed(Kind.RESPONSE_TIMEOUT, 1), true)).isEqualTo(ContainerProbeDecision.WELL);
+        assertThat(remedy(failed(Kind.RESPONSE_TIMEOUT, 1), true)).isEqualTo(ContainerProbeDecision.WELL);
     }
 
     @Test
     void anEdgeThatHangsTakesItsContainersOutWithoutARequest() {
-        assertThat(advice(failed(Kind.RESPONSE_TIMEOUT, 2), false)).isInstanceOf(ContainerProbeDecision.Dead.class);
+        assertThat(remedy(failed(Kind.RESPONSE_TIMEOUT, 2), false)).isInstanceOf(ContainerProbeDecision.Dead.class);
     }
 
     @Test
-    void anEdgeThatAnswersLateLosesOnlyTheContainersThatATwinServesSooner() {
-        budget.answered(Duration.ofSeconds(1).toNanos());
+    void anEdgeThatAnswersLateLosesOnlyTheContainersThatACopyServesSooner() {
+        rateLimiter.answered(Duration.ofSeconds(1).toNanos());
 
-        assertThat(advice(failed(Kind.RESPONSE_TIMEOUT, 5), false)).isEqualTo(ContainerProbeDecision.WELL);
-        assertThat(advice(failed(Kind.RESPONSE_TIMEOUT, 2), true)).isInstanceOf(ContainerProbeDecision.Dead.class);
+        assertThat(remedy(failed(Kind.RESPONSE_TIMEOUT, 5), false)).isEqualTo(ContainerProbeDecision.WELL);
+        assertThat(remedy(failed(Kind.RESPONSE_TIMEOUT, 2), true)).isInstanceOf(ContainerProbeDecision.Dead.class);
     }
 }

@@ -48,13 +48,7 @@ class UnreadyCopyFilterTest {
 
     private void follow() {
         RouteContainer own = new RouteContainer(
-                RouteContainer.Kind.SERVERS,
-                List.copyOf(ports.keySet()),
-                false,
-                false,
-                "shop@docker",
-                false,
-                false);
+                RouteContainer.Kind.SERVERS, List.copyOf(ports.keySet()), false, false, "shop@docker", false, false);
         gate.follow(
                 List.of(
                         new DiscoveredBackend(HERE, ROUTE, true, false, Optional.of(own)),
@@ -167,7 +161,7 @@ class UnreadyCopyFilterTest {
     }
 
     @Test
-    void aOneOffContainerMovesNoVisitorToOtherData() {
+    void aOneOffContainerMovesNoClientToOtherData() {
         inTurns.add(HERE.id().service());
         docker(Kind.ONE_OFF, NEW);
 

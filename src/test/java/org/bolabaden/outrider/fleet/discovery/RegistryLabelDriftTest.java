@@ -25,10 +25,10 @@ class RegistryLabelDriftTest {
                 http: {shop.example.org: {aliases: [www.example.org], backends: ["node1:80", "node2:80"]}}
                 tcp: {redis: {port: 6379, backends: ["node1:16379"]}}
                 """);
-        ConfigurationDirectory files = new ConfigurationDirectory(directory, Map.of());
+        ConfigurationDirectory configDirectory = new ConfigurationDirectory(directory, Map.of());
 
         assertThat(RegistryLabelDrift.of(
-                        files.registry(files.settings()),
+                        configDirectory.registry(configDirectory.settings()),
                         Map.of(
                                 new NodeName("node2"),
                                 Offers.at("10.8.0.2", Offers.route("www.example.org")),

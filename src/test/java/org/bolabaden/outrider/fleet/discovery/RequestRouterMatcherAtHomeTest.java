@@ -17,8 +17,8 @@ import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixt
 import java.nio.file.Path;
 import java.util.List;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
 import org.bolabaden.outrider.fleet.discovery.routes.LocalOnlyRouter;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes.HomeRouter;
 import org.bolabaden.outrider.fleet.discovery.routes.Offers;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture;
@@ -61,7 +61,7 @@ class RequestRouterMatcherAtHomeTest {
     }
 
     @Test
-    void aLabelThatLostTheNameStillGetsTheVisitorsOfItsOwnNode() throws Exception {
+    void aLabelThatLostTheNameStillGetsTheClientsOfItsOwnNode() throws Exception {
         assertThat(explain(SHOP, node1(Offers.since(label("late", WHOLE, 10), NOW)), node2(PAGES)))
                 .isEqualTo("goes to your router 'late@docker' by " + WHOLE + ", which serves only clients that connect"
                         + " to this node");

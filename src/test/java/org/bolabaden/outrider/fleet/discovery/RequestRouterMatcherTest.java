@@ -19,11 +19,11 @@ import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.discovery.routes.OwnerRouter;
+import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
+import org.bolabaden.outrider.fleet.discovery.routes.HeaderHopRequirements;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.fleet.discovery.routes.Offers;
-import org.bolabaden.outrider.fleet.discovery.routes.HeaderHopRequirements;
-import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
+import org.bolabaden.outrider.fleet.discovery.routes.OwnerRouter;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredServicesMergeResult;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture;
 import org.bolabaden.outrider.fleet.ownership.AbsentNodes;
@@ -85,16 +85,14 @@ class RequestRouterMatcherTest {
                 Optional.of(URI.create("http://10.8.0.1")),
                 new TraefikEntryPointNames(Optional.of("websecure"), Optional.of("web"), true, true),
                 List.of(Offers.route(SHOP)
-                        .with(
-                                EntryPointScheme.HTTP,
-                                new OwnerRouter(24, 24, "", HeaderHopRequirements.NONE))),
+                        .with(EntryPointScheme.HTTP, new OwnerRouter(24, 24, "", HeaderHopRequirements.NONE))),
                 List.of(),
                 List.of(),
                 Optional.empty(),
                 Optional.empty());
-        ConfigWithDiscoveredServices state = state(directory, Map.of(HERE, redirecting));
+        ConfigWithDiscoveredServices discovered = state(directory, Map.of(HERE, redirecting));
 
-        assertThat(new RequestRouterMatcher(state, List.of(), RouteLookupRequest.of(SHOP + "/")).taker())
+        assertThat(new RequestRouterMatcher(discovered, List.of(), RouteLookupRequest.of(SHOP + "/")).taker())
                 .hasValue(new RequestDestination.OfService(new ServiceName(SHOP)));
     }
 
@@ -108,10 +106,10 @@ class RequestRouterMatcherTest {
                   shop-admin: {hosts: [shop.example.org], paths: [/admin], backends: ["node1:8081"]}
                   "*.example.org": {backends: ["node2:8082"]}
                 """);
-        ConfigurationDirectory files = new ConfigurationDirectory(directory, Map.of());
-        NodeSettings settings = files.settings();
+        ConfigurationDirectory configDirectory = new ConfigurationDirectory(directory, Map.of());
+        NodeSettings settings = configDirectory.settings();
         return SharedServicesFixture.state(
-                new Configuration(settings, files.registry(settings), NOW),
+                new Configuration(settings, configDirectory.registry(settings), NOW),
                 new DiscoveredServicesMergeResult.Input(
                         offers, Map.of(), HopProbeSnapshot.NOTHING, "", AbsentNodes.ALL_ALIVE));
     }

@@ -12,9 +12,9 @@ import java.util.Map;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutesJson;
 import org.bolabaden.outrider.fleet.discovery.routes.Offers;
-import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredServicesMergeResult;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture;
 import org.bolabaden.outrider.fleet.ownership.AbsentNodes;
@@ -23,7 +23,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A route that another node offers with something unknown is refused and named, and that node's other routes are served. */
+/**
+ * A route that another node offers with something unknown is refused and named, and that node's other routes are
+ * served.
+ */
 class UnknownOfferTest {
     @TempDir
     Path directory;
@@ -37,15 +40,15 @@ class UnknownOfferTest {
         Files.writeString(
                 directory.resolve("services.yaml"),
                 "{version: 1, nodes: {node1: {address: 10.8.0.1}, node2: {address: 10.8.0.2}}}");
-        ConfigurationDirectory files = new ConfigurationDirectory(directory, Map.of());
-        NodeSettings settings = files.settings();
-        DiscoveredServicesMergeResult.Input known = new DiscoveredServicesMergeResult.Input(
+        ConfigurationDirectory configDirectory = new ConfigurationDirectory(directory, Map.of());
+        NodeSettings settings = configDirectory.settings();
+        DiscoveredServicesMergeResult.Input input = new DiscoveredServicesMergeResult.Input(
                 Map.of(Offers.OTHER, NodeRoutesJson.read(told).orElseThrow()),
                 Map.of(),
                 HopProbeSnapshot.NOTHING,
                 "",
                 AbsentNodes.ALL_ALIVE);
-        return SharedServicesFixture.shared(settings, files.registry(settings), known, Offers.NOW);
+        return SharedServicesFixture.shared(settings, configDirectory.registry(settings), input, Offers.NOW);
     }
 
     @ParameterizedTest
@@ -54,7 +57,7 @@ class UnknownOfferTest {
         DiscoveredServicesMergeResult shared = heard(place, key);
 
         assertThat(shared.registry().services()).containsOnlyKeys(new ServiceName("shop.example.org"));
-        assertThat(shared.registry().forwarding().closed())
+        assertThat(shared.registry().hopConfig().closed())
                 .extracting(one -> one.host().text())
                 .containsOnly("blog.example.org");
         assertThat(shared.unserved()).singleElement().asString().contains(key + "); upgrade this node");

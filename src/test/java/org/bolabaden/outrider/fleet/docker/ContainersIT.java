@@ -56,14 +56,14 @@ class ContainersIT {
 
             for (Sidecar node : new Sidecar[] {one, two}) {
                 node.awaitStatus("node1:" + published, "up");
-                await().atMost(Sidecar.PATIENCE)
+                await().atMost(Sidecar.TIMEOUT)
                         .until(() -> Files.exists(node.directory().resolve("haproxy.cfg"))
                                 && Files.readString(node.directory().resolve("haproxy.cfg"))
                                         .contains(":" + clients));
                 assertThat(node.events())
                         .noneMatch(event -> event.path("event").asText().matches("traefik.*|output_rejected"));
             }
-            await().atMost(Sidecar.PATIENCE)
+            await().atMost(Sidecar.TIMEOUT)
                     .untilAsserted(() -> assertThat(two.get("/api/v1/overview").body())
                             .contains(
                                     "_cache has a label that Outrider cannot use",

@@ -45,10 +45,10 @@ class DockerContainerWatcherTest {
         Files.writeString(directory.resolve("services.yaml"), "version: 1\n");
         Files.writeString(
                 directory.resolve("watcher.yaml"), "discovery: {docker: \"unix://" + docker.socket() + "\"}\n");
-        ConfigurationDirectory files = new ConfigurationDirectory(directory, Map.of());
+        ConfigurationDirectory configDirectory = new ConfigurationDirectory(directory, Map.of());
         stage.configure(new Configuration(
-                files.settings(),
-                files.registry(files.settings()),
+                configDirectory.settings(),
+                configDirectory.registry(configDirectory.settings()),
                 Clock.systemUTC().instant()));
     }
 
@@ -129,13 +129,13 @@ class DockerContainerWatcherTest {
         docker.runs(REDIS);
         await().until(() -> present().equals(List.of("cache")) || restarted());
 
-        for (String answer : List.of(
+        for (String response : List.of(
                 "HTTP/1.1 200 OK\r\nContent-Length: 500\r\n\r\n[{\"Na",
                 "HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\n{}",
                 "HTTP/1.1 400 Bad Request\r\nContent-Length: 21\r\n\r\n{\"message\":\"too old\"}",
                 "",
                 "nonsense")) {
-            docker.answerRaw(answer);
+            docker.answerRaw(response);
             docker.endEventStreams();
             assertThatThrownBy(() -> new DockerApi(docker.socket()).containers())
                     .isInstanceOf(IOException.class);

@@ -13,9 +13,9 @@ import org.bolabaden.outrider.config.registry.DiscoveryRules;
 import org.bolabaden.outrider.config.registry.Node;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.routes.AuthMiddlewarePresence;
+import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.HopConfig;
-import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 
@@ -33,7 +33,7 @@ public final class Claims {
     private String path = "";
     private final Map<EntryPointScheme, Integer> priorities = new EnumMap<>(Map.of(EntryPointScheme.HTTPS, 30));
     private RouteClaim.Guard guard = RouteClaim.Guard.NONE;
-    private CopyPolicy copies = CopyPolicy.UNSAID;
+    private CopyPolicy copyPolicy = CopyPolicy.UNSAID;
     private Optional<Instant> gone = Optional.empty();
 
     private Claims(NodeName node, String application, int minute) {
@@ -103,7 +103,7 @@ public final class Claims {
     }
 
     Claims copies(CopyPolicy other) {
-        copies = other;
+        copyPolicy = other;
         return this;
     }
 
@@ -121,7 +121,7 @@ public final class Claims {
                 RouteClaim.Asker.router(RouteClaim.Source.TRAEFIK, application, application),
                 new RouteClaim.Requests(host + path, path.isEmpty(), path.isEmpty(), Map.copyOf(priorities)),
                 guard,
-                copies,
+                copyPolicy,
                 RouteClaim.Sharing.SHARED,
                 at(minute),
                 gone);

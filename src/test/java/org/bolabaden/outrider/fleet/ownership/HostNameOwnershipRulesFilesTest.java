@@ -21,7 +21,7 @@ class HostNameOwnershipRulesFilesTest {
     Path directory;
 
     private HostNameOwnershipRules owners(String services) throws ConfigurationException {
-        ConfigurationDirectory files = new ConfigurationFiles(directory)
+        ConfigurationDirectory configDirectory = new ConfigurationFiles(directory)
                 .with("watcher.yaml", "node: alder", "discovery: {}")
                 .with(
                         "services.yaml",
@@ -29,7 +29,7 @@ class HostNameOwnershipRulesFilesTest {
                         "nodes: {alder: {address: 10.8.0.1}, birch: {address: 10.8.0.2}, cedar: {address: 10.8.0.3}}",
                         services)
                 .read();
-        return new HostNameOwnershipRules(files.registry(files.settings()), AbsentNodes.ALL_ALIVE);
+        return new HostNameOwnershipRules(configDirectory.registry(configDirectory.settings()), AbsentNodes.ALL_ALIVE);
     }
 
     @Test

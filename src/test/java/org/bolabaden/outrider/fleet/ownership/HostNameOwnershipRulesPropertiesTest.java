@@ -55,8 +55,7 @@ class HostNameOwnershipRulesPropertiesTest {
 
     private static HostNameOwnershipRules owners(Random random) {
         Registry files = random.nextInt(4) == 0 ? Claims.registry(BIRCH, ALDER) : Claims.registry();
-        AbsentNodes alderIsDead =
-                new AbsentNodes(Map.of(ALDER, Claims.at(random.nextInt(LAST_MINUTE))), Map.of());
+        AbsentNodes alderIsDead = new AbsentNodes(Map.of(ALDER, Claims.at(random.nextInt(LAST_MINUTE))), Map.of());
         return new HostNameOwnershipRules(files, random.nextBoolean() ? alderIsDead : AbsentNodes.ALL_ALIVE);
     }
 
@@ -111,8 +110,7 @@ class HostNameOwnershipRulesPropertiesTest {
         List<RouteClaim> claims = claims(random);
         AbsentNodes death = new AbsentNodes(Map.of(ALDER, Claims.at(LAST_MINUTE)), Map.of());
         List<RouteClaim> guarded =
-                serving(new HostNameOwnershipRules(Claims.registry(), AbsentNodes.ALL_ALIVE).of(claims))
-                        .stream()
+                serving(new HostNameOwnershipRules(Claims.registry(), AbsentNodes.ALL_ALIVE).of(claims)).stream()
                         .filter(claim -> claim.isGuarded() && claim.runs())
                         .toList();
 

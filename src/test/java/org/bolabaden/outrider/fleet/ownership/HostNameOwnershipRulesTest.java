@@ -10,8 +10,8 @@ import static org.bolabaden.outrider.fleet.ownership.Claims.published;
 import java.util.List;
 import java.util.Map;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -95,28 +95,28 @@ class HostNameOwnershipRulesTest {
     }
 
     @Test
-    void aGuardedTwinInheritsAnAgeAboveThatOfTheRivalWhichHadLost() {
+    void aGuardedCopyInheritsAnAgeAboveThatOfTheRivalWhichHadLost() {
         RouteClaim owner = of(ALDER, "shop", 1).login().build();
         RouteClaim rival = of(BIRCH, "shop", 2).build();
-        RouteClaim twin = of(CEDAR, "shop", 3).login().build();
+        RouteClaim copy = of(CEDAR, "shop", 3).login().build();
 
-        HostNameOwnership decided = decide(owner, rival, twin);
+        HostNameOwnership decided = decide(owner, rival, copy);
 
         assertThat(decided.inheritedAges(CEDAR))
-                .containsExactly(Map.entry(twin, Claims.at(2).minusMillis(1)));
+                .containsExactly(Map.entry(copy, Claims.at(2).minusMillis(1)));
         assertThat(decided.inheritedAges(ALDER)).isEmpty();
         assertThat(decided.inheritedAges(BIRCH)).isEmpty();
-        assertThat(decide(owner, twin).inheritedAges(CEDAR)).isEmpty();
+        assertThat(decide(owner, copy).inheritedAges(CEDAR)).isEmpty();
     }
 
     @Test
-    void aCopyWithoutTheLoginDoesNotGetTheNameWhenTheOwnerLeavesItToAYoungerTwin() {
+    void aCopyWithoutTheLoginDoesNotGetTheNameWhenTheOwnerLeavesItToAYoungerCopy() {
         RouteClaim stopped = of(ALDER, "shop", 1).login().gone(5).build();
         RouteClaim open = of(BIRCH, "shop", 2).build();
-        RouteClaim twin = of(CEDAR, "shop", 3).login().build();
+        RouteClaim copy = of(CEDAR, "shop", 3).login().build();
         RouteClaim moved = of(CEDAR, "store", 6).login().build();
 
-        assertThat(serving(stopped, open, twin)).containsExactly(twin);
+        assertThat(serving(stopped, open, copy)).containsExactly(copy);
         assertThat(serving(stopped, open, moved)).containsExactly(moved);
     }
 
@@ -162,8 +162,7 @@ class HostNameOwnershipRulesTest {
 
     @Test
     void aHostWithAnotherNodesNameIsRefusedUnlessThatIsItsDomain() {
-        RouteClaim foreign =
-                of(BIRCH, "logs", 1).host("logs.alder.example.org").build();
+        RouteClaim foreign = of(BIRCH, "logs", 1).host("logs.alder.example.org").build();
         RouteClaim inDomain = of(BIRCH, "logs", 1).host("logs.alder.org").build();
 
         assertThat(serving(foreign, inDomain)).containsExactly(inDomain);
@@ -210,22 +209,20 @@ class HostNameOwnershipRulesTest {
     }
 
     @Test
-    void aDeadNodesLivingTwinKeepsTheName() {
+    void aDeadNodesLivingCopyKeepsTheName() {
         RouteClaim dead = of(ALDER, "shop", 1).build();
-        RouteClaim twin = of(CEDAR, "shop", 3).build();
+        RouteClaim copy = of(CEDAR, "shop", 3).build();
         alderDiesAt(5);
 
-        assertThat(serving(dead, of(BIRCH, "other", 2).build(), twin)).containsExactly(dead, twin);
+        assertThat(serving(dead, of(BIRCH, "other", 2).build(), copy)).containsExactly(dead, copy);
     }
 
     @Test
     void copiesTakeTurnsByAgeOrInTheOrderOfNodes() {
-        RouteClaim older = of(CEDAR, "ledger", 1)
-                .copies(CopyPolicy.ONE_AT_A_TIME)
-                .build();
-        RouteClaim newer = of(ALDER, "ledger-spare", 2)
-                .copies(CopyPolicy.ONE_AT_A_TIME)
-                .build();
+        RouteClaim older =
+                of(CEDAR, "ledger", 1).copies(CopyPolicy.ONE_AT_A_TIME).build();
+        RouteClaim newer =
+                of(ALDER, "ledger-spare", 2).copies(CopyPolicy.ONE_AT_A_TIME).build();
 
         assertThat(decide(newer, older).served()).containsExactly(List.of(older, newer));
         files = Claims.registry(ALDER, CEDAR);
@@ -242,7 +239,7 @@ class HostNameOwnershipRulesTest {
 
         assertThat(owners.served())
                 .hasSize(2)
-                .allSatisfy(twins ->
-                        assertThat(twins).extracting(RouteClaim::node).containsExactly(BIRCH, ALDER));
+                .allSatisfy(copies ->
+                        assertThat(copies).extracting(RouteClaim::node).containsExactly(BIRCH, ALDER));
     }
 }

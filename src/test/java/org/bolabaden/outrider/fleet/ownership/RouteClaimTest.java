@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.AuthMiddlewarePresence;
-import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,7 +45,7 @@ class RouteClaimTest {
     }
 
     @Test
-    void aTwinDoesNotYieldEvenIfItIsYoungerAndLower() {
+    void aCopyDoesNotYieldEvenIfItIsYoungerAndLower() {
         assertThat(of(BIRCH, "shop", 9).priority(20).build().yieldsTo(OWNER)).isFalse();
     }
 
@@ -60,8 +60,7 @@ class RouteClaimTest {
 
     @Test
     void twoRulesForTheWholeHostCompeteHoweverTheyAreWritten() {
-        RouteClaim.Requests all =
-                new RouteClaim.Requests(SHOP + "/", true, true, Map.of(EntryPointScheme.HTTPS, 30));
+        RouteClaim.Requests all = new RouteClaim.Requests(SHOP + "/", true, true, Map.of(EntryPointScheme.HTTPS, 30));
         RouteClaim other = new RouteClaim(
                 new ClaimedHost(SHOP),
                 0,
@@ -79,14 +78,14 @@ class RouteClaimTest {
     }
 
     @Test
-    void copiesThatLetInOtherAddressesAreNoTwins() {
+    void copiesThatLetInOtherAddressesAreNoCopies() {
         RouteClaim office = listing(of(ALDER, "shop", 5), "192.0.2.0/24").build();
 
-        assertThat(listing(of(BIRCH, "shop", 9), "192.0.2.0/24").build().isTwinOf(office))
+        assertThat(listing(of(BIRCH, "shop", 9), "192.0.2.0/24").build().isCopyOf(office))
                 .isTrue();
-        assertThat(listing(of(BIRCH, "shop", 9), "10.8.0.0/24").build().isTwinOf(office))
+        assertThat(listing(of(BIRCH, "shop", 9), "10.8.0.0/24").build().isCopyOf(office))
                 .isFalse();
-        assertThat(of(BIRCH, "shop", 9).build().isTwinOf(office)).isFalse();
+        assertThat(of(BIRCH, "shop", 9).build().isCopyOf(office)).isFalse();
     }
 
     @ParameterizedTest
@@ -97,8 +96,8 @@ class RouteClaimTest {
         "OTHER, NONE, true",
         "NONE, NONE, true"
     })
-    void aCopyWithALoginIsNoTwinOfOneThatCertainlyHasNone(
-            AuthMiddlewarePresence one, AuthMiddlewarePresence other, boolean twins) {
+    void aCopyWithALoginIsNoCopyOfOneThatCertainlyHasNone(
+            AuthMiddlewarePresence one, AuthMiddlewarePresence other, boolean copies) {
         RouteClaim first = of(ALDER, "shop", 5)
                 .guard(new RouteClaim.Guard(List.of(), one, false))
                 .build();
@@ -106,8 +105,8 @@ class RouteClaimTest {
                 .guard(new RouteClaim.Guard(List.of(), other, false))
                 .build();
 
-        assertThat(first.isTwinOf(second)).isEqualTo(twins);
-        assertThat(second.isTwinOf(first)).isEqualTo(twins);
+        assertThat(first.isCopyOf(second)).isEqualTo(copies);
+        assertThat(second.isCopyOf(first)).isEqualTo(copies);
     }
 
     @Test

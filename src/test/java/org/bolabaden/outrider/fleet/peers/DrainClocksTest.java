@@ -16,14 +16,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** node2 drains itself for ten minutes at {@link #NOW}, by the clock of this node. Its own clock shows something else. */
+/**
+ * node2 drains itself for ten minutes at {@link #NOW}, by the clock of this node. Its own clock shows something else.
+ */
 class DrainClocksTest {
     private static final NodeName TWO = new NodeName("node2");
     private static final Instant NOW = Instant.parse("2026-11-28T10:00:00Z");
     private static final Instant END = NOW.plusSeconds(600);
     private static final Map<NodeName, URI> URLS = Map.of(TWO, URI.create("http://node2:9180"));
 
-    private final Peers fleet = Peers.NONE.following(URLS, Map.of(), false, NOW);
+    private final Peers peers = Peers.NONE.following(URLS, Map.of(), false, NOW);
 
     private static Optional<NodeReport> report(long aheadSeconds, Instant sent) {
         Duration ahead = Duration.ofSeconds(aheadSeconds);
@@ -48,14 +50,14 @@ class DrainClocksTest {
     void theDrainEndsHereAfterTenMinutesEvenIfItIsHeardOfLate(long ahead) {
         Instant late = NOW.plusSeconds(240);
 
-        assertThat(fleet.answered(TWO, report(ahead, late), late).made().nextEnd(late))
+        assertThat(peers.answered(TWO, report(ahead, late), late).made().nextEnd(late))
                 .contains(END);
     }
 
     @ParameterizedTest
     @ValueSource(longs = {0, -660})
     void reportsThatArriveSoonerOrLaterDoNotMoveTheEnd(long ahead) {
-        Peers first = fleet.answered(TWO, report(ahead, NOW), NOW);
+        Peers first = peers.answered(TWO, report(ahead, NOW), NOW);
 
         Peers later = first.answered(TWO, report(ahead, NOW.plusSeconds(2)), NOW.plusSeconds(5));
 
@@ -64,7 +66,7 @@ class DrainClocksTest {
 
     @Test
     void aRestartDoesNotMoveTheEndAgain() {
-        NodeReport known = fleet.answered(TWO, report(-660, NOW), NOW)
+        NodeReport known = peers.answered(TWO, report(-660, NOW), NOW)
                 .of(TWO)
                 .orElseThrow()
                 .view()

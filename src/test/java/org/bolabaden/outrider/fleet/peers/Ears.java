@@ -35,7 +35,7 @@ final class Ears implements PeerStoreClient.Listener {
         words.forEach((node, word) -> {
             last.put(node, word);
             if (word instanceof StoredPeerState.News news) {
-                views.put(node, news.view());
+                views.put(node, news.report());
             }
         });
     }
@@ -47,8 +47,8 @@ final class Ears implements PeerStoreClient.Listener {
 
     /** The version of the registry that the node says it serves; empty: nothing was heard of it. */
     String registry(String node) {
-        NodeReport view = views.get(new NodeName(node));
-        return view == null ? "" : view.registry();
+        NodeReport report = views.get(new NodeName(node));
+        return report == null ? "" : report.registry();
     }
 
     boolean isAbsent(String node) {

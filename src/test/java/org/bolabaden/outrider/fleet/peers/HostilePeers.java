@@ -35,13 +35,13 @@ public final class HostilePeers {
     }
 
     /** What a peer's words are shown as, by the interface, the page and the commands. */
-    public static Reading told(NodeReport view) {
+    public static Reading told(NodeReport report) {
         List<String> lines = new ArrayList<>(
-                List.of(view.software(), view.registry(), view.node().toString()));
-        view.isolated().ifPresent(lines::add);
-        view.drains().drains().all().forEach(drain -> drain.reason().ifPresent(lines::add));
+                List.of(report.software(), report.registry(), report.node().toString()));
+        report.isolated().ifPresent(lines::add);
+        report.drains().drains().all().forEach(drain -> drain.reason().ifPresent(lines::add));
         // It goes on to others as this node keeps it.
-        NodeReportJson.read(NodeReportJson.write(view));
+        NodeReportJson.read(NodeReportJson.write(report));
         return Reading.taken().telling(lines.subList(0, Math.min(lines.size(), 500)));
     }
 }

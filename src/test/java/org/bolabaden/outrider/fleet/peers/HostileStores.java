@@ -31,16 +31,16 @@ public final class HostileStores {
         return view.map(HostilePeers::told).orElse(Reading.of(false));
     }
 
-    /** An answer to a range: pairs whose keys and values are in base64. */
+    /** A response to a range: pairs whose keys and values are in base64. */
     private static Reading pair(byte[] input) {
-        JsonNode answer;
+        JsonNode response;
         try {
-            answer = JSON.readTree(input);
+            response = JSON.readTree(input);
         } catch (IOException noJson) {
             return Reading.of(false);
         }
         boolean any = false;
-        for (JsonNode pair : answer.path("kvs")) {
+        for (JsonNode pair : response.path("kvs")) {
             any |= PeerStoreClient.node(EtcdClient.text(pair.path("key"))).isPresent();
             any |= word(EtcdClient.text(pair.path("value"))).accepted();
         }

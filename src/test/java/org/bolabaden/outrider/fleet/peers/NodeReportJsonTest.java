@@ -38,7 +38,7 @@ class NodeReportJsonTest {
     void whatIsWrittenIsRead() {
         Drain drain = new Drain(
                 new DrainTarget.OfNode(TWO), Optional.of("kernel"), NOW, Optional.of(NOW.plusSeconds(9)), true, ONE);
-        NodeReport view = new NodeReport(
+        NodeReport report = new NodeReport(
                         ONE,
                         "0.1.0",
                         "abc",
@@ -69,34 +69,34 @@ class NodeReportJsonTest {
                         List.of(new AlertDeliveryReport.Delivered(
                                 "wiki", "first", AlertDeliveryReport.Phase.ENDED, Event.Level.ERROR, 2)))));
 
-        assertThat(NodeReportJson.read(NodeReportJson.write(view))).isEqualTo(view);
-        assertThat(NodeReportJson.write(NodeReportJson.read(NodeReportJson.write(view))))
-                .isEqualTo(NodeReportJson.write(view));
+        assertThat(NodeReportJson.read(NodeReportJson.write(report))).isEqualTo(report);
+        assertThat(NodeReportJson.write(NodeReportJson.read(NodeReportJson.write(report))))
+                .isEqualTo(NodeReportJson.write(report));
     }
 
     @Test
     void aLaterVersionsWordsDoNotMatter() {
-        NodeReport view = NodeReportJson.read(bytes("""
+        NodeReport report = NodeReportJson.read(bytes("""
                 {"node": "node1", "version": "9", "registry": {"version": "abc", "since": "2026-11-28T10:00:00Z"},
                  "backends": {"total": 1, "not_up": [{"backend": "site/node2:80", "status": "dreaming"}]}, "more": [],
                  "receivers": [7, {"receiver": "a", "delivered": [{}, {"problem": "b", "incident": "c", "phase": "read", "level": "warn"}]}]}
                 """));
 
-        assertThat(view.notUp()).isEmpty();
-        assertThat(view.receivers())
+        assertThat(report.notUp()).isEmpty();
+        assertThat(report.receivers())
                 .flatExtracting(AlertDeliveryReport::delivered)
                 .isEmpty();
-        assertThat(view.registry()).isEqualTo("abc");
+        assertThat(report.registry()).isEqualTo("abc");
     }
 
     @Test
     void nobodySpeaksForAnother() {
-        NodeReport view = NodeReportJson.read(bytes("""
+        NodeReport report = NodeReportJson.read(bytes("""
                 {"node": "node1", "registry": {"version": "abc", "since": "2026-11-28T10:00:00Z"}, "drains":
                  [{"kind": "node", "target": "node2", "since": "2026-11-28T10:00:00Z", "by": "node3"}]}
                 """));
 
-        assertThat(view.drains().drains().all()).extracting(Drain::by).containsExactly(ONE);
+        assertThat(report.drains().drains().all()).extracting(Drain::by).containsExactly(ONE);
     }
 
     @ParameterizedTest
@@ -114,8 +114,8 @@ class NodeReportJsonTest {
                 "{\"node\": \"node1\", \"registry\": {\"since\": \"2026-11-28T10:00:00Z\"},"
                         + " \"backends\": {\"not_up\": [{\"status\": \"down\", \"backend\": \"site\"}]}}"
             })
-    void anInvalidReportIsRefusedInOneLine(String answer) {
-        assertThatThrownBy(() -> NodeReportJson.read(bytes(answer)))
+    void anInvalidReportIsRefusedInOneLine(String response) {
+        assertThatThrownBy(() -> NodeReportJson.read(bytes(response)))
                 .isInstanceOf(IllegalArgumentException.class)
                 .message()
                 .doesNotContain("\n");
@@ -132,13 +132,13 @@ class NodeReportJsonTest {
 
     @Test
     void aContainersNameThatAShellWouldReadAsMoreIsDropped() {
-        NodeReport view = NodeReportJson.read(bytes("""
+        NodeReport report = NodeReportJson.read(bytes("""
                 {"node": "node1", "version": "9", "registry": {"version": "abc", "since": "2026-11-28T10:00:00Z"},
                  "runs": [7, {}, {"service": "wiki", "container": "a; b"}, {"service": "wiki", "container": "--help"},
                           {"service": "wiki", "container": "wiki-1", "image": "sha256:0123456789abcdef"}]}
                 """));
 
-        assertThat(view.runs().byService().get("wiki"))
+        assertThat(report.runs().byService().get("wiki"))
                 .containsExactly(new ContainerSummary("wiki-1", Optional.of("0123456789ab")));
     }
 }

@@ -23,17 +23,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class PeerClientTest {
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private final Vertx vertx = Vertx.vertx();
     private final PeerClient client =
-            new PeerClient(vertx, HostResolver.forClients(vertx), NodeSettings.Peers.DEFAULT, PATIENCE, look -> {});
+            new PeerClient(vertx, HostResolver.forClients(vertx), NodeSettings.Peers.DEFAULT, TIMEOUT, look -> {});
     private ServerSocket peer;
 
     @BeforeEach
     void aPeerListens() throws IOException {
         peer = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
-        peer.setSoTimeout((int) PATIENCE.toMillis());
+        peer.setSoTimeout((int) TIMEOUT.toMillis());
     }
 
     @AfterEach
@@ -44,14 +44,14 @@ class PeerClientTest {
     }
 
     private Future<PeerClient.Answer> ask(Duration within) {
-        Promise<PeerClient.Answer> answer = Promise.promise();
+        Promise<PeerClient.Answer> response = Promise.promise();
         vertx.runOnContext(now -> client.get("http://127.0.0.1:" + peer.getLocalPort(), Map.of(), within, () -> {})
-                .onComplete(answer));
-        return answer.future();
+                .onComplete(response));
+        return response.future();
     }
 
     private static <T> T resultOf(Future<T> future) throws Exception {
-        return future.toCompletionStage().toCompletableFuture().get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        return future.toCompletionStage().toCompletableFuture().get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     }
 
     private static String faultOf(Future<?> future) {
@@ -71,7 +71,7 @@ class PeerClientTest {
             answer(neverClosed, lastWords);
             assertThat(faultOf(first)).isEqualTo("no answer in time");
 
-            Future<PeerClient.Answer> second = ask(PATIENCE);
+            Future<PeerClient.Answer> second = ask(TIMEOUT);
             try (Socket afterBoot = peer.accept()) {
                 answer(afterBoot, "HTTP/1.1 204 No Content\r\n\r\n");
 
@@ -84,6 +84,6 @@ class PeerClientTest {
     void aRefusalIsToldInPlainWords() throws IOException {
         peer.close();
 
-        assertThat(faultOf(ask(PATIENCE))).isEqualTo("Connection refused");
+        assertThat(faultOf(ask(TIMEOUT))).isEqualTo("Connection refused");
     }
 }

@@ -59,10 +59,10 @@ class PeerDisagreementsTest {
 
     private void look(NodeReport own, NodeReport peer, Duration later) {
         now = now.plus(later);
-        Peers fleet = Peers.NONE
+        Peers peers = Peers.NONE
                 .following(Map.of(TWO, URI.create("http://node2:9180")), Map.of(), false, now)
                 .answered(TWO, Optional.of(peer), now);
-        PeerDisagreements.Step step = discord.look(own, List.of(SITE, SHOP), fleet, HealthCheckAssignment.ALL, now);
+        PeerDisagreements.Step step = discord.look(own, List.of(SITE, SHOP), peers, HealthCheckAssignment.ALL, now);
         discord = step.next();
         events.addAll(step.events());
     }

@@ -44,8 +44,8 @@ class PeersTest {
                 Map.of());
     }
 
-    private static Peers failing(Peers fleet, NodeName node, int times) {
-        Peers next = fleet;
+    private static Peers failing(Peers peers, NodeName node, int times) {
+        Peers next = peers;
         for (int i = 0; i < times; i++) {
             next = next.failed(node, "refused", NOW.plusSeconds(i));
         }

@@ -25,37 +25,37 @@ class PollScheduleTest {
 
     @Test
     void whoeverToldNewsIsSoonAskedForMore() {
-        assertThat(WAITING.pause(Outcome.SAME, Outcome.NEWS, AT_ONCE)).isEqualTo(PollSchedule.SHORTEST);
+        assertThat(WAITING.pause(Outcome.SAME, Outcome.NEWS, AT_ONCE)).isEqualTo(PollSchedule.MIN);
     }
 
     @Test
     void aPeerThatAnswersEarlyRightAfterItsNewsIsSoonAskedAgain() {
-        assertThat(WAITING.pause(Outcome.NEWS, Outcome.SAME, AT_ONCE)).isEqualTo(PollSchedule.SHORTEST);
+        assertThat(WAITING.pause(Outcome.NEWS, Outcome.SAME, AT_ONCE)).isEqualTo(PollSchedule.MIN);
     }
 
     @Test
     void nobodyWaitsWhereNothingIsDiscoveredOrNothingIsKnown() {
-        assertThat(new PollSchedule(INTERVAL, false).patience(true)).isZero();
+        assertThat(new PollSchedule(INTERVAL, false).timeout(true)).isZero();
         assertThat(new PollSchedule(INTERVAL, false).pause(Outcome.SAME, Outcome.NEWS, AT_ONCE))
                 .isEqualTo(INTERVAL);
-        assertThat(WAITING.patience(false)).isZero();
+        assertThat(WAITING.timeout(false)).isZero();
     }
 
     /** Whatever it answers, and however fast: a peer that is broken is not asked without end. */
     @Property
     void aPeerIsAskedTenTimesASecondAtTheMostAndOnceAnIntervalAtTheLeast(
             @ForAll boolean waiting,
-            @ForAll @Size(min = 1, max = 50) List<Outcome> answers,
+            @ForAll @Size(min = 1, max = 50) List<Outcome> responses,
             @ForAll @IntRange(min = 0, max = 4_000) int millis) {
         PollSchedule pace = new PollSchedule(INTERVAL, waiting);
         Duration took = Duration.ofMillis(millis);
         Outcome before = Outcome.FAILED;
-        for (Outcome answer : answers) {
-            Duration pause = pace.pause(before, answer, took);
-            before = answer;
+        for (Outcome response : responses) {
+            Duration pause = pace.pause(before, response, took);
+            before = response;
 
             assertThat(pause).isBetween(Duration.ZERO, INTERVAL);
-            assertThat(pause.plus(took)).isGreaterThanOrEqualTo(PollSchedule.SHORTEST);
+            assertThat(pause.plus(took)).isGreaterThanOrEqualTo(PollSchedule.MIN);
         }
     }
 }

@@ -28,12 +28,12 @@ class RelayedReportsTest {
                 node, "1", registry, NOW, Optional.empty(), 0, Map.of(), LocalDrains.NONE, Map.of(), sees));
     }
 
-    private static Peers failing(Peers fleet, NodeName node, int times) {
-        return times == 0 ? fleet : failing(fleet.failed(node, "timeout", NOW).withoutLostRelays(NOW), node, times - 1);
+    private static Peers failing(Peers peers, NodeName node, int times) {
+        return times == 0 ? peers : failing(peers.failed(node, "timeout", NOW).withoutLostRelays(NOW), node, times - 1);
     }
 
-    private static Peer three(Peers fleet) {
-        return fleet.of(THREE).orElseThrow();
+    private static Peer three(Peers peers) {
+        return peers.of(THREE).orElseThrow();
     }
 
     @Test

@@ -33,8 +33,7 @@ class BindablePortsTest {
 
     @Test
     void aProgramThatStartsAfterOutriderKeepsItsPort() {
-        PublishedPortService db =
-                new PublishedPortService(RegistrySection.TCP, "db", port, 15432, Optional.empty());
+        PublishedPortService db = new PublishedPortService(RegistrySection.TCP, "db", port, 15432, Optional.empty());
         SavedContainersFile saved = new SavedContainersFile(Map.of(Offers.OTHER, List.of(db)), Set.of());
 
         assertThat(free(new BindablePorts(saved), false)).isEmpty();

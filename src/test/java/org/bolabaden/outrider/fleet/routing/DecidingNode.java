@@ -20,15 +20,15 @@ import org.bolabaden.outrider.config.registry.routes.HopSecret;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.fleet.discovery.TraefikPollResult;
-import org.bolabaden.outrider.fleet.discovery.routes.Offers;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughObservedState;
+import org.bolabaden.outrider.fleet.discovery.routes.Offers;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.fleet.docker.SimulatedDocker;
-import org.bolabaden.outrider.fleet.holders.PeerHolderReports;
 import org.bolabaden.outrider.fleet.gone.GoneReportJson;
+import org.bolabaden.outrider.fleet.holders.PeerHolderReports;
 import org.bolabaden.outrider.fleet.routing.reports.HostOwnershipTimestampReportJson;
 import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
 import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
@@ -49,7 +49,7 @@ final class DecidingNode {
     private Map<NodeName, Instant> dead = Map.of();
     private Optional<LocalPublishedServices> docker = Optional.empty();
     private Optional<TraefikPollResult> traefik = Optional.empty();
-    private PreviousRoutingState memory;
+    private PreviousRoutingState previous;
     private long readings;
     private boolean besideEarlierRelease;
 
@@ -79,7 +79,7 @@ final class DecidingNode {
         this.name = name;
         this.directory = directory;
         this.files = new Configuration(read.settings(), read.registry(read.settings()), now);
-        this.memory = PreviousRoutingState.of(SavedRouting.NONE, files, HopSecret.random(), now);
+        this.previous = PreviousRoutingState.of(SavedRouting.NONE, files, HopSecret.random(), now);
     }
 
     DecidingNode restarted(RoutingDecision last, Instant now) {
@@ -87,7 +87,7 @@ final class DecidingNode {
     }
 
     DecidingNode restarted(SavedRouting saved, Instant now) {
-        memory = PreviousRoutingState.of(saved, files, HopSecret.random(), now);
+        previous = PreviousRoutingState.of(saved, files, HopSecret.random(), now);
         heard.clear();
         return this;
     }
@@ -122,7 +122,7 @@ final class DecidingNode {
     }
 
     DecidingNode forgets(String service, Instant now) {
-        memory = memory.forgetting(service, now);
+        previous = previous.forgetting(service, now);
         return this;
     }
 
@@ -153,7 +153,7 @@ final class DecidingNode {
     }
 
     RoutingDecision decides(Instant now) {
-        FleetRoutingInput facts = new FleetRoutingInput(
+        FleetRoutingInput input = new FleetRoutingInput(
                 files,
                 new FleetRoutingInput.OwnNode(traefik, docker, Set.of(5432), "", true, OptionalInt.empty()),
                 new LatestPeerReports(
@@ -170,8 +170,8 @@ final class DecidingNode {
                 PassthroughObservedState.NONE,
                 Drains.NONE,
                 now);
-        RoutingDecision decided = FleetRoutingCalculator.decide(facts, memory);
-        memory = decided.memory();
+        RoutingDecision decided = FleetRoutingCalculator.decide(input, previous);
+        previous = decided.previous();
         return decided;
     }
 

@@ -20,9 +20,9 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
 import org.bolabaden.outrider.fleet.discovery.routes.Offers;
+import org.bolabaden.outrider.fleet.gone.GoneFile;
 import org.bolabaden.outrider.fleet.gone.GoneNotes;
 import org.bolabaden.outrider.fleet.gone.GoneServices;
-import org.bolabaden.outrider.fleet.gone.GoneFile;
 import org.bolabaden.outrider.fleet.routing.names.RequestedName;
 import org.bolabaden.outrider.fleet.routing.reports.HostOwnershipTimestampReport;
 import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
@@ -151,8 +151,7 @@ class GoneServicesTest {
 
         void restart() throws Exception {
             Path state = Files.createTempDirectory(directory, "state");
-            GoneNotes saved =
-                    last.discovered().orElseThrow().saved().gone();
+            GoneNotes saved = last.discovered().orElseThrow().saved().gone();
             GoneFile.write(state, saved);
             assertThat(GoneFile.read(state)).isEqualTo(saved);
             last = node.restarted(last, now).unread().decides(now);
@@ -326,7 +325,7 @@ class GoneServicesTest {
 
     @ParameterizedTest
     @EnumSource
-    void aContainerThatIsStoppedAndRemovedEndsWithoutAnAlarm(Label label) throws Exception {
+    void aContainerThatIsStoppedAndRemovedEndsWithoutAnAlert(Label label) throws Exception {
         runsAndEnds(label, STOPPED);
         seconds(3);
         owner.has();
@@ -344,7 +343,7 @@ class GoneServicesTest {
     }
 
     @Test
-    void twoHundredPreviewsEndWithoutAnAlarm() throws Exception {
+    void twoHundredPreviewsEndWithoutAnAlert() throws Exception {
         owner.has(IntStream.range(0, 200)
                 .mapToObj(number -> site("pr" + number, "Host(`pr" + number + ".example.org`)", RUNS))
                 .toArray(Listed[]::new));
@@ -419,7 +418,7 @@ class GoneServicesTest {
                 Map.of(),
                 now);
         Plan planned = Planner.plan(1, input).plan();
-        Plan ofProxies = new Plan(1, planned.services(), planned.forwarding(), other.last.planned());
+        Plan ofProxies = new Plan(1, planned.services(), planned.hopConfig(), other.last.planned());
 
         assertThat(ofProxies.services()).containsOnlyKeys(new ServiceName("blog.example.org"));
         assertThat(ExpectedServicesCalculator.of(ofProxies).services())
@@ -440,7 +439,7 @@ class GoneServicesTest {
 
     @ParameterizedTest
     @EnumSource
-    void besideATwinAStoppedCopyIsNoFaultAndACrashedOneIsWorthALook(Label label) throws Exception {
+    void besideACopyAStoppedCopyIsNoFaultAndACrashedOneIsWorthALook(Label label) throws Exception {
         other.has(shop(label, RUNS));
         runsAndEnds(label, CRASHED);
         after(A_DAY);

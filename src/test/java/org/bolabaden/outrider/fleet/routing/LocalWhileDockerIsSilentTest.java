@@ -6,15 +6,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.fleet.discovery.routes.Offers;
 import org.bolabaden.outrider.fleet.discovery.localroutes.JudgedTraefik;
+import org.bolabaden.outrider.fleet.discovery.routes.Offers;
 import org.bolabaden.outrider.fleet.routing.saved.RoutingStateStore;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Outrider restarts while Docker does not answer. Traefik still has the router of a container that is for this node alone. */
+/**
+ * Outrider restarts while Docker does not answer. Traefik still has the router of a container that is for this node
+ * alone.
+ */
 class LocalWhileDockerIsSilentTest {
     private static final String PRINTER = """
             [{"Names": ["/printer"], "State": "running",

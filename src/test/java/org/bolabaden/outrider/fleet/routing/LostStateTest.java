@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.RegistrySection;
-import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
 import org.bolabaden.outrider.fleet.discovery.routes.HostNameOwnershipTimestamp;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
 import org.bolabaden.outrider.fleet.discovery.routes.Offers;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.fleet.routing.reports.HostOwnershipTimestampReport;
@@ -23,7 +23,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** node1 has had a name for a day, and loses its state directory. It runs a release without ranks, and node2 has a rival. */
+/**
+ * node1 has had a name for a day, and loses its state directory. It runs a release without ranks, and node2 has a
+ * rival.
+ */
 class LostStateTest {
 
     private static final Instant YESTERDAY = NOW.minusSeconds(86_400);
@@ -58,7 +61,7 @@ class LostStateTest {
     private static Optional<Instant> ledgerSince(RoutingDecision decided) {
         return Optional.ofNullable(
                         decided.discovered().orElseThrow().saved().routes().get(HERE))
-                .map(offers -> offers.routes().getFirst().since());
+                .map(routes -> routes.routes().getFirst().since());
     }
 
     private static PublishedPortService db(String project, Instant since) {

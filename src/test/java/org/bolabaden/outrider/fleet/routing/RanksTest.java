@@ -67,8 +67,7 @@ class RanksTest {
         }
 
         void decide() {
-            PublishedPortService site =
-                    new PublishedPortService(RegistrySection.HTTP, HOST, 0, 8080, Optional.empty());
+            PublishedPortService site = new PublishedPortService(RegistrySection.HTTP, HOST, 0, 8080, Optional.empty());
             last = (runs && label == Label.OUTRIDER_HTTP ? node.runs(site) : node.runs())
                     .reads(Configs.api(
                             "[{name: websecure, address: ':443', proxyProtocol: {trustedIPs: [10.8.0.0/24]}}]",

@@ -55,15 +55,16 @@ public final class SimulatedDecisions {
     }
 
     /** Returns what a node has before its first decision. */
-    public static RoutingDecision undecided(Configuration files, PreviousRoutingState memory) {
-        return new RoutingDecision(files, PlannedRouting.NONE, LocalRoutingReport.NONE, Optional.empty(), memory);
+    public static RoutingDecision undecided(Configuration configured, PreviousRoutingState previous) {
+        return new RoutingDecision(
+                configured, PlannedRouting.NONE, LocalRoutingReport.NONE, Optional.empty(), previous);
     }
 
     /** Returns the events for what has changed between two decisions. */
     public static List<Event> events(RoutingDecision before, RoutingDecision after) {
         return after.discovered()
                 .orElseThrow()
-                .events(before.discovered(), before.memory())
+                .events(before.discovered(), before.previous())
                 .toList();
     }
 }

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 
 /** One request over a connection of its own, with any Host. */
 public final class Asking {
-    /** An answer; status 0 is none at all. */
+    /** A response; status 0 is none at all. */
     public record Answer(int status, Map<String, String> headers, String body) {
         /** Who answered. */
         public String server() {

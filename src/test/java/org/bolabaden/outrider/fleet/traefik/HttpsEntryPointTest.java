@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** At which entry point Outrider's routers get twins with TLS. */
+/** At which entry point Outrider's routers get copies with TLS. */
 class HttpsEntryPointTest {
     private static TraefikConfig traefik(String entryPoints) {
         TraefikConfigTree all = FileConfigParser.yaml("{" + entryPoints + "}");

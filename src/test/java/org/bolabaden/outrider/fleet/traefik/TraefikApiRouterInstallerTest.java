@@ -35,10 +35,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Outrider's own way to the API of a real Traefik, through its entry points for visitors. */
+/** Outrider's own way to the API of a real Traefik, through its entry points for clients. */
 @Tag("slow")
 class TraefikApiRouterInstallerTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final InetAddress LOOPBACK = InetAddress.ofLiteral("127.0.0.1");
     private static final InetAddress SECOND_ADDRESS = InetAddress.ofLiteral("127.0.0.2");
     private static final String GUARDS = """
@@ -85,7 +85,7 @@ class TraefikApiRouterInstallerTest {
     private TraefikApi awaitApi(TraefikProcess traefik, String... entryPoints) {
         ApiAddresses candidates =
                 candidates(Stream.of(entryPoints).mapToInt(traefik::port).toArray());
-        return await().atMost(PATIENCE)
+        return await().atMost(TIMEOUT)
                 .ignoreExceptionsInstanceOf(IOException.class)
                 .until(() -> find(traefik.provided(), candidates), Objects::nonNull);
     }
@@ -121,25 +121,29 @@ class TraefikApiRouterInstallerTest {
 
     @Test
     void theFileAndTraefiksLogHoldNothingThatOpensTheApi() throws IOException {
-        ApiRouterCredentials key = ApiRouterCredentials.random();
+        ApiRouterCredentials credentials = ApiRouterCredentials.random();
         try (TraefikProcess traefik = traefik()
-                .file(ApiRouterFile.NAME, new ApiRouterFile(key, List.of(LOOPBACK), List.of(), true, false).text())
+                .file(
+                        ApiRouterFile.NAME,
+                        new ApiRouterFile(credentials, List.of(LOOPBACK), List.of(), true, false).text())
                 .start()) {
             traefik.awaitRouter(":api");
             Address address = candidates(traefik.port("websecure")).direct().getFirst();
 
-            assertThat(status(address, key)).isEqualTo(200);
-            assertThat(status(address, new ApiRouterCredentials(key.host(), key.htpasswd())))
+            assertThat(status(address, credentials)).isEqualTo(200);
+            assertThat(status(address, new ApiRouterCredentials(credentials.host(), credentials.htpasswd())))
                     .isEqualTo(401);
-            assertThat(status(new Address(address.entryPoint(), Optional.of(SECOND_ADDRESS)), key))
+            assertThat(status(new Address(address.entryPoint(), Optional.of(SECOND_ADDRESS)), credentials))
                     .isEqualTo(ApiRouterFile.NOT_LOCAL);
-            assertThat(Files.readString(traefik.provided().resolve(ApiRouterFile.NAME)) + traefik.logged("debug") + key)
-                    .doesNotContain(key.password(), key.authorization());
+            assertThat(Files.readString(traefik.provided().resolve(ApiRouterFile.NAME))
+                            + traefik.logged("debug")
+                            + credentials)
+                    .doesNotContain(credentials.password(), credentials.authorization());
         }
     }
 
-    private static int status(Address address, ApiRouterCredentials key) throws IOException {
-        try (ApiConnection connection = new ApiConnection(address, key, TrustAllManager.sockets())) {
+    private static int status(Address address, ApiRouterCredentials credentials) throws IOException {
+        try (ApiConnection connection = new ApiConnection(address, credentials, TrustAllManager.sockets())) {
             connection.fetch("/api/version");
             return 200;
         } catch (TraefikHttpClient.StatusException refused) {
@@ -204,7 +208,7 @@ class TraefikApiRouterInstallerTest {
                 .options("websecure", "http: {middlewares: [guard@file]}")
                 .file("own.yaml", LOGIN)
                 .start()) {
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .untilAsserted(() -> assertThatThrownBy(
                                     () -> find(traefik.provided(), candidates(traefik.port("websecure"))))
                             .hasMessageStartingWith(
@@ -283,7 +287,7 @@ class TraefikApiRouterInstallerTest {
 
         new TraefikApiRouterInstaller(
                         ApiRouterCredentials.random(),
-                        new ApiEntryPointSelector(TraefikApiRouterInstaller.PATIENCE),
+                        new ApiEntryPointSelector(TraefikApiRouterInstaller.TIMEOUT),
                         StartedFiles.WRITER)
                 .keep(rendered, NodeSettings.Traefik.DEFAULT, List.of(LOOPBACK));
 

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** One poller feeds the planner and discovery from a real Traefik. */
 @Tag("slow")
 class TraefikPollerTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final String LABELS = """
             {"http": {"routers": {"app": {"rule": "Host(`app.example.org`)", "service": "noop@internal", "middlewares": ["login"]}},
                       "middlewares": {"login": {"basicAuth": {"users": ["me:$apr1$x$y"]}}}},
@@ -60,8 +60,8 @@ class TraefikPollerTest {
             NodeSettings settings = new ConfigurationDirectory(directory, Map.of()).settings();
             Configuration configuration = new Configuration(settings, Registry.EMPTY, Instant.EPOCH);
             List<TraefikConfig> discovered = new CopyOnWriteArrayList<>();
-            LiveRouterPlanner planner = LiveRouterPlanner.following(
-                    new ApiHealth(event -> {}), () -> settings, () -> {}, event -> {});
+            LiveRouterPlanner planner =
+                    LiveRouterPlanner.following(new ApiHealth(event -> {}), () -> settings, () -> {}, event -> {});
             try (TraefikPoller poller = new TraefikPoller(
                     () -> configuration,
                     RouterWriter.NONE,
@@ -71,11 +71,11 @@ class TraefikPollerTest {
                     event -> {})) {
                 poller.start();
 
-                await().atMost(PATIENCE)
+                await().atMost(TIMEOUT)
                         .ignoreExceptions()
                         .until(() -> traefik.api("http/routers/rest@internal").has("name"));
                 traefik.put(LABELS);
-                await().atMost(PATIENCE)
+                await().atMost(TIMEOUT)
                         .until(() -> !discovered.isEmpty()
                                 && discovered.getLast().tcp().routers().containsKey("db@rest")
                                 && discovered.getLast().http().routers().containsKey("app@rest"));

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Assumptions;
  */
 public final class TraefikProcess implements AutoCloseable {
     private static final String VERSION = "3.6";
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Path directory;
@@ -69,8 +69,9 @@ public final class TraefikProcess implements AutoCloseable {
     }
 
     /**
-     * Traefik listens before it has started, and its API answers only afterwards. In between it reads its directory, and a slow first
-     * reading replaces that of a file written meanwhile. It may also generate an RSA key, which takes seconds on a busy machine.
+     * Traefik listens before it has started, and its API answers only afterwards. In between it reads its directory,
+     * and a slow first reading replaces that of a file written meanwhile. It may also generate an RSA key, which takes
+     * seconds on a busy machine.
      */
     private boolean hasStarted() {
         return accepts(apiPort) && api("overview").has("http");
@@ -250,7 +251,7 @@ public final class TraefikProcess implements AutoCloseable {
         return ports.get(entryPoint);
     }
 
-    /** Returns the answer of Traefik's API at that path, such as {@code http/routers}. */
+    /** Returns the response of Traefik's API at that path, such as {@code http/routers}. */
     public JsonNode api(String path) {
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + apiPort + "/api/" + path))
                 .build();
@@ -267,14 +268,14 @@ public final class TraefikProcess implements AutoCloseable {
 
     /** A router or service of the file provider: {@code routers} or {@code services}, and its name. */
     public Optional<JsonNode> live(String kind, String name) {
-        // An answer without a name is Traefik's "not found" message.
+        // A response without a name is Traefik's "not found" message.
         return Optional.of(api("http/" + kind + "/" + name + "@file")).filter(one -> one.has("name"));
     }
 
     /** Waits until a router is live and enabled. */
     public void awaitRouter(String name) {
         Awaitility.await()
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(20))
                 .until(() -> live("routers", name)
                         .filter(router -> router.path("status").asText().equals("enabled"))

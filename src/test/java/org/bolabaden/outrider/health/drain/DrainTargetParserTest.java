@@ -104,11 +104,11 @@ class DrainTargetParserTest {
 
     @Test
     void aBackendOfAnotherServiceIsNotMeant() {
-        Backend twin = TestBackends.peer("other", "node1.bolabaden.org", 80);
+        Backend copy = TestBackends.peer("other", "node1.bolabaden.org", 80);
         DrainTargetParser lookup = new DrainTargetParser(
-                TestBackends.registry(TestBackends.service(ONE), TestBackends.service(twin)), Optional.empty());
+                TestBackends.registry(TestBackends.service(ONE), TestBackends.service(copy)), Optional.empty());
 
-        assertThat(lookup.find("other/node1.bolabaden.org:80")).isEqualTo(found(new DrainTarget.OfBackend(twin.id())));
+        assertThat(lookup.find("other/node1.bolabaden.org:80")).isEqualTo(found(new DrainTarget.OfBackend(copy.id())));
         assertThat(lookup.find("/node1.bolabaden.org:80")).isInstanceOf(DrainTargetParser.Unknown.class);
     }
 

@@ -27,8 +27,8 @@ public final class HostileDrains {
         Path directory = Files.createDirectories(scratch.resolve("drain"));
         Files.copy(
                 Path.of("src/test/resources/registry/good/services-design.yaml"), directory.resolve("services.yaml"));
-        ConfigurationDirectory files = new ConfigurationDirectory(directory, Map.of());
-        Registry registry = files.registry(files.settings());
+        ConfigurationDirectory configDirectory = new ConfigurationDirectory(directory, Map.of());
+        Registry registry = configDirectory.registry(configDirectory.settings());
         return List.of(
                 Target.refusing("drains-file", IOException.class, input -> {
                             Files.write(DrainFile.in(directory).path(), input);

@@ -20,8 +20,8 @@ class FollowedServerChecksTest {
 
     private final FollowedServerChecks evidence = new FollowedServerChecks();
 
-    private static HaproxyServerReport report(State state, Answer answer) {
-        return new HaproxyServerReport(state, answer, HaproxyServerReport.Question.HEALTH, "");
+    private static HaproxyServerReport report(State state, Answer response) {
+        return new HaproxyServerReport(state, response, HaproxyServerReport.Question.HEALTH, "");
     }
 
     @Test

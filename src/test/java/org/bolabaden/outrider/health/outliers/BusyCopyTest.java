@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** When a copy with Traefik's labels shares its visitors, and what they gain. A load of 1 is what one copy can do. */
+/** When a copy with Traefik's labels shares its clients, and what they gain. A load of 1 is what one copy can do. */
 @Tag("untimed")
 class BusyCopyTest {
     private static final int SEEDS = 4;
@@ -50,7 +50,7 @@ class BusyCopyTest {
 
     @ParameterizedTest
     @EnumSource(names = {"PROXY", "HEADERS", "BEHIND_A_LOGIN"})
-    void visitorsStayAtTheirNodeBeforeAPeakAndAfterIt(Setup setup) {
+    void clientsStayAtTheirNodeBeforeAPeakAndAfterIt(Setup setup) {
         fleets(setup, 2).forEach(fleet -> {
             assertThat(fleet.run(120, 0.3).left()).isZero();
             assertThat(fleet.nodes.getFirst().races).isLessThanOrEqualTo(3);
@@ -77,7 +77,7 @@ class BusyCopyTest {
     }
 
     @Test
-    void twoBusyNodesKeepTheirVisitors() {
+    void twoBusyNodesKeepTheirClients() {
         assertThat(failing(Setup.PROXY, 1.3, 1.3)).isLessThan(failing(Setup.WITHOUT_SHARING, 1.3, 1.3) + 0.005);
         assertThat(fleets(Setup.PROXY, 2).map(fleet -> fleet.run(120, 1.3, 1.3)))
                 .allMatch(result -> result.left() < result.requests() / 20);

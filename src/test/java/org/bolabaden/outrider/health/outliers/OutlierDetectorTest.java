@@ -9,15 +9,15 @@ import org.junit.jupiter.api.Test;
 
 class OutlierDetectorTest {
     private static final Backend SICK = TestBackends.peer("shop", "node1", 80);
-    private static final Backend TWIN = TestBackends.peer("shop", "node2", 80);
+    private static final Backend COPY = TestBackends.peer("shop", "node2", 80);
     private static final Backend THIRD = TestBackends.peer("shop", "node3", 80);
     private static final Backend LOCAL = TestBackends.local("shop", "node4", 80);
     private static final SimulatedSite.Failing AT_THE_SICK = (backend, _) -> backend.equals(SICK);
 
-    private final SimulatedSite site = new SimulatedSite(SICK, TWIN);
+    private final SimulatedSite site = new SimulatedSite(SICK, COPY);
 
     @Test
-    void aTwinWhoseFrontPageFailsGetsNoVisitorUntilThatPageAnswers() {
+    void aCopyWhoseFrontPageFailsGetsNoClientUntilThatPageAnswers() {
         site.frontPageFailsAt(SICK);
         site.run(5, 10, AT_THE_SICK);
 
@@ -29,7 +29,7 @@ class OutlierDetectorTest {
     }
 
     @Test
-    void aTwinThatFailsOtherPagesIsConvictedByATrialAndTriedAgainEverMoreRarely() {
+    void aCopyThatFailsOtherPagesIsConvictedByATrialAndTriedAgainEverMoreRarely() {
         site.run(10, 10, AT_THE_SICK);
 
         assertThat(site.report().ejected()).containsOnlyKeys(SICK.id());
@@ -41,7 +41,7 @@ class OutlierDetectorTest {
     }
 
     @Test
-    void aTwinThatFailsHalfOfItsRequestsIsEjectedToo() {
+    void aCopyThatFailsHalfOfItsRequestsIsEjectedToo() {
         Random random = new Random(1);
 
         site.run(30, 20, (backend, _) -> backend.equals(SICK) && random.nextBoolean());
@@ -50,8 +50,8 @@ class OutlierDetectorTest {
     }
 
     @Test
-    void aLocalBackendIsEjectedForItsFrontPageAloneSinceItsPeersHaveNoVisitorsToCompare() {
-        SimulatedSite local = new SimulatedSite(LOCAL, TWIN);
+    void aLocalBackendIsEjectedForItsFrontPageAloneSinceItsPeersHaveNoClientsToCompare() {
+        SimulatedSite local = new SimulatedSite(LOCAL, COPY);
 
         local.run(20, 10, (backend, _) -> backend.equals(LOCAL));
         assertThat(local.everEjected()).isEmpty();
@@ -68,15 +68,15 @@ class OutlierDetectorTest {
         site.frontPageFailsAt(SICK);
         site.run(10, 10, AT_THE_SICK);
 
-        site.checkTakesOut(TWIN);
+        site.checkTakesOut(COPY);
         site.run(1, 0, AT_THE_SICK);
 
         assertThat(site.report().suspicions()).isEmpty();
     }
 
     @Test
-    void twinsThatAllFailStayInServiceAndTheSiteIsFailingUntilVisitorsAreServed() {
-        site.frontPageFailsAt(SICK, TWIN);
+    void copiesThatAllFailStayInServiceAndTheSiteIsFailingUntilClientsAreServed() {
+        site.frontPageFailsAt(SICK, COPY);
 
         site.run(8, 10, (_, _) -> true);
         OutlierReport failing = site.report();
@@ -90,7 +90,7 @@ class OutlierDetectorTest {
 
     @Test
     void anOutageOfAllServersPutsNoneOnTrialWhenItEnds() {
-        SimulatedSite three = new SimulatedSite(SICK, TWIN, THIRD);
+        SimulatedSite three = new SimulatedSite(SICK, COPY, THIRD);
         three.run(100, 1, (_, _) -> true);
 
         for (int second = 0; second < 40; second++) {
@@ -101,7 +101,7 @@ class OutlierDetectorTest {
 
     @Test
     void withFewClientsATrialEndsSoonAfterTheFailuresDo() {
-        SimulatedSite three = new SimulatedSite(SICK, TWIN, THIRD);
+        SimulatedSite three = new SimulatedSite(SICK, COPY, THIRD);
         three.run(12, 1, AT_THE_SICK);
         assertThat(three.report().suspicions()).containsOnlyKeys(SICK.id());
 
@@ -112,7 +112,7 @@ class OutlierDetectorTest {
 
     @Test
     void aTrialEndsIfItsSmallShareBringsNoRequest() {
-        SimulatedSite three = new SimulatedSite(SICK, TWIN, THIRD);
+        SimulatedSite three = new SimulatedSite(SICK, COPY, THIRD);
         three.run(12, 1, AT_THE_SICK);
         assertThat(three.report().suspicions()).containsOnlyKeys(SICK.id());
 
@@ -133,7 +133,7 @@ class OutlierDetectorTest {
         assertThat(site.report().failing()).isEmpty();
     }
 
-    /** In a pattern of even length, round robin brings all failing requests to one of two twins. */
+    /** In a pattern of even length, round robin brings all failing requests to one of two copies. */
     @Test
     void noPatternOfRequestsThatFailEverywhereEjectsABackend() {
         Random random = new Random(38);
@@ -141,8 +141,8 @@ class OutlierDetectorTest {
             int length = 2 + random.nextInt(11);
             int pattern = random.nextInt(1 << length);
             SimulatedSite provoked = random.nextBoolean()
-                    ? new SimulatedSite(SICK, TWIN)
-                    : new SimulatedSite(SICK, TWIN, random.nextBoolean() ? THIRD : LOCAL);
+                    ? new SimulatedSite(SICK, COPY)
+                    : new SimulatedSite(SICK, COPY, random.nextBoolean() ? THIRD : LOCAL);
 
             provoked.run(70, 1 + random.nextInt(12), (_, request) -> (pattern >> (request % length) & 1) == 1);
 

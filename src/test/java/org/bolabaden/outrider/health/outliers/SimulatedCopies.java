@@ -8,23 +8,23 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import org.bolabaden.outrider.support.observe.ResponseTimes;
 
-/** Nodes with one copy each, and visitors who come by chance and leave after five seconds. All times are seconds. */
+/** Nodes with one copy each, and clients who come by chance and leave after five seconds. All times are seconds. */
 final class SimulatedCopies {
     static final double PAGE = 0.26;
     static final int WORKERS = 2;
-    private static final double PATIENCE = 5;
+    private static final double TIMEOUT = 5;
 
     final List<SimulatedNode> nodes;
-    private final SplittableRandom visitors;
+    private final SplittableRandom clients;
     private final SplittableRandom chance;
     private final PriorityQueue<Ended> coming = new PriorityQueue<>(Comparator.comparingDouble(Ended::at));
     private final Setup setup;
     private ToDoubleFunction<SplittableRandom> page = random -> PAGE * random.nextDouble(0.7, 1.3);
     private ToDoubleFunction<SplittableRandom> frontPage = page;
-    private double patience = PATIENCE;
+    private double timeout = TIMEOUT;
     private int tick;
 
-    /** How the visitors get to the copies, and what Outrider can learn from the front page. */
+    /** How the clients get to the copies, and what Outrider can learn from the front page. */
     enum Setup {
         PROXY,
         HEADERS,
@@ -33,14 +33,14 @@ final class SimulatedCopies {
         WITHOUT_SHARING
     }
 
-    /** What the visitors of some seconds got. */
+    /** What the clients of some seconds got. */
     record Result(int requests, int failed, int left) {}
 
     private record Ended(double at, int from, int to, boolean byHop, RequestOutcomes outcomes) {}
 
     SimulatedCopies(Setup setup, int count, int workers, long seed) {
         this.setup = setup;
-        visitors = new SplittableRandom(seed);
+        clients = new SplittableRandom(seed);
         chance = new SplittableRandom(~seed);
         nodes = IntStream.range(0, count)
                 .mapToObj(number -> new SimulatedNode(
@@ -48,11 +48,11 @@ final class SimulatedCopies {
                 .toList();
     }
 
-    /** From now on the pages take these times, and their visitors wait for them. */
+    /** From now on the pages take these times, and their clients wait for them. */
     SimulatedCopies pages(ToDoubleFunction<SplittableRandom> times, ToDoubleFunction<SplittableRandom> front) {
         page = times;
         frontPage = front;
-        patience = Double.MAX_VALUE;
+        timeout = Double.MAX_VALUE;
         return this;
     }
 
@@ -65,7 +65,7 @@ final class SimulatedCopies {
             double now = tick / 10.0;
             for (int from = 0; from < loads.length; from++) {
                 double rate = loads[from] * WORKERS / PAGE;
-                for (double at = visitors.nextExponential() / rate; at < 0.1; at += visitors.nextExponential() / rate) {
+                for (double at = clients.nextExponential() / rate; at < 0.1; at += clients.nextExponential() / rate) {
                     Ended ended = send(from, now + at);
                     requests++;
                     failed += (int) ended.outcomes().unanswered();
@@ -81,8 +81,8 @@ final class SimulatedCopies {
     private Ended send(int from, double at) {
         boolean byHop = nodes.get(from).shares();
         int to = nodes.get(from).choose();
-        double took = Math.min(patience, nodes.get(to).serve(at, page.applyAsDouble(visitors)) - at);
-        int lost = took < patience ? 0 : 1;
+        double took = Math.min(timeout, nodes.get(to).serve(at, page.applyAsDouble(clients)) - at);
+        int lost = took < timeout ? 0 : 1;
         Ended ended = new Ended(
                 at + took,
                 from,

@@ -21,7 +21,10 @@ import org.bolabaden.outrider.health.weights.ReducedWeight;
 import org.bolabaden.outrider.health.weights.WeightController;
 import org.bolabaden.outrider.support.observe.ResponseCounts;
 
-/** One node of {@link SimulatedCopies}: its copy with a queue, its proxies' counters, and the pool that reads them. All times are seconds. */
+/**
+ * One node of {@link SimulatedCopies}: its copy with a queue, its proxies' counters, and the pool that reads them. All
+ * times are seconds.
+ */
 final class SimulatedNode {
     private static final String SHOP = "shop.example.org";
     private static final WeightController.Rules RULES =
@@ -32,7 +35,7 @@ final class SimulatedNode {
     private final PoolWeightTracker pool = new PoolWeightTracker(Instant.EPOCH);
     private final int number;
     private final boolean byProxy;
-    private final HealthyUndrainedBackends twins;
+    private final HealthyUndrainedBackends healthy;
     private final PriorityQueue<Double> freeAt;
     private final Map<Set<BackendId>, RequestOutcomes> inTraefik = new HashMap<>();
     private final int[] open;
@@ -54,7 +57,7 @@ final class SimulatedNode {
             shop = node == number ? shop.here("node" + node, edge) : shop.at("node" + node, edge);
         }
         Service service = shop.build();
-        twins = new HealthyUndrainedBackends(service, service.backends(), Set.of());
+        healthy = new HealthyUndrainedBackends(service, service.backends(), Set.of());
         freeAt = new PriorityQueue<>(Collections.nCopies(workers, 0.0));
         open = new int[nodes];
     }
@@ -74,7 +77,7 @@ final class SimulatedNode {
         return inFile.localShares().isPresent();
     }
 
-    /** Returns the node that gets the next visitor. */
+    /** Returns the node that gets the next client. */
     int choose() {
         if (!shares()) {
             return number;
@@ -97,7 +100,7 @@ final class SimulatedNode {
     }
 
     private BackendId id(int node) {
-        return twins.up().get(node).id();
+        return healthy.up().get(node).id();
     }
 
     void countAtTheLabel(RequestOutcomes outcomes) {
@@ -109,12 +112,12 @@ final class SimulatedNode {
         if (byProxy) {
             pool.countInHaproxy(id(node), outcomes);
         } else {
-            inTraefik.merge(twins.ids(), outcomes, RequestOutcomes::plus);
+            inTraefik.merge(healthy.ids(), outcomes, RequestOutcomes::plus);
         }
     }
 
     /** Lets a tenth of a second pass. {@code frontPage} asks a node's copy, and returns the time that it takes. */
-    void tick(int tick, boolean twinsFillUp, ToDoubleFunction<Integer> frontPage) {
+    void tick(int tick, boolean copiesFillUp, ToDoubleFunction<Integer> frontPage) {
         Instant now = Instant.EPOCH.plusMillis(100L * tick);
         if (tick % TRAEFIKS_PACE == 0) {
             inTraefik.forEach((copies, outcomes) -> pool.countInTraefik(copies, outcomes, now));
@@ -125,11 +128,11 @@ final class SimulatedNode {
             inFile = pool.shares();
         }
         if (tick % 10 == 0 || (tick % 5 == 0 && pool.isLively(now))) {
-            step(tick / 10.0, now, twinsFillUp, frontPage);
+            step(tick / 10.0, now, copiesFillUp, frontPage);
         }
     }
 
-    private void step(double time, Instant now, boolean twinsFillUp, ToDoubleFunction<Integer> frontPage) {
+    private void step(double time, Instant now, boolean copiesFillUp, ToDoubleFunction<Integer> frontPage) {
         if (race.isPresent() && time >= raceEnds) {
             pool.take(race.get(), now);
             race = Optional.empty();
@@ -140,25 +143,25 @@ final class SimulatedNode {
         }
         pool.step(
                 new PoolWeightTracker.Facts(
-                        twins,
+                        healthy,
                         Map.of(),
                         Set.of(),
                         waiting,
                         RULES,
                         true,
                         true,
-                        twinsFillUp,
+                        copiesFillUp,
                         PoolBalancingConfig.BY_REGISTRY),
                 now);
         if (pool.wantsRace() && race.isEmpty()) {
-            double twin = IntStream.range(0, open.length)
+            double copy = IntStream.range(0, open.length)
                     .filter(node -> node != number)
                     .mapToDouble(frontPage::applyAsDouble)
                     .min()
                     .orElseThrow();
-            double own = Math.min(frontPage.applyAsDouble(number), Math.min(8, ComparedLatency.limit(twin)));
-            race = Optional.of(new ComparedLatency(own, twin > 8 ? Double.POSITIVE_INFINITY : twin));
-            raceEnds = time + Math.min(8, Math.max(own, twin));
+            double own = Math.min(frontPage.applyAsDouble(number), Math.min(8, ComparedLatency.limit(copy)));
+            race = Optional.of(new ComparedLatency(own, copy > 8 ? Double.POSITIVE_INFINITY : copy));
+            raceEnds = time + Math.min(8, Math.max(own, copy));
             races++;
         }
     }

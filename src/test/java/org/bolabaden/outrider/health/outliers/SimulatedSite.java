@@ -18,10 +18,13 @@ import org.bolabaden.outrider.health.weights.PoolBalancingConfig;
 import org.bolabaden.outrider.health.weights.ReducedWeight;
 import org.bolabaden.outrider.health.weights.WeightController;
 
-/** One site behind a proxy that deals requests by weight and in turn, with an {@link OutlierDetector} that looks once a second. */
+/**
+ * One site behind a proxy that deals requests by weight and in turn, with an {@link OutlierDetector} that looks once a
+ * second.
+ */
 final class SimulatedSite {
     private final OutlierDetector watch = new OutlierDetector();
-    private final PoolWeightTracker steered = new PoolWeightTracker(Instant.EPOCH);
+    private final PoolWeightTracker managed = new PoolWeightTracker(Instant.EPOCH);
     private final List<Backend> backends;
     private final Map<Backend, Integer> credit = new HashMap<>();
     private final Set<Backend> down = new HashSet<>();
@@ -56,7 +59,7 @@ final class SimulatedSite {
                 Backend chosen = deal();
                 int bad = failing.test(chosen, requests++) ? 1 : 0;
                 watch.count(now, Set.of(chosen.id()), new RequestOutcomes(1 - bad, bad, 0));
-                steered.countInHaproxy(chosen.id(), new RequestOutcomes(1 - bad, bad, 0));
+                managed.countInHaproxy(chosen.id(), new RequestOutcomes(1 - bad, bad, 0));
                 failed += bad;
             }
             look();
@@ -65,12 +68,12 @@ final class SimulatedSite {
     }
 
     private void look() {
-        HealthyUndrainedBackends twins =
+        HealthyUndrainedBackends healthy =
                 new HealthyUndrainedBackends(TestBackends.service(backends), up().toList(), Set.of());
-        watch.judge(twins, steered.shares().kept().keySet(), now);
-        steered.step(
+        watch.judge(healthy, managed.shares().kept().keySet(), now);
+        managed.step(
                 new PoolWeightTracker.Facts(
-                        twins,
+                        healthy,
                         watch.suspicions(),
                         Set.of(),
                         Map.of(),
@@ -102,7 +105,7 @@ final class SimulatedSite {
                 : serving;
         int total = 0;
         for (Backend backend : pool) {
-            ReducedWeight share = steered.shares().lowered().get(backend.id());
+            ReducedWeight share = managed.shares().lowered().get(backend.id());
             int weight = share == null ? 100 : share.percent().points();
             credit.merge(backend, weight, Integer::sum);
             total += weight;

@@ -40,7 +40,7 @@ class TraefikRequestsToBackendsMapperTest {
     }
 
     @Test
-    void theLastFailuresOfADeadBackendAreNotItsTwinsAlone() {
+    void theLastFailuresOfADeadBackendAreNotItsCopiesAlone() {
         assertThat(blamed(1, ONE_IS_DOWN, 90)).containsExactlyInAnyOrder(DYING.id(), HEALTHY.id());
     }
 
@@ -51,7 +51,7 @@ class TraefikRequestsToBackendsMapperTest {
     }
 
     @Test
-    void aLateReadingStillHasThemAndTheNextOneIsTheTwinsOwn() {
+    void aLateReadingStillHasThemAndTheNextOneIsTheCopiesOwn() {
         blamed(1, ONE_IS_DOWN, 0);
         blamed(9, ONE_IS_DOWN, 0);
 
@@ -60,7 +60,7 @@ class TraefikRequestsToBackendsMapperTest {
     }
 
     @Test
-    void theFirstVisitorsLongAfterADeathCountForTheTwin() {
+    void theFirstClientsLongAfterADeathCountForTheCopy() {
         blamed(1, ONE_IS_DOWN, 0);
         blamed(60, ONE_IS_DOWN, 0);
 

@@ -59,8 +59,7 @@ class LocalNetworkTest {
 
     @Test
     void loopbackAndThisMachinesOwnAddressesAreNotElsewhere() {
-        LocalNetwork network =
-                new LocalNetwork(Set.of(address("10.8.0.1"), address("fd00::1")), List.of());
+        LocalNetwork network = new LocalNetwork(Set.of(address("10.8.0.1"), address("fd00::1")), List.of());
 
         assertThat(network.isRemote(address("127.0.0.2"))).isFalse();
         assertThat(network.isRemote(address("::1"))).isFalse();

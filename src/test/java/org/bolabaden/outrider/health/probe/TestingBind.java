@@ -30,7 +30,7 @@ public final class TestingBind implements AutoCloseable {
     private final Process process;
 
     public TestingBind(Path directory) throws IOException {
-        // Records beyond a datagram's 512 bytes: the answer is cut, and says so.
+        // Records beyond a datagram's 512 bytes: the response is cut, and says so.
         StringBuilder many = new StringBuilder(ZONE);
         for (int i = 0; i < 60; i++) {
             many.append("many  TXT   \"number ").append(i).append("\"\n");

@@ -114,7 +114,7 @@ public final class TestingHttpServer implements AutoCloseable {
         };
     }
 
-    /** A reset instead of an answer. */
+    /** A reset instead of a response. */
     public static Script reset() {
         return connection -> connection.setSoLinger(true, 0);
     }

@@ -40,7 +40,7 @@ public final class TestingRedis implements AutoCloseable {
         return port;
     }
 
-    /** Sends PING to the port and returns the first line of the answer, or null if there is none. */
+    /** Sends PING to the port and returns the first line of the response, or null if there is none. */
     public @Nullable String ping() throws IOException {
         try (Socket client = new Socket("127.0.0.1", port)) {
             client.setSoTimeout(5_000);

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /** The budget of an edge, on a clock that the test moves. */
 class TraefikProbeRateLimiterTest {
     private long now;
-    private final TraefikProbeRateLimiter budget = new TraefikProbeRateLimiter(() -> now);
+    private final TraefikProbeRateLimiter rateLimiter = new TraefikProbeRateLimiter(() -> now);
 
     private static long millis(long count) {
         return Duration.ofMillis(count).toNanos();
@@ -20,37 +20,37 @@ class TraefikProbeRateLimiterTest {
 
     private void answersAfter(long count) {
         now += millis(count);
-        budget.answered(millis(count));
+        rateLimiter.answered(millis(count));
     }
 
     private void timesOut() {
         now += millis(500);
-        budget.timedOut(millis(500));
+        rateLimiter.timedOut(millis(500));
     }
 
     @Test
     void aPromptEdgeMakesNoRequestWait() {
         for (int request = 0; request < 1_000; request++) {
             answersAfter(90);
-            assertThat(budget.spend(Cost.HANDSHAKE)).isZero();
+            assertThat(rateLimiter.spend(Cost.HANDSHAKE)).isZero();
         }
-        assertThat(budget.speed()).isEqualTo(TraefikResponsiveness.PROMPT);
+        assertThat(rateLimiter.speed()).isEqualTo(TraefikResponsiveness.PROMPT);
     }
 
     @Test
     void allCallersOfABusyEdgeTakeTurns() {
         answersAfter(200);
 
-        assertThat(budget.spend(Cost.HANDSHAKE)).hasMillis(400);
-        assertThat(budget.spend(Cost.LIGHT)).hasMillis(500);
-        assertThat(budget.spend(Cost.HANDSHAKE)).hasMillis(900);
+        assertThat(rateLimiter.spend(Cost.HANDSHAKE)).hasMillis(400);
+        assertThat(rateLimiter.spend(Cost.LIGHT)).hasMillis(500);
+        assertThat(rateLimiter.spend(Cost.HANDSHAKE)).hasMillis(900);
     }
 
     @Test
     void aTimeoutShrinksTheBudgetToo() {
         timesOut();
 
-        assertThat(budget.spend(Cost.HANDSHAKE)).hasSeconds(1);
+        assertThat(rateLimiter.spend(Cost.HANDSHAKE)).hasSeconds(1);
     }
 
     @Test
@@ -58,7 +58,7 @@ class TraefikProbeRateLimiterTest {
         answersAfter(60_000);
 
         for (int request = 0; request < 100; request++) {
-            assertThat(budget.spend(Cost.HANDSHAKE)).isBetween(Duration.ofSeconds(2), Duration.ofSeconds(3));
+            assertThat(rateLimiter.spend(Cost.HANDSHAKE)).isBetween(Duration.ofSeconds(2), Duration.ofSeconds(3));
         }
     }
 
@@ -66,46 +66,46 @@ class TraefikProbeRateLimiterTest {
     void theBudgetGrowsBackWithTimeAndWithPromptAnswers() {
         answersAfter(500);
         now += millis(2_000);
-        assertThat(budget.spend(Cost.HANDSHAKE)).hasMillis(500);
+        assertThat(rateLimiter.spend(Cost.HANDSHAKE)).hasMillis(500);
 
-        for (int answer = 0; answer < 20; answer++) {
+        for (int response = 0; response < 20; response++) {
             answersAfter(1);
         }
-        assertThat(budget.spend(Cost.HANDSHAKE)).isZero();
+        assertThat(rateLimiter.spend(Cost.HANDSHAKE)).isZero();
     }
 
     @Test
     void aDistantEdgeGetsMoreHandshakesAtOnce() {
-        budget.connected(millis(1));
-        assertThat(budget.window()).isEqualTo(2);
+        rateLimiter.connected(millis(1));
+        assertThat(rateLimiter.window()).isEqualTo(2);
 
-        budget.connected(millis(200));
-        assertThat(budget.window()).isEqualTo(22);
+        rateLimiter.connected(millis(200));
+        assertThat(rateLimiter.window()).isEqualTo(22);
     }
 
     @Test
     void anEdgeIsSlowFromItsThirdLateAnswerUntilItGivesNoMore() {
         answersAfter(600);
         answersAfter(600);
-        assertThat(budget.speed()).isEqualTo(TraefikResponsiveness.PROMPT);
+        assertThat(rateLimiter.speed()).isEqualTo(TraefikResponsiveness.PROMPT);
 
         answersAfter(600);
         answersAfter(1);
-        assertThat(budget.speed()).isEqualTo(TraefikResponsiveness.SLOW);
+        assertThat(rateLimiter.speed()).isEqualTo(TraefikResponsiveness.SLOW);
 
         now += millis(8_000);
-        assertThat(budget.speed()).isEqualTo(TraefikResponsiveness.PROMPT);
+        assertThat(rateLimiter.speed()).isEqualTo(TraefikResponsiveness.PROMPT);
     }
 
     @Test
     void anEdgeThatHasStoodStillOnceIsNotSlow() {
         timesOut();
-        assertThat(budget.speed()).isEqualTo(TraefikResponsiveness.STALLED);
+        assertThat(rateLimiter.speed()).isEqualTo(TraefikResponsiveness.STALLED);
 
         for (int waitedTogether = 0; waitedTogether < 5; waitedTogether++) {
-            budget.answered(millis(4_000));
+            rateLimiter.answered(millis(4_000));
         }
-        assertThat(budget.speed()).isEqualTo(TraefikResponsiveness.PROMPT);
+        assertThat(rateLimiter.speed()).isEqualTo(TraefikResponsiveness.PROMPT);
     }
 
     @Test
@@ -115,10 +115,10 @@ class TraefikProbeRateLimiterTest {
         answersAfter(600);
         timesOut();
 
-        budget.missed();
+        rateLimiter.missed();
 
-        assertThat(budget.isBehind()).isFalse();
-        assertThat(budget.speed()).isEqualTo(TraefikResponsiveness.PROMPT);
+        assertThat(rateLimiter.isBehind()).isFalse();
+        assertThat(rateLimiter.speed()).isEqualTo(TraefikResponsiveness.PROMPT);
     }
 
     @Test

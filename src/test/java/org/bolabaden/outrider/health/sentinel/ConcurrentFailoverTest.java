@@ -60,7 +60,7 @@ class ConcurrentFailoverTest {
             disagree(fleet);
 
             failOver(fleet, 0, 2);
-            await().atMost(FollowingStage.PATIENCE)
+            await().atMost(FollowingStage.TIMEOUT)
                     .untilAsserted(() -> assertThat(fleet.sentinels())
                             .extracting(ConcurrentFailoverTest::named)
                             .startsWith("" + fleet.redis().get(1).port())
@@ -128,7 +128,7 @@ class ConcurrentFailoverTest {
         replica.ask("CONFIG", "SET", "replica-priority", "" + priority);
         knowing.kill();
         knowing.start();
-        await().atMost(FollowingStage.PATIENCE)
+        await().atMost(FollowingStage.TIMEOUT)
                 .until(() ->
                         priorities(knowing).size() == 2 && priorities(knowing).get(replica.port()) == priority);
     }
@@ -171,7 +171,9 @@ class ConcurrentFailoverTest {
         }
     }
 
-    /** Kills the primary, and the sentinel that leads the failover as soon as the new one is told; returns the others. */
+    /**
+     * Kills the primary, and the sentinel that leads the failover as soon as the new one is told; returns the others.
+     */
     private static List<SentinelProcess> killWithItsLeader(RedisFleet fleet, RedisProcess old) {
         List<SentinelProcess> dead = new CopyOnWriteArrayList<>();
         List<Publications> published = fleet.events();
@@ -185,8 +187,8 @@ class ConcurrentFailoverTest {
             });
         }
         old.kill();
-        await().atMost(FollowingStage.PATIENCE).until(() -> !dead.isEmpty());
-        await().atMost(FollowingStage.PATIENCE)
+        await().atMost(FollowingStage.TIMEOUT).until(() -> !dead.isEmpty());
+        await().atMost(FollowingStage.TIMEOUT)
                 .until(() -> fleet.redis().stream()
                         .filter(one -> one != old)
                         .anyMatch(one -> one.role().equals("master")));

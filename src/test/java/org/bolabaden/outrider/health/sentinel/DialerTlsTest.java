@@ -108,8 +108,8 @@ class DialerTlsTest {
                         new ConnectionTarget(new Endpoint(host, port), Optional.empty(), tls, LoginUse.WHERE_TAKEN),
                         0,
                         Duration.ofSeconds(5))
-                .onSuccess(link -> {
-                    link.close();
+                .onSuccess(connection -> {
+                    connection.close();
                     done.complete("connected");
                 })
                 .onFailure(done::completeExceptionally));

@@ -70,7 +70,9 @@ class FailoverFaultsTest {
         }
     }
 
-    /** It knows the stranger alone, and is deaf to the others' hellos: from these it would learn where to send its own. */
+    /**
+     * It knows the stranger alone, and is deaf to the others' hellos: from these it would learn where to send its own.
+     */
     private static void turn(SentinelProcess rogue, RedisProcess stranger) {
         rogue.kill();
         String kept = rogue.configuration()
@@ -91,7 +93,7 @@ class FailoverFaultsTest {
 
     /** Just after a failover there is no replica that it would choose. */
     private static void awaitFailover(SentinelProcess sentinel, String master) {
-        await().atMost(FollowingStage.PATIENCE)
+        await().atMost(FollowingStage.TIMEOUT)
                 .pollInterval(Duration.ofMillis(200))
                 .ignoreExceptions()
                 .until(() -> "OK".equals(sentinel.ask("SENTINEL", "FAILOVER", master)));
@@ -178,10 +180,10 @@ class FailoverFaultsTest {
             forge(relay, fleet, third, second);
 
             Endpoint replayed = FollowingStage.local(second.port());
-            await().atMost(FollowingStage.PATIENCE)
+            await().atMost(FollowingStage.TIMEOUT)
                     .until(() -> stage.status().failovers().getLast().to().equals(Optional.of(replayed)));
             stage.assertUnchanged(AWHILE);
-            await().atMost(FollowingStage.PATIENCE)
+            await().atMost(FollowingStage.TIMEOUT)
                     .until(() -> stage.status()
                             .failovers()
                             .getLast()
@@ -199,7 +201,7 @@ class FailoverFaultsTest {
         List<SentinelProcess> others = fleet.sentinels().subList(1, 3);
         String port = "" + relay.place().port();
         fleet.sentinels().getFirst().ask("SENTINEL", "CONFIG", "SET", "announce-port", port);
-        await().atMost(FollowingStage.PATIENCE)
+        await().atMost(FollowingStage.TIMEOUT)
                 .until(() -> others.stream()
                         .allMatch(one -> ((List<?>) one.ask("SENTINEL", "SENTINELS", fleet.master()))
                                 .stream()
@@ -237,7 +239,7 @@ class FailoverFaultsTest {
             tilted.freeze();
             await().atMost(OUTLIER).until(() -> Instant.now().isAfter(stopped.plusSeconds(4)));
             tilted.thaw();
-            await().atMost(FollowingStage.PATIENCE)
+            await().atMost(FollowingStage.TIMEOUT)
                     .until(() -> stage.status().sentinels().stream()
                             .anyMatch(one -> one.address().equals(FollowingStage.local(tilted.port())) && one.tilt()));
             old.kill();

@@ -110,7 +110,7 @@ class FailoverRiskDiagnosticsTest {
     }
 
     private static void awaitCauses(FollowingStage following, String... words) {
-        await().atMost(FollowingStage.PATIENCE).untilAsserted(() -> {
+        await().atMost(FollowingStage.TIMEOUT).untilAsserted(() -> {
             List<String> causes = following.stage().causes(Instant.now()).stream()
                     .map(cause -> cause.title() + ": " + cause.why() + ". " + cause.next())
                     .toList();

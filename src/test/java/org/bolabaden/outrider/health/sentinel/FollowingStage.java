@@ -36,7 +36,7 @@ import org.eclipse.microprofile.reactive.messaging.Message;
 /** The sentinel stage with its real connector, joined as Quarkus joins them, following a real fleet. */
 final class FollowingStage implements AutoCloseable {
     static final ServiceName SERVICE = new ServiceName("redis-main");
-    static final Duration PATIENCE = Duration.ofSeconds(30);
+    static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     /** An event and when it was reported. */
     record Told(Instant at, Event event) {}
@@ -157,16 +157,18 @@ final class FollowingStage implements AutoCloseable {
     Instant awaitOffered(RedisProcess redis) {
         await("offered " + redis.endpoint() + " (now " + primary() + "; sentinels " + connector.sentinels()
                         + "; servers " + connector.servers() + ")")
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(10))
                 .until(() -> primary().offered().equals(Optional.of(id(redis))));
         return ((Primary.Offered) primary()).since();
     }
 
-    /** A majority is enough for an offer. A Sentinel that was never reached is neither reported lost at once, nor found. */
+    /**
+     * A majority is enough for an offer. A Sentinel that was never reached is neither reported lost at once, nor found.
+     */
     void awaitAllSentinels(RedisFleet fleet) {
         await("all sentinels reached")
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(10))
                 .until(() -> connector.sentinels().stream()
                                 .filter(RedisConnectionStatus::up)
@@ -180,7 +182,7 @@ final class FollowingStage implements AutoCloseable {
 
     List<Told> awaitEvents(String name, int count) {
         await("event " + name)
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(10))
                 .until(() -> told(name).size() >= count);
         return told(name);

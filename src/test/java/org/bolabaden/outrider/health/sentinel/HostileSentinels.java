@@ -54,7 +54,7 @@ public final class HostileSentinels {
         return Reading.of(event.isPresent());
     }
 
-    /** A word a line: what all kinds of answers are when the client has taken them apart. */
+    /** A word a line: what all kinds of responses are when the client has taken them apart. */
     private static Reading answers(byte[] input) {
         String text = new String(input, StandardCharsets.UTF_8);
         List<String> words = List.of(text.split("\n", -1));
@@ -70,8 +70,8 @@ public final class HostileSentinels {
                 || !AttachedReplicas.parse(text).addresses().isEmpty();
         Optional<SentinelMasterReply> master =
                 ReplyParser.master(ReplyParser.pairs(words), words.subList(0, Math.min(2, words.size())));
-        master.ifPresent(view ->
-                SentinelFailoverReadiness.of(view, ReplyParser.pairs(words), Optional.of(several), several, false));
+        master.ifPresent(reply ->
+                SentinelFailoverReadiness.of(reply, ReplyParser.pairs(words), Optional.of(several), several, false));
         return Reading.of(role.isPresent()
                 || tilt.isPresent()
                 || least.isPresent()

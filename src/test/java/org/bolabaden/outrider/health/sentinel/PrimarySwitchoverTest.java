@@ -36,12 +36,12 @@ class PrimarySwitchoverTest {
         Writer(RedisProcess server) {
             client = server.connect();
             thread = Thread.ofPlatform().start(this::write);
-            await().atMost(FollowingStage.PATIENCE).until(() -> acknowledged.get() > 0);
+            await().atMost(FollowingStage.TIMEOUT).until(() -> acknowledged.get() > 0);
         }
 
         private void write() {
             try {
-                client.patience(FollowingStage.PATIENCE);
+                client.timeout(FollowingStage.TIMEOUT);
                 while (true) {
                     acknowledged.set((Long) client.ask("INCR", "count"));
                     Thread.sleep(1);
@@ -52,7 +52,7 @@ class PrimarySwitchoverTest {
         }
 
         String last() {
-            await().atMost(FollowingStage.PATIENCE).until(() -> !thread.isAlive());
+            await().atMost(FollowingStage.TIMEOUT).until(() -> !thread.isAlive());
             return Long.toString(acknowledged.get());
         }
 
@@ -189,7 +189,7 @@ class PrimarySwitchoverTest {
 
             assertThat(old.info("clients")).containsEntry("blocked_clients", "0");
             long before = writer.acknowledged.get();
-            await().atMost(FollowingStage.PATIENCE).until(() -> writer.acknowledged.get() > before);
+            await().atMost(FollowingStage.TIMEOUT).until(() -> writer.acknowledged.get() > before);
         }
     }
 }

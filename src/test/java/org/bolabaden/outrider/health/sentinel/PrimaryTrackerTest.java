@@ -71,8 +71,8 @@ class PrimaryTrackerTest {
         board.follow(List.of(watches), now);
     }
 
-    private void signal(SentinelObservation signal) {
-        board.accept(new SentinelObservationMessage(SERVICE, signal))
+    private void signal(SentinelObservation observation) {
+        board.accept(new SentinelObservationMessage(SERVICE, observation))
                 .ifPresent(step -> seen.addAll(PrimaryEvents.seen(step)));
     }
 
@@ -343,8 +343,8 @@ class PrimaryTrackerTest {
                 "set as the fixed primary in services.yaml," + " so Outrider does not fail over to another backend");
     }
 
-    private boolean matters(SentinelObservation signal) {
-        return board.accept(new SentinelObservationMessage(SERVICE, signal))
+    private boolean matters(SentinelObservation observation) {
+        return board.accept(new SentinelObservationMessage(SERVICE, observation))
                 .orElseThrow()
                 .matters();
     }

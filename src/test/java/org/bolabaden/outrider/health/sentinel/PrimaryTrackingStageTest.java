@@ -154,10 +154,10 @@ class PrimaryTrackingStageTest {
 
             following.stage().follow(List.of());
 
-            await().atMost(FollowingStage.PATIENCE)
+            await().atMost(FollowingStage.TIMEOUT)
                     .until(() -> following.connector().sentinels().isEmpty()
                             && following.connector().servers().isEmpty());
-            await().atMost(FollowingStage.PATIENCE)
+            await().atMost(FollowingStage.TIMEOUT)
                     .until(() -> fleet.redis()
                             .getFirst()
                             .ask("CLIENT", "LIST")

@@ -22,7 +22,7 @@ public final class Publications implements AutoCloseable {
         client = sentinel.connect();
         try {
             client.ask("PSUBSCRIBE", "*");
-            client.patience(Duration.ZERO);
+            client.timeout(Duration.ZERO);
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
@@ -57,7 +57,7 @@ public final class Publications implements AutoCloseable {
     /** Waits for the first on that channel. */
     public Published await(String channel) {
         return org.awaitility.Awaitility.await()
-                .atMost(ServerProcess.PATIENCE)
+                .atMost(ServerProcess.TIMEOUT)
                 .pollInterval(Duration.ofMillis(10))
                 .until(
                         () -> published.stream()

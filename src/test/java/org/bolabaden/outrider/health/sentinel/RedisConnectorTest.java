@@ -69,10 +69,10 @@ class RedisConnectorTest {
         vertx.close().toCompletionStage().toCompletableFuture().get(10, TimeUnit.SECONDS);
     }
 
-    private RedisConnection dial(ConnectionTarget place) throws Exception {
+    private RedisConnection dial(ConnectionTarget target) throws Exception {
         CompletableFuture<RedisConnection> done = new CompletableFuture<>();
         loop.runOnContext(ignored -> {
-            Future<RedisConnection> link = dialer.dial(place, 0, WITHIN);
+            Future<RedisConnection> link = dialer.dial(target, 0, WITHIN);
             link.onSuccess(done::complete).onFailure(done::completeExceptionally);
         });
         try {
@@ -100,12 +100,12 @@ class RedisConnectorTest {
         Optional<LoginCredentials> wrong = Optional.of(new LoginCredentials(Optional.empty(), password));
         try (RedisProcess redis =
                 RedisProcess.start(directory, RedisSecurity.passwords("right", "right"), Optional.empty(), List.of())) {
-            ConnectionTarget place = place("127.0.0.1", redis.port(), wrong);
-            assertThatThrownBy(() -> dial(place)).hasMessageContaining("WRONGPASS");
+            ConnectionTarget target = place("127.0.0.1", redis.port(), wrong);
+            assertThatThrownBy(() -> dial(target)).hasMessageContaining("WRONGPASS");
             long before = descriptors();
 
             for (int i = 0; i < 200; i++) {
-                assertThatThrownBy(() -> dial(place))
+                assertThatThrownBy(() -> dial(target))
                         .hasMessageContaining("WRONGPASS")
                         .hasMessageNotContaining("secret");
             }
@@ -119,13 +119,13 @@ class RedisConnectorTest {
         Path password = Files.writeString(directory.resolve("password"), "of-redis-alone\n");
         try (RedisProcess redis = RedisProcess.start(directory, RedisSecurity.none(), Optional.empty(), List.of())) {
             for (Optional<String> user : List.of(Optional.<String>empty(), Optional.of("app"))) {
-                ConnectionTarget place =
+                ConnectionTarget target =
                         place("127.0.0.1", redis.port(), Optional.of(new LoginCredentials(user, password)));
 
-                RedisConnection link = dial(place);
+                RedisConnection connection = dial(target);
 
-                assertThat(open).contains(place);
-                loop.runOnContext(ignored -> link.close());
+                assertThat(open).contains(target);
+                loop.runOnContext(ignored -> connection.close());
             }
         }
     }
@@ -138,28 +138,30 @@ class RedisConnectorTest {
             ask(admin, "ACL", "SETUSER", "app", "on", ">of-app", "+@all");
             ask(admin, "ACL", "SETUSER", "default", "-@all");
 
-            RedisConnection link = dial(
+            RedisConnection connection = dial(
                     place("127.0.0.1", redis.port(), Optional.of(new LoginCredentials(Optional.of("app"), password))));
 
-            assertThat(ask(link, "ACL", "WHOAMI")).isEqualTo("app");
+            assertThat(ask(connection, "ACL", "WHOAMI")).isEqualTo("app");
         }
     }
 
-    private String ask(RedisConnection link, String... words) throws Exception {
+    private String ask(RedisConnection connection, String... words) throws Exception {
         CompletableFuture<String> done = new CompletableFuture<>();
-        loop.runOnContext(ignored ->
-                link.ask(words).onSuccess(reply -> done.complete(reply.text())).onFailure(done::completeExceptionally));
+        loop.runOnContext(ignored -> connection
+                .ask(words)
+                .onSuccess(reply -> done.complete(reply.text()))
+                .onFailure(done::completeExceptionally));
         return done.get(10, TimeUnit.SECONDS);
     }
 
     @Test
     void oneThatAcceptsAndSaysNothingIsGivenUpAndLeavesNoDescriptors() throws Exception {
         try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
-            ConnectionTarget place = place("127.0.0.1", silent.getLocalPort(), Optional.empty());
-            assertThatThrownBy(() -> dial(place)).hasMessage("no answer within 500 ms");
+            ConnectionTarget target = place("127.0.0.1", silent.getLocalPort(), Optional.empty());
+            assertThatThrownBy(() -> dial(target)).hasMessage("no answer within 500 ms");
             long before = descriptors();
             for (int i = 0; i < 5; i++) {
-                assertThatThrownBy(() -> dial(place)).hasMessage("no answer within 500 ms");
+                assertThatThrownBy(() -> dial(target)).hasMessage("no answer within 500 ms");
             }
 
             Awaitility.await().atMost(Duration.ofSeconds(5)).until(() -> descriptors() <= before + 1);
@@ -169,9 +171,9 @@ class RedisConnectorTest {
     @Test
     void aNameThatNoUrlMayHaveIsLookedUpAndConnectedTo() throws Exception {
         try (RedisProcess redis = RedisProcess.start(directory, RedisSecurity.none(), Optional.empty(), List.of())) {
-            RedisConnection link = dial(place("redis_1", redis.port(), Optional.empty()));
+            RedisConnection connection = dial(place("redis_1", redis.port(), Optional.empty()));
 
-            loop.runOnContext(ignored -> link.close());
+            loop.runOnContext(ignored -> connection.close());
         }
     }
 
@@ -187,9 +189,9 @@ class RedisConnectorTest {
                 .endsWith("/none: no such file");
     }
 
-    private String why(ConnectionTarget place) {
+    private String why(ConnectionTarget target) {
         try {
-            dial(place);
+            dial(target);
             throw new AssertionError("connected");
         } catch (Exception failed) {
             return ConnectionError.why(failed);

@@ -18,9 +18,8 @@ class RedisDataLossDetectorTest {
     private final RedisDataLossDetector watch = new RedisDataLossDetector();
 
     private List<String> look(String runId, long keys, boolean appendOnly, Optional<Boolean> snapshots) {
-        PrimaryInfo facts = PrimaryInfo.NONE
-                .withSnapshots(snapshots)
-                .withInfo(new RedisInfoReply(runId, keys, appendOnly));
+        PrimaryInfo facts =
+                PrimaryInfo.NONE.withSnapshots(snapshots).withInfo(new RedisInfoReply(runId, keys, appendOnly));
         return watch
                 .look(
                         new PrimaryTracker.Snapshot(Map.of(SERVICE, scene.follower())),

@@ -103,7 +103,7 @@ public final class RedisFleet implements AutoCloseable {
                     wanted.directory, wanted.security, Optional.of(redis.getFirst()), wanted.redisOptions));
         }
         // A sentinel asks a primary for its replicas when it connects, and then only every ten seconds.
-        await().atMost(ServerProcess.PATIENCE).pollInterval(LOOK).until(this::replicated);
+        await().atMost(ServerProcess.TIMEOUT).pollInterval(LOOK).until(this::replicated);
         List<String> lines = List.of(
                 "sentinel down-after-milliseconds " + master + " " + wanted.downAfter.toMillis(),
                 "sentinel failover-timeout " + master + " " + wanted.failoverTimeout.toMillis());
@@ -177,7 +177,7 @@ public final class RedisFleet implements AutoCloseable {
 
     /** Waits until all sentinels agree on a primary other than {@code old}, and returns it. */
     public RedisProcess awaitOtherThan(RedisProcess old) {
-        await().atMost(ServerProcess.PATIENCE)
+        await().atMost(ServerProcess.TIMEOUT)
                 .pollInterval(LOOK)
                 .until(() -> sentinels.stream()
                                         .map(SentinelProcess::primaryPort)

@@ -85,7 +85,7 @@ class RedisFleetTest {
             RedisProcess other = fleet.redis().get(2);
 
             old.kill();
-            await().atMost(ServerProcess.PATIENCE)
+            await().atMost(ServerProcess.TIMEOUT)
                     .until(() -> !fleet.sentinels().stream().allMatch(SentinelProcess::isAlive));
             List<SentinelProcess> alive =
                     fleet.sentinels().stream().filter(SentinelProcess::isAlive).toList();
@@ -93,7 +93,7 @@ class RedisFleetTest {
             assertThat(promoted.role()).isEqualTo("master");
             old.start();
 
-            await().atMost(ServerProcess.PATIENCE).until(() -> promoted.role().equals("slave"));
+            await().atMost(ServerProcess.TIMEOUT).until(() -> promoted.role().equals("slave"));
             assertThat(old.role()).isEqualTo("master");
             assertThat(alive).hasSize(2).allSatisfy(sentinel -> {
                 assertThat(sentinel.primaryPort()).isEqualTo(old.port());

@@ -38,14 +38,14 @@ public final class RedisProcess extends ServerProcess {
 
     /** The first word of ROLE: {@code master} or {@code slave}. */
     public String role() {
-        Object answer;
+        Object response;
         try {
-            answer = ask("ROLE");
+            response = ask("ROLE");
         } catch (UncheckedIOException cut) {
             // A Sentinel that changes a server's role also closes the connections of its clients.
-            answer = ask("ROLE");
+            response = ask("ROLE");
         }
-        return (String) ((List<?>) answer).getFirst();
+        return (String) ((List<?>) response).getFirst();
     }
 
     /** A section of INFO. */

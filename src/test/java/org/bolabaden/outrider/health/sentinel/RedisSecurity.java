@@ -69,7 +69,10 @@ public record RedisSecurity(Optional<Login> redis, Optional<Login> sentinel, Opt
                 Optional.empty());
     }
 
-    /** ACL users called {@code outrider} with no more rights than Outrider needs; the default user needs another password. */
+    /**
+     * ACL users called {@code outrider} with no more rights than Outrider needs; the default user needs another
+     * password.
+     */
     public static RedisSecurity users(String redis, String sentinel) {
         return new RedisSecurity(
                 Optional.of(new Login(Optional.of("outrider"), redis)),

@@ -18,7 +18,7 @@ import javax.net.ssl.SSLSocket;
 
 /** A connection to a Redis or a sentinel that sends and waits, for tests: RESP 2 and 3, nothing clever. */
 public final class RespClient implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private final Socket socket;
     private final InputStream in;
@@ -30,7 +30,7 @@ public final class RespClient implements AutoCloseable {
         this.out = socket.getOutputStream();
     }
 
-    /** An answer that is an error. */
+    /** A response that is an error. */
     public static final class Refused extends IOException {
         private static final long serialVersionUID = 1;
 
@@ -52,8 +52,8 @@ public final class RespClient implements AutoCloseable {
     /** Connects without logging in. */
     public static RespClient plain(int port, RedisSecurity security) throws IOException {
         Socket socket = new Socket();
-        socket.connect(new InetSocketAddress("127.0.0.1", port), (int) PATIENCE.toMillis());
-        socket.setSoTimeout((int) PATIENCE.toMillis());
+        socket.connect(new InetSocketAddress("127.0.0.1", port), (int) TIMEOUT.toMillis());
+        socket.setSoTimeout((int) TIMEOUT.toMillis());
         socket.setTcpNoDelay(true);
         return new RespClient(
                 security.tls().isPresent() ? encrypted(socket, security.tls().get()) : socket);
@@ -67,7 +67,7 @@ public final class RespClient implements AutoCloseable {
         return socket;
     }
 
-    /** Sends a command and returns its answer: String, Long, Double, Boolean, List, Map or null. */
+    /** Sends a command and returns its response: String, Long, Double, Boolean, List, Map or null. */
     public Object ask(String... words) throws IOException {
         send(words);
         return read();
@@ -83,7 +83,7 @@ public final class RespClient implements AutoCloseable {
         out.flush();
     }
 
-    /** The next answer or push; a push (RESP 3) is a list, as it would be with RESP 2. */
+    /** The next response or push; a push (RESP 3) is a list, as it would be with RESP 2. */
     public Object read() throws IOException {
         String line = line();
         String rest = line.substring(1);
@@ -102,12 +102,12 @@ public final class RespClient implements AutoCloseable {
     }
 
     /** Reads pairs of words as a map, as SENTINEL MASTER answers with RESP 2 as well as 3. */
-    public static Map<String, String> pairs(Object answer) {
+    public static Map<String, String> pairs(Object response) {
         Map<String, String> map = new LinkedHashMap<>();
-        if (answer instanceof Map<?, ?> ready) {
+        if (response instanceof Map<?, ?> ready) {
             ready.forEach((key, value) -> map.put("" + key, "" + value));
         } else {
-            List<?> words = (List<?>) answer;
+            List<?> words = (List<?>) response;
             for (int i = 0; i + 1 < words.size(); i += 2) {
                 map.put("" + words.get(i), "" + words.get(i + 1));
             }
@@ -116,8 +116,8 @@ public final class RespClient implements AutoCloseable {
     }
 
     /** How long {@link #read} waits; zero: for ever. */
-    public void patience(Duration patience) throws IOException {
-        socket.setSoTimeout((int) patience.toMillis());
+    public void timeout(Duration timeout) throws IOException {
+        socket.setSoTimeout((int) timeout.toMillis());
     }
 
     private String text(int length) throws IOException {

@@ -8,7 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** A real sentinel on a free port of loopback. It rewrites its own file, so that a restart goes on from what it knew. */
+/**
+ * A real sentinel on a free port of loopback. It rewrites its own file, so that a restart goes on from what it knew.
+ */
 public final class SentinelProcess extends ServerProcess {
     private final String master;
 

@@ -63,7 +63,8 @@ final class SentinelRelay implements AutoCloseable {
 
     private static void answered(Socket server, Socket client) {
         pass(server, client, (out, bytes, length) -> {
-            // A sentinel writes whole answers, far shorter than what is read at once: between two reads is between two.
+            // A sentinel writes whole responses, far shorter than what is read at once: between two reads is between
+            // two.
             synchronized (client) {
                 out.write(bytes, 0, length);
             }

@@ -320,7 +320,7 @@ class SentinelSessionsTest {
                         directory, FollowingStage.watch(fleet, fleet.sentinels().subList(0, 1)))) {
             RedisProcess old = fleet.primary();
             following.awaitOffered(old);
-            await().atMost(FollowingStage.PATIENCE)
+            await().atMost(FollowingStage.TIMEOUT)
                     .until(() -> following.connector().sentinels().stream()
                                     .filter(RedisConnectionStatus::up)
                                     .count()
@@ -356,7 +356,7 @@ class SentinelSessionsTest {
                     FollowingStage.watch(
                             fleet, fleet.redis(), fleet.sentinels(), redis, sentinel, HealthCheckTlsSettings.OFF))) {
                 Optional<Endpoint> there = Optional.of(FollowingStage.local(stranger.getLocalPort()));
-                await().atMost(FollowingStage.PATIENCE)
+                await().atMost(FollowingStage.TIMEOUT)
                         .until(() -> following.stage().statuses().get(FollowingStage.SERVICE).sentinels().stream()
                                         .filter(one -> one.names().equals(there))
                                         .count()
@@ -410,7 +410,7 @@ class SentinelSessionsTest {
             try (FollowingStage following = FollowingStage.of(directory, fleet)) {
                 following.awaitOffered(fleet.redis().getFirst());
 
-                await().atMost(FollowingStage.PATIENCE)
+                await().atMost(FollowingStage.TIMEOUT)
                         .until(() -> following.stage().statuses().get(FollowingStage.SERVICE).sentinels().stream()
                                 .anyMatch(one -> one.up()
                                         && one.reason()
@@ -432,11 +432,11 @@ class SentinelSessionsTest {
                     () -> following.connector().sentinels().getFirst().reason();
 
             sentinel.ask("SENTINEL", "REMOVE", fleet.master());
-            await().atMost(FollowingStage.PATIENCE)
+            await().atMost(FollowingStage.TIMEOUT)
                     .until(reason, Optional.of("it monitors no master called redis-main")::equals);
 
             sentinel.ask("SENTINEL", "MONITOR", fleet.master(), "127.0.0.1", "" + primary.port(), "1");
-            await().atMost(FollowingStage.PATIENCE).until(reason, Optional::isEmpty);
+            await().atMost(FollowingStage.TIMEOUT).until(reason, Optional::isEmpty);
         }
     }
 }

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.support.process.FreePorts;
 
 /** A redis-server of either kind, with its file and its log in a directory; the port stays the same over restarts. */
 public abstract class ServerProcess implements AutoCloseable {
-    static final Duration PATIENCE = Duration.ofSeconds(30);
+    static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final Path directory;
     private final int port;
@@ -51,7 +51,7 @@ public abstract class ServerProcess implements AutoCloseable {
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
-        await().atMost(PATIENCE).pollInterval(Duration.ofMillis(10)).until(() -> {
+        await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(10)).until(() -> {
             if (!process.isAlive()) {
                 throw new AssertionError("did not start: " + Files.readString(log()));
             }
@@ -146,7 +146,7 @@ public abstract class ServerProcess implements AutoCloseable {
     /** kill -9; returns when it is gone. */
     public final void kill() {
         process.destroyForcibly();
-        await().atMost(PATIENCE).pollInterval(Duration.ofMillis(5)).until(() -> !process.isAlive());
+        await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(5)).until(() -> !process.isAlive());
     }
 
     @Override

@@ -73,7 +73,7 @@ class StalledFailoverDiagnosisTest {
         RedisProcess replica = fleet.redis().get(1);
         replica.ask("CONFIG", "SET", "masterauth", "a-wrong-one");
         replica.ask("CLIENT", "KILL", "TYPE", "master");
-        await().atMost(FollowingStage.PATIENCE)
+        await().atMost(FollowingStage.TIMEOUT)
                 .until(() -> Integer.parseInt(
                                 replica.info("replication").getOrDefault("master_link_down_since_seconds", "0"))
                         > 12);
@@ -109,14 +109,14 @@ class StalledFailoverDiagnosisTest {
                 fleet.sentinels().getLast().endpoint());
 
         // A Sentinel refuses while an election of its own is under way.
-        await().atMost(FollowingStage.PATIENCE)
+        await().atMost(FollowingStage.TIMEOUT)
                 .ignoreExceptions()
                 .until(() -> "OK".equals(listed().getFirst().ask("SENTINEL", "FAILOVER", fleet.master())));
-        await().atMost(FollowingStage.PATIENCE)
+        await().atMost(FollowingStage.TIMEOUT)
                 .until(() -> listed().stream().allMatch(one -> one.primaryPort() == replica.port()));
         listed().forEach(one -> one.ask("SENTINEL", "RESET", fleet.master()));
         following.awaitOffered(replica);
-        await().atMost(FollowingStage.PATIENCE).until(this::stalled, List::isEmpty);
+        await().atMost(FollowingStage.TIMEOUT).until(this::stalled, List::isEmpty);
     }
 
     private void set(String name, String value) {

@@ -24,7 +24,7 @@ import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 
 /** A stage that follows a real fleet, and a watcher of all that it puts into force. */
 final class WatchedStage implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Duration LOOK = Duration.ofMillis(50);
     private static final Duration LASTING = Duration.ofSeconds(1);
 
@@ -32,10 +32,10 @@ final class WatchedStage implements AutoCloseable {
     private final PrimaryWatcher watcher;
     private final FollowingStage following;
 
-    private WatchedStage(Path state, RedisFleet fleet, SinglePrimaryService watch) {
+    private WatchedStage(Path state, RedisFleet fleet, SinglePrimaryService service) {
         this.fleet = fleet;
-        this.watcher = new PrimaryWatcher(Set.copyOf(watch.listed().values()));
-        this.following = FollowingStage.watched(state, watcher, watch);
+        this.watcher = new PrimaryWatcher(Set.copyOf(service.listed().values()));
+        this.following = FollowingStage.watched(state, watcher, service);
     }
 
     /** Follows the fleet by all of its sentinels, and knows whom they name. */
@@ -58,9 +58,9 @@ final class WatchedStage implements AutoCloseable {
                 HealthCheckTlsSettings.OFF,
                 HealthCheckTlsSettings.OFF,
                 isolation);
-        SinglePrimaryService watch = new SinglePrimaryService(
+        SinglePrimaryService service = new SinglePrimaryService(
                 FollowingStage.SERVICE, new PrimaryDetectionMethod.Sentinels(settings), FollowingStage.listed(listed));
-        WatchedStage stage = new WatchedStage(state(directory), fleet, watch);
+        WatchedStage stage = new WatchedStage(state(directory), fleet, service);
         stage.following.awaitOffered(fleet.primary());
         return stage;
     }
@@ -97,7 +97,9 @@ final class WatchedStage implements AutoCloseable {
         return following.stage().statuses().get(FollowingStage.SERVICE);
     }
 
-    /** Waits until these sentinels have agreed on one for a while, and exactly that one has been offered; returns it. */
+    /**
+     * Waits until these sentinels have agreed on one for a while, and exactly that one has been offered; returns it.
+     */
     RedisProcess awaitAgreed(List<SentinelProcess> sentinels) {
         return awaitAgreed(sentinels, agreed -> true);
     }
@@ -109,7 +111,7 @@ final class WatchedStage implements AutoCloseable {
 
     private RedisProcess awaitAgreed(List<SentinelProcess> sentinels, Predicate<RedisProcess> wanted) {
         try {
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .pollInterval(LOOK)
                     .during(LASTING)
                     .until(() -> agreed(sentinels)
@@ -134,7 +136,7 @@ final class WatchedStage implements AutoCloseable {
     void awaitNamed(SentinelProcess sentinel, RedisProcess redis) {
         Endpoint place = FollowingStage.local(sentinel.port());
         Optional<Endpoint> named = Optional.of(FollowingStage.local(redis.port()));
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .pollInterval(LOOK)
                 .until(() -> status().sentinels().stream()
                         .anyMatch(one ->
@@ -151,7 +153,7 @@ final class WatchedStage implements AutoCloseable {
     }
 
     void awaitWithheld() {
-        await().atMost(PATIENCE).pollInterval(LOOK).until(() -> primary() instanceof Primary.Withheld);
+        await().atMost(TIMEOUT).pollInterval(LOOK).until(() -> primary() instanceof Primary.Withheld);
     }
 
     @Override

@@ -27,9 +27,9 @@ class PrimaryStandbyServiceDetectorTest {
                 .service("db");
     }
 
-    private static HaproxyServerReport report(Answer answer) {
+    private static HaproxyServerReport report(Answer response) {
         return new HaproxyServerReport(
-                answer.fails() ? State.DOWN : State.UP, answer, HaproxyServerReport.Question.PERHAPS_ROLE, "");
+                response.fails() ? State.DOWN : State.UP, response, HaproxyServerReport.Question.PERHAPS_ROLE, "");
     }
 
     private boolean isByRoleAfter(int second, Answer first, Answer other) {

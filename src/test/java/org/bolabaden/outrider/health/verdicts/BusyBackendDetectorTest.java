@@ -44,7 +44,7 @@ class BusyBackendDetectorTest implements BusyBackendProber {
     }
 
     @Override
-    public CompletionStage<Boolean> passesWithin(Backend backend, Duration patience) {
+    public CompletionStage<Boolean> passesWithin(Backend backend, Duration timeout) {
         return patientCheck;
     }
 
@@ -92,17 +92,17 @@ class BusyBackendDetectorTest implements BusyBackendProber {
     void aServerThatFreezesGoesOutAtItsThirdCheckThoughItAnsweredJustBefore() {
         Instant before = now.minusMillis(1);
         timesOutBesideAPromptPeer(2);
-        tracker.answeredVisitor(ONE.id(), before);
+        tracker.answeredClient(ONE.id(), before);
         timesOutBesideAPromptPeer(1);
 
         assertThat(verdict().up()).isFalse();
     }
 
     @Test
-    void aServerStaysWhileItAnswersVisitorsAndGoesWhenItFallsSilent() {
+    void aServerStaysWhileItAnswersClientsAndGoesWhenItFallsSilent() {
         for (int check = 0; check < 60; check++) {
             timesOutBesideAPromptPeer(1);
-            tracker.answeredVisitor(ONE.id(), now);
+            tracker.answeredClient(ONE.id(), now);
             assertThat(verdict().up()).isTrue();
         }
         assertThat(tracker.busy()).containsExactly(ONE.id());
@@ -128,7 +128,7 @@ class BusyBackendDetectorTest implements BusyBackendProber {
     void aWrongAnswerTakesEvenABusyServerOut() {
         timesOut(ONE, 3);
         for (int check = 0; check < 3; check++) {
-            tracker.answeredVisitor(ONE.id(), now);
+            tracker.answeredClient(ONE.id(), now);
             checked(ONE, 2, Optional.of(FailureReason.Kind.STATUS));
         }
 
@@ -160,7 +160,7 @@ class BusyBackendDetectorTest implements BusyBackendProber {
     void onePassBringsAServerBackIfItsPeersAreBusy() {
         timesOutBesideAPromptPeer(3);
         timesOut(TWO, 2);
-        tracker.answeredVisitor(TWO.id(), now);
+        tracker.answeredClient(TWO.id(), now);
         timesOut(TWO, 1);
 
         passes(ONE);

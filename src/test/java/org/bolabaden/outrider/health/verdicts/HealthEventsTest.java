@@ -75,7 +75,7 @@ class HealthEventsTest {
     }
 
     @Test
-    void aContainerThatLeavesIsAbsentAtOnceAndBackAtOnceWithoutAnAlarm() {
+    void aContainerThatLeavesIsAbsentAtOnceAndBackAtOnceWithoutAnAlert() {
         for (int restart = 0; restart < 10; restart++) {
             assertThat(check(Optional.of(FailureReason.Kind.ABSENT))).isLessThan(Duration.ofSeconds(1));
             checks(1, true);

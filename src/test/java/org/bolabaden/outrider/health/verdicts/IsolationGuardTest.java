@@ -72,10 +72,11 @@ class IsolationGuardTest {
         double guarded = deathIsFound(seed, hosts, judgement(fall, true), roundTrip);
         double unguarded = deathIsFound(seed, hosts, judgement(fall, false), roundTrip);
 
-        // With fall 1 there is nothing but the failure itself: the answer to the question that it raises is waited for,
-        // and before that the answer to a check that was under way.
-        double question = fall == 1 ? 0.05 + 3 * roundTrip : 0;
-        assertThat(guarded).isLessThanOrEqualTo(unguarded + question + 1e-6);
+        // With fall 1 there is nothing but the failure itself: the response to the request that it raises is waited
+        // for,
+        // and before that the response to a check that was under way.
+        double request = fall == 1 ? 0.05 + 3 * roundTrip : 0;
+        assertThat(guarded).isLessThanOrEqualTo(unguarded + request + 1e-6);
     }
 
     private static double deathIsFound(long seed, int hosts, Judgement judgement, double roundTrip) {

@@ -141,7 +141,7 @@ class NeverPassedTest {
     }
 
     @Test
-    void aMistakeInAChangedCheckTakesNobodyOut() {
+    void anErrorInAChangedCheckTakesNobodyOut() {
         board.replace(List.of(ONE));
         passes(ONE);
         Backend mistaken = asked(ONE, "/helthz");

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class NodeConnectivityStateTest {
     private static final Instant NOW = Instant.parse("2026-11-28T10:00:00Z");
-    private static final Instant ENOUGH = NOW.plus(NodeConnectivityState.PATIENCE);
+    private static final Instant ENOUGH = NOW.plus(NodeConnectivityState.TIMEOUT);
     private static final NodeConnectivityState WORKING = new NodeConnectivityState.Working();
     private static final NodeConnectivityState ASKING = new NodeConnectivityState.Asking(NOW);
     private static final NodeConnectivityState ISOLATED = new NodeConnectivityState.Isolated(NOW);

@@ -13,14 +13,14 @@ import org.junit.jupiter.api.Test;
 class ReachabilityEvidenceTest {
     private static final ProbeResultDetails SAID = new ProbeResultDetails(Optional.empty(), Optional.of("OK"), true);
 
-    private static ProbeResult result(Kind failure, ProbeResultDetails observed) {
+    private static ProbeResult result(Kind failure, ProbeResultDetails details) {
         return new ProbeResult(
                 Instant.EPOCH,
                 new ProbeResult.Timings(0, 0, 0, 0, 1),
                 Optional.ofNullable(failure).map(FailureReason::new),
                 Optional.empty(),
                 0,
-                observed);
+                details);
     }
 
     private static Optional<ReachabilityEvidence> evidence(ProbeResult result) {

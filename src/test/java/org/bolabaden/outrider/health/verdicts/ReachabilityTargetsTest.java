@@ -27,9 +27,9 @@ class ReachabilityTargetsTest {
                 version: 1
                 nodes: {node1: {address: 10.8.0.1}, node2: {address: 10.8.0.2}, node3: {}}
                 """);
-        ConfigurationDirectory files = new ConfigurationDirectory(directory, Map.of());
-        NodeSettings settings = files.settings();
-        Registry registry = files.registry(settings);
+        ConfigurationDirectory configDirectory = new ConfigurationDirectory(directory, Map.of());
+        NodeSettings settings = configDirectory.settings();
+        Registry registry = configDirectory.registry(settings);
         return ReachabilityTargets.of(settings, registry, GATEWAYS).stream()
                 .map(Endpoint::toString)
                 .toList();

@@ -22,8 +22,8 @@ import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.verdicts.HealthTracker.Judgement;
 
 /**
- * A board, the backends that it judges and the network between, on a clock of its own: what happens next is taken from a
- * queue, so that a minute takes milliseconds and the same seed gives the same run.
+ * A board, the backends that it judges and the network between, on a clock of its own: what happens next is taken from
+ * a queue, so that a minute takes milliseconds and the same seed gives the same run.
  *
  * <p>A host named {@code node…} is elsewhere, {@code 127.…} is not.
  */
@@ -163,7 +163,7 @@ final class SimulatedNetwork implements ReachabilityCheck {
         });
     }
 
-    /** What an exchange with the host comes to; it needs the network as it starts and as the answer comes. */
+    /** What an exchange with the host comes to; it needs the network as it starts and as the response comes. */
     private void ask(String host, java.util.function.Consumer<ProbeResult> then) {
         double began = now;
         boolean local = host.startsWith("127.");

@@ -7,7 +7,10 @@ import java.util.stream.DoubleStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** Drawn farms, each once with the controller and once without it. {@code -Doutrider.farms} draws more, from {@code -Doutrider.farms.seed} on. */
+/**
+ * Drawn farms, each once with the controller and once without it. {@code -Doutrider.farms} draws more, from
+ * {@code -Doutrider.farms.seed} on.
+ */
 class DrawnFarmsTest {
     private static final long FIRST = Long.getLong("outrider.farms.seed", 0);
     private static final List<Result> RESULTS = LongStream.range(
@@ -18,18 +21,18 @@ class DrawnFarmsTest {
     private record Result(long seed, Farm farm, double ratio, double unrest, double steering) {
         static Result of(long seed) {
             Farm farm = Farm.drawn(seed);
-            FarmRun steered = FarmRun.steered(farm, seed);
+            FarmRun managed = FarmRun.managed(farm, seed);
             return new Result(
                     seed,
                     farm,
-                    steered.cost() / FarmRun.alone(farm, seed).cost(),
-                    steered.unrest(),
-                    steered.steering());
+                    managed.cost() / FarmRun.alone(farm, seed).cost(),
+                    managed.unrest(),
+                    managed.steering());
         }
     }
 
     @Test
-    void steeredIsNeverClearlyWorseAndOnTheWholeMuchBetter() {
+    void managedIsNeverClearlyWorseAndOnTheWholeMuchBetter() {
         double mean = Math.exp(RESULTS.stream()
                 .mapToDouble(result -> Math.log(result.ratio()))
                 .average()
@@ -47,7 +50,10 @@ class DrawnFarmsTest {
         assertThat(mean).isLessThan(0.8);
     }
 
-    /** The same farms for five minutes or more, with limits that leave their servers up to half as much again as their usual load. */
+    /**
+     * The same farms for five minutes or more, with limits that leave their servers up to half as much again as their
+     * usual load.
+     */
     @Test
     void serversWithLimitsRefuseHardlyMoreThanWithoutSteering() {
         double[] added = RESULTS.stream()
@@ -66,10 +72,13 @@ class DrawnFarmsTest {
         assertThat(added[added.length - 1]).isLessThan(0.06);
     }
 
-    /** Returns how much more of its requests the farm loses when steered. A small rise can hide in a large background of 404. */
+    /**
+     * Returns how much more of its requests the farm loses when steered. A small rise can hide in a large background of
+     * 404.
+     */
     private static double addedLoss(Farm farm, long seed) {
         Refusals refusals = Refusals.drawn(farm, seed);
-        return new FarmRun(farm, refusals, false).steered(seed).failedShare()
+        return new FarmRun(farm, refusals, false).managed(seed).failedShare()
                 - new FarmRun(farm, refusals, false).alone(seed).failedShare();
     }
 
@@ -93,7 +102,7 @@ class DrawnFarmsTest {
     }
 
     @Test
-    void aFewVisitorsAMinuteMoveNothing() {
+    void aFewClientsAMinuteMoveNothing() {
         assertThat(RESULTS)
                 .filteredOn(result -> result.farm().rate() < 0.1)
                 .isNotEmpty()

@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * Servers with a few workers and one queue each, and the visitors that come to them. All times are seconds.
+ * Servers with a few workers and one queue each, and the clients that come to them. All times are seconds.
  *
  * @param spread the standard deviation of the logarithm of a page's time
- * @param balancers how many HAProxies share the visitors, each with an Outrider of its own
+ * @param balancers how many HAProxies share the clients, each with an Outrider of its own
  */
 public record Farm(
         int servers,
@@ -21,8 +21,8 @@ public record Farm(
         Fault fault,
         double seconds) {
     /**
-     * The first {@code servers} are slower by that factor and fail that share of their requests, between two times. With
-     * {@code pauses}, each is so only for half a second in ten, one after the other.
+     * The first {@code servers} are slower by that factor and fail that share of their requests, between two times.
+     * With {@code pauses}, each is so only for half a second in ten, one after the other.
      */
     public record Fault(int servers, double factor, double failing, double from, double until, boolean pauses) {
         static final Fault NONE = new Fault(0, 1, 0, 0, 0);
@@ -39,7 +39,7 @@ public record Farm(
         }
     }
 
-    /** One visitor's request, which is the same whoever serves it. */
+    /** One client's request, which is the same whoever serves it. */
     public record Request(double at, double cost, double luck, int balancer) {}
 
     /** Draws a farm whose fault, if it has one, begins after a fifth of the run and lasts. */

@@ -9,10 +9,10 @@ import java.util.PriorityQueue;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** What the visitors of a {@link Farm} get in a simulated run, from the start of its fault on. */
+/** What the clients of a {@link Farm} get in a simulated run, from the start of its fault on. */
 public final class FarmRun {
-    /** A failed request counts as this many seconds, and no request as more: by then its visitor has left. */
-    public static final double PATIENCE = 5;
+    /** A failed request counts as this many seconds, and no request as more: by then its client has left. */
+    public static final double TIMEOUT = 5;
 
     private static final double REFUSAL = 0.001;
 
@@ -56,28 +56,28 @@ public final class FarmRun {
         return new FarmRun(farm, false).alone(seed);
     }
 
-    public static FarmRun steered(Farm farm, long seed) {
-        return steered(farm, farm.requests(seed), false);
+    public static FarmRun managed(Farm farm, long seed) {
+        return managed(farm, farm.requests(seed), false);
     }
 
-    static FarmRun steered(Farm farm, List<Farm.Request> requests, boolean firstIsLocal) {
-        return new FarmRun(farm, firstIsLocal).steered(requests);
+    static FarmRun managed(Farm farm, List<Farm.Request> requests, boolean firstIsLocal) {
+        return new FarmRun(farm, firstIsLocal).managed(requests);
     }
 
     FarmRun alone(long seed) {
         return run(farm.requests(seed), Double.POSITIVE_INFINITY);
     }
 
-    FarmRun steered(long seed) {
-        return steered(farm.requests(seed));
+    FarmRun managed(long seed) {
+        return managed(farm.requests(seed));
     }
 
-    private FarmRun steered(List<Farm.Request> all) {
+    private FarmRun managed(List<Farm.Request> all) {
         return run(all, farm.rate() / farm.balancers() < 5 ? 1 : 0.1);
     }
 
     /** Runs with readings and weights that take as long as Traefik's do. */
-    FarmRun steeredSlowly(long seed) {
+    FarmRun managedSlowly(long seed) {
         return run(farm.requests(seed), 2);
     }
 
@@ -99,17 +99,17 @@ public final class FarmRun {
 
     private void send(Farm.Request request) {
         int server = balancers.get(request.balancer()).choose();
-        Answer answer = limiters.get(server).admits(request.at(), open[server])
+        Answer response = limiters.get(server).admits(request.at(), open[server])
                 ? work(request, server)
                 : new Answer(request.at() + REFUSAL, request, server, refusals.status());
-        double end = answer.at();
+        double end = response.at();
         open[server]++;
-        coming.add(answer);
+        coming.add(response);
         if (request.at() >= farm.fault().from()) {
-            boolean lost = answer.status() != 200 || end - request.at() > PATIENCE;
+            boolean lost = response.status() != 200 || end - request.at() > TIMEOUT;
             requests++;
             failed += lost ? 1 : 0;
-            waited += lost ? PATIENCE : end - request.at();
+            waited += lost ? TIMEOUT : end - request.at();
         }
     }
 
@@ -125,15 +125,18 @@ public final class FarmRun {
 
     private void answerUntil(double time) {
         while (!coming.isEmpty() && coming.peek().at() <= time) {
-            Answer answer = coming.remove();
-            open[answer.server()]--;
+            Answer response = coming.remove();
+            open[response.server()]--;
             balancers
-                    .get(answer.request().balancer())
-                    .answered(answer.server(), answer.at() - answer.request().at(), answer.status());
+                    .get(response.request().balancer())
+                    .answered(
+                            response.server(),
+                            response.at() - response.request().at(),
+                            response.status());
         }
     }
 
-    /** Returns the visitors' mean seconds, with {@link #PATIENCE} for each failure. */
+    /** Returns the clients' mean seconds, with {@link #TIMEOUT} for each failure. */
     public double cost() {
         return waited / Math.max(1, requests);
     }
@@ -160,7 +163,10 @@ public final class FarmRun {
                 .orElse(0);
     }
 
-    /** Returns which part of the visitors, on average over the run's last quarter, went elsewhere than that quarter's mean weights say. */
+    /**
+     * Returns which part of the clients, on average over the run's last quarter, went elsewhere than that quarter's
+     * mean weights say.
+     */
     double unrest() {
         List<double[]> splits = between(0.75 * farm.seconds(), farm.seconds()).stream()
                 .map(moment -> split(moment.weights()))

@@ -67,13 +67,13 @@ class RefusalGuardTest {
         Farm farm = farm(factor, failing);
         Refusals refusals = limited(limit, servers, status);
 
-        assertThat(new FarmRun(farm, refusals, false).steered(1).failedShare())
+        assertThat(new FarmRun(farm, refusals, false).managed(1).failedShare())
                 .isLessThan(aloneShare(farm, refusals) + 0.01);
     }
 
     @Test
     void aLimitThatCountsByTenSecondsMakesEachTryCostTheRestOfThem() {
-        FarmRun run = new FarmRun(SLOW, limited(Limit.EACH_TEN_SECONDS, 3, 429), false).steered(1);
+        FarmRun run = new FarmRun(SLOW, limited(Limit.EACH_TEN_SECONDS, 3, 429), false).managed(1);
 
         assertThat(run.failedShare()).isLessThan(0.02);
     }
@@ -82,13 +82,13 @@ class RefusalGuardTest {
     void aShiftIsUndoneAtTraefiksPaceToo() {
         Refusals refusals = limited(Limit.TOKEN_BUCKET, 2, 429);
 
-        assertThat(new FarmRun(SLOW, refusals, false).steeredSlowly(1).failedShare())
+        assertThat(new FarmRun(SLOW, refusals, false).managedSlowly(1).failedShare())
                 .isLessThan(aloneShare(SLOW, refusals) + 0.01);
     }
 
     @Test
     void eachVainTryDoublesTheWaitAndTheReasonTellsIt() {
-        List<String> reasons = undoReasons(new FarmRun(SLOW, limited(Limit.TOKEN_BUCKET, 2, 429), false).steered(1));
+        List<String> reasons = undoReasons(new FarmRun(SLOW, limited(Limit.TOKEN_BUCKET, 2, 429), false).managed(1));
 
         assertThat(reasons)
                 .allMatch(reason -> reason.matches(".*the other servers answered \\d+% of their requests with 4xx.*"))
@@ -101,7 +101,7 @@ class RefusalGuardTest {
     void aShiftStaysIfItsRefusalsReplaceMoreErrors(double factor, double failing) {
         Farm farm = farm(factor, failing);
         Refusals refusals = new Refusals(Limit.CONCURRENCY, 3, 2, 429, _ -> 0);
-        FarmRun run = new FarmRun(farm, refusals, false).steered(1);
+        FarmRun run = new FarmRun(farm, refusals, false).managed(1);
 
         assertThat(run.failedShare()).isLessThan(aloneShare(farm, refusals) / 2);
     }
@@ -110,7 +110,7 @@ class RefusalGuardTest {
     @ValueSource(doubles = {0.002, 0.02, 0.1, 0.4})
     void aSteadyBackgroundOf404LeavesTheShiftInForce(double share) {
         for (int seed = 0; seed < 3; seed++) {
-            assertThat(relieved(new FarmRun(SLOW, Refusals.onlyNotFound(_ -> share), false).steered(seed), 40))
+            assertThat(relieved(new FarmRun(SLOW, Refusals.onlyNotFound(_ -> share), false).managed(seed), 40))
                     .isGreaterThan(0.9);
         }
     }
@@ -120,7 +120,7 @@ class RefusalGuardTest {
     void aScannersBurstsOnlyInterruptTheShift(int every, int lasting, double inForce) {
         DoubleUnaryOperator bursts = time -> time > 100 && (time - 100) % every < lasting ? 0.4 : 0;
 
-        assertThat(relieved(new FarmRun(SLOW, Refusals.onlyNotFound(bursts), false).steered(1), 40))
+        assertThat(relieved(new FarmRun(SLOW, Refusals.onlyNotFound(bursts), false).managed(1), 40))
                 .isGreaterThan(inForce);
     }
 
@@ -128,7 +128,7 @@ class RefusalGuardTest {
     void aBurstAtTheStartOfTheShiftDoesNotHideItsRefusalsForGood() {
         Refusals refusals = new Refusals(Limit.TOKEN_BUCKET, 2, 1.15, 429, time -> time < 40 ? 0.4 : 0);
 
-        assertThat(relieved(new FarmRun(SLOW, refusals, false).steered(1), 120)).isLessThan(0.05);
+        assertThat(relieved(new FarmRun(SLOW, refusals, false).managed(1), 120)).isLessThan(0.05);
     }
 
     @Test
@@ -194,7 +194,7 @@ class RefusalGuardTest {
     @ValueSource(ints = {429, 503})
     void spilloverEndsIfTheOthersRefuseIt(int status) {
         Farm queueing = new Farm(3, 36, 90, 0.08, 0.5, 1, false, new Farm.Fault(1, 4.5, 0, 30, END), END);
-        FarmRun run = new FarmRun(queueing, new Refusals(Limit.TOKEN_BUCKET, 2, 0.3, status, _ -> 0), true).steered(1);
+        FarmRun run = new FarmRun(queueing, new Refusals(Limit.TOKEN_BUCKET, 2, 0.3, status, _ -> 0), true).managed(1);
 
         assertThat(undoReasons(run)).isNotEmpty();
         assertThat(run.failedShare()).isLessThan(0.02);

@@ -65,7 +65,10 @@ final class SimulatedBalancer {
         this.firstIsLocal = firstIsLocal;
     }
 
-    /** Chooses by smooth weighted round robin, with leastconn among the servers that have the fewest requests for their weight. */
+    /**
+     * Chooses by smooth weighted round robin, with leastconn among the servers that have the fewest requests for their
+     * weight.
+     */
     int choose() {
         int candidates = firstIsLocal && decided.localShares().isEmpty() ? 1 : servers.size();
         int best = 0;

@@ -38,7 +38,7 @@ class WeightControllerTest {
     @ParameterizedTest
     @CsvSource({"6, 0", "30, 0", "1, 0.3"})
     void aSlowOrFailingServerKeepsATrickleAndHasAllAgainWithinHalfAMinute(double factor, double failing) {
-        FarmRun run = FarmRun.steered(farm(40, 1, factor, failing), 1);
+        FarmRun run = FarmRun.managed(farm(40, 1, factor, failing), 1);
 
         assertThat(meanWeight(run, 16, 50)).isBetween(2.0, 15.0);
         assertThat(meanWeight(run, 50, 52)).as("gently").isLessThan(50);
@@ -47,7 +47,7 @@ class WeightControllerTest {
 
     @Test
     void aSlowServerIsSparedAtTraefiksPaceToo() {
-        FarmRun run = new FarmRun(farm(8, 1, 6, 0), Refusals.NONE, false).steeredSlowly(1);
+        FarmRun run = new FarmRun(farm(8, 1, 6, 0), Refusals.NONE, false).managedSlowly(1);
 
         assertThat(meanWeight(run, 35, 50)).isLessThan(25);
         assertThat(meanWeight(run, 80, 120)).isEqualTo(100);
@@ -56,7 +56,7 @@ class WeightControllerTest {
     @Test
     void slowServersKeepTheLoadThatTheOthersCannotTake() {
         Farm farm = farm(2, 2, 2.5, 0);
-        FarmRun run = FarmRun.steered(farm, 1);
+        FarmRun run = FarmRun.managed(farm, 1);
 
         assertThat(meanWeight(run, 15, 50)).isBetween(25.0, 55.0);
         assertThat(run.failed()).isZero();
@@ -79,7 +79,7 @@ class WeightControllerTest {
                 servers, 2, rate, page, 0.5, 1, false, new Farm.Fault(hit, factor, 0, from, until, pauses), until);
 
         double ratio = IntStream.range(0, 8)
-                .mapToDouble(seed -> FarmRun.steered(farm, seed).cost()
+                .mapToDouble(seed -> FarmRun.managed(farm, seed).cost()
                         / FarmRun.alone(farm, seed).cost())
                 .average()
                 .orElseThrow();
@@ -89,7 +89,7 @@ class WeightControllerTest {
 
     @Test
     void aPoolWhoseServersAllQueueIsCalledOverloadedUntilThatEnds() {
-        FarmRun run = FarmRun.steered(farm(4, 4, 3.6, 0), 1);
+        FarmRun run = FarmRun.managed(farm(4, 4, 3.6, 0), 1);
 
         assertThat(run.between(35, 50))
                 .allMatch(moment -> moment.shares().overloaded().isPresent());
@@ -105,13 +105,13 @@ class WeightControllerTest {
             requests.set(at, new Farm.Request(requests.get(at).at(), 25, 1, 0));
         }
 
-        assertThat(FarmRun.steered(farm, requests, false).steering()).isZero();
+        assertThat(FarmRun.managed(farm, requests, false).steering()).isZero();
     }
 
     @Test
-    void aLocalServerSharesItsVisitorsOnlyWhileItCannotKeepUp() {
+    void aLocalServerSharesItsClientsOnlyWhileItCannotKeepUp() {
         Farm farm = farm(8, 1, 2.5, 0);
-        FarmRun run = FarmRun.steered(farm, farm.requests(1), true);
+        FarmRun run = FarmRun.managed(farm, farm.requests(1), true);
 
         assertThat(run.between(0, 10))
                 .allMatch(moment -> moment.shares().localShares().isEmpty());
@@ -203,7 +203,7 @@ class WeightControllerTest {
     }
 
     @Test
-    void aServerThatIsQuickBecauseItRefusesEverythingAttractsNoVisitors() {
+    void aServerThatIsQuickBecauseItRefusesEverythingAttractsNoClients() {
         assertThat(afterAMinute(SimulatedBalancer.DEFAULTS, hundred(ONE, 0.2, 0, 0), hundred(TWO, 0.001, 0, 100)))
                 .isEmpty();
         assertThat(afterAMinute(SimulatedBalancer.DEFAULTS, hundred(ONE, 0.2, 0, 0), hundred(TWO, 0.001, 100, 0)))
@@ -211,7 +211,7 @@ class WeightControllerTest {
     }
 
     @Test
-    void failuresThatAllServersHaveAndMillisecondsThatNoVisitorFeelsMoveNothing() {
+    void failuresThatAllServersHaveAndMillisecondsThatNoClientFeelsMoveNothing() {
         assertThat(afterAMinute(SimulatedBalancer.DEFAULTS, hundred(ONE, 0.008, 22, 0), hundred(TWO, 0.001, 18, 0)))
                 .isEmpty();
     }
@@ -221,7 +221,7 @@ class WeightControllerTest {
         for (int seed = 0; seed < 30; seed++) {
             Farm farm = new Farm(2 + seed % 10, 10, 4 + seed, 0.2, 1, 1, false, Farm.Fault.NONE, 200);
 
-            assertThat(FarmRun.steered(farm, seed).steering())
+            assertThat(FarmRun.managed(farm, seed).steering())
                     .as("seed %d", seed)
                     .isZero();
         }

@@ -58,9 +58,9 @@ final class CertificateOracle {
     /**
      * Plays the round.
      *
-     * @param patience how long the fleet may go without a further certificate while it lacks one
+     * @param timeout how long the fleet may go without a further certificate while it lacks one
      */
-    static Result play(Path directory, CertificateRound round, Duration patience) throws IOException {
+    static Result play(Path directory, CertificateRound round, Duration timeout) throws IOException {
         Fleet.requireRoot();
         assumeTrue(Files.exists(Path.of("/proc/net/if_inet6")), "this machine has no IPv6");
         try (ExecutorService beside = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -68,14 +68,14 @@ final class CertificateOracle {
                     directory,
                     round,
                     beside.submit(() -> askOneTraefik(directory.resolve("traefik"), round, 1)),
-                    patience);
+                    timeout);
         } catch (ExecutionException | InterruptedException failed) {
             throw new AssertionError("the one Traefik gave no result for " + round, failed);
         }
     }
 
     private static Result compare(
-            Path directory, CertificateRound round, Future<Set<String>> oneTraefik, Duration patience)
+            Path directory, CertificateRound round, Future<Set<String>> oneTraefik, Duration timeout)
             throws IOException, ExecutionException, InterruptedException {
         try (CertificateWorld world = new CertificateWorld(directory.resolve("fleet"), round, 2)) {
             ResolutionWatch watch = new ResolutionWatch(world.sockets, neighbourhood(round));
@@ -86,7 +86,7 @@ final class CertificateOracle {
                     .filter(Situation::isExcused)
                     .map(Situation::names)
                     .forEach(names -> names.forEach(owed::remove));
-            Set<String> missing = awaitShown(world, owed, patience);
+            Set<String> missing = awaitShown(world, owed, timeout);
             List<String> all = round.situations().stream()
                     .flatMap(site -> site.names().stream())
                     .toList();
@@ -141,13 +141,13 @@ final class CertificateOracle {
         return shown;
     }
 
-    private static Set<String> awaitShown(CertificateWorld world, Set<String> names, Duration patience) {
+    private static Set<String> awaitShown(CertificateWorld world, Set<String> names, Duration timeout) {
         Set<String> missing = new TreeSet<>(names);
-        for (Deadline end = Deadline.after(patience);
-                !missing.isEmpty() && !end.hasPassed();
+        for (Deadline deadline = Deadline.after(timeout);
+                !missing.isEmpty() && !deadline.hasPassed();
                 LockSupport.parkNanos(PAUSE.toNanos())) {
             if (missing.removeIf(world::shows)) {
-                end = Deadline.after(patience);
+                deadline = Deadline.after(timeout);
             }
         }
         return missing;

@@ -19,7 +19,9 @@ record CertificateRound(
         NONE
     }
 
-    /** Eight seeds in a row have every kind of entry points. A smaller round has the first situations of a larger one. */
+    /**
+     * Eight seeds in a row have every kind of entry points. A smaller round has the first situations of a larger one.
+     */
     static CertificateRound of(long seed, int size) {
         Dice dice = new Dice(seed);
         Records records = dice.chance(15) ? Records.NONE : dice.chance(50) ? Records.THE_WILDCARD : Records.ONE_NAME;

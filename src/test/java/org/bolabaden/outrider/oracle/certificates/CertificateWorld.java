@@ -35,7 +35,7 @@ final class CertificateWorld implements AutoCloseable {
     private final CertificateRound round;
     private final NameServers servers;
     private final Authority authority;
-    private final SSLSocketFactory visitors;
+    private final SSLSocketFactory clients;
 
     CertificateWorld(Path directory, CertificateRound round, int nodes) throws IOException {
         this.round = round;
@@ -47,7 +47,7 @@ final class CertificateWorld implements AutoCloseable {
         List<Integer> edges = IntStream.rangeClosed(11, 10 + nodes).boxed().toList();
         servers = new NameServers(fleet.network(), INTERNET, directory, new SituationZones(round, edges));
         authority = new Authority(fleet.network(), INTERNET, directory, Duration.ofDays(90));
-        visitors = SystemTrustManager.context(Optional.of(authority.root())).getSocketFactory();
+        clients = SystemTrustManager.context(Optional.of(authority.root())).getSocketFactory();
         serveAStrangersPage(directory);
         for (int number = 1; number <= nodes; number++) {
             FleetNode node = fleet.node(number);
@@ -127,7 +127,9 @@ final class CertificateWorld implements AutoCloseable {
         fleet.start();
     }
 
-    /** Only the host knows Pebble's root, and its containers get the host's bundle as docs/reference/installer.md says. */
+    /**
+     * Only the host knows Pebble's root, and its containers get the host's bundle as docs/reference/installer.md says.
+     */
     private void giveTheHostsAuthorities(FleetNode node) throws IOException {
         node.write(HOSTS_BUNDLE.substring(1), Files.readString(authority.roots()));
         node.write(IMAGES_BUNDLE.substring(1), Files.readString(fleet.pki().authority()));
@@ -163,7 +165,7 @@ final class CertificateWorld implements AutoCloseable {
             plain.connect(new InetSocketAddress(node.publicAddress(), 443), HANDSHAKE_MILLIS);
             plain.setSoTimeout(HANDSHAKE_MILLIS);
             // In TLS 1.3 the client's handshake ends well, even if the server misses a client certificate.
-            SSLSocket tls = (SSLSocket) visitors.createSocket(plain, name, 443, true);
+            SSLSocket tls = (SSLSocket) clients.createSocket(plain, name, 443, true);
             SSLParameters parameters = tls.getSSLParameters();
             parameters.setEndpointIdentificationAlgorithm("HTTPS");
             tls.setSSLParameters(parameters);

@@ -4,7 +4,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.bolabaden.outrider.endtoend.rig.YamlFile;
 
-/** How the owner has changed the entry points of the installer's traefik.yml. One Traefik has one kind, so each round has one. */
+/**
+ * How the owner has changed the entry points of the installer's traefik.yml. One Traefik has one kind, so each round
+ * has one.
+ */
 enum EntryPoints {
     AS_INSTALLED,
     REDIRECTION_INTO_A_LIST,

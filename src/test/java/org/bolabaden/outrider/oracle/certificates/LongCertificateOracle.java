@@ -21,12 +21,12 @@ class LongCertificateOracle {
     @Test
     void theFleetGetsEveryCertificateThatOneTraefikGetsAndNoNameStopsResolving() throws IOException {
         long first = Long.getLong("outrider.certificates.seed", 0);
-        Duration patience = Duration.ofSeconds(Long.getLong("outrider.certificates.patience", 150));
+        Duration timeout = Duration.ofSeconds(Long.getLong("outrider.certificates.patience", 150));
         CertificateOracle.Result all = new CertificateOracle.Result(0, 0, 0, 0, 0, List.of());
         for (long seed = first; seed < first + Integer.getInteger("outrider.certificates.rounds", 8); seed++) {
             CertificateRound round = CertificateRound.of(seed, SITUATIONS);
             long began = System.nanoTime();
-            CertificateOracle.Result result = CertificateOracle.play(directory.resolve("r" + seed), round, patience);
+            CertificateOracle.Result result = CertificateOracle.play(directory.resolve("r" + seed), round, timeout);
             System.out.printf(
                     "%s%n  %s, in %d s%n",
                     round, result, Duration.ofNanos(System.nanoTime() - began).toSeconds());

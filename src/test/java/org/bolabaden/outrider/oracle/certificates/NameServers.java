@@ -14,7 +14,10 @@ import java.util.UUID;
 import org.bolabaden.outrider.acceptance.PublicDns;
 import org.bolabaden.outrider.blackbox.Namespaces;
 
-/** A small internet of names in one BIND: a root, two providers, a public resolver and the nodes' resolver, each at an address of its own. */
+/**
+ * A small internet of names in one BIND: a root, two providers, a public resolver and the nodes' resolver, each at an
+ * address of its own.
+ */
 final class NameServers {
     static final String RESOLVER = PublicDns.ADDRESS;
     static final String PROVIDER = "10.99.0.54";

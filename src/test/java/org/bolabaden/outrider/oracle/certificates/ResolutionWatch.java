@@ -17,7 +17,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import org.bolabaden.outrider.endtoend.rig.NamespaceSockets;
 
-/** Asks the provider ten times a second for the names that had an address at the beginning, and notes each that has none. */
+/**
+ * Asks the provider ten times a second for the names that had an address at the beginning, and notes each that has
+ * none.
+ */
 final class ResolutionWatch {
     private static final Duration PAUSE = Duration.ofMillis(100);
     private static final int A = 1;
@@ -65,16 +68,16 @@ final class ResolutionWatch {
         }
     }
 
-    /** Sends one question (RFC 1035, 4.1), and returns how many records the answer has. */
+    /** Sends one request (RFC 1035, 4.1), and returns how many records the response has. */
     private int answers(String name, int type) throws IOException {
-        ByteArrayOutputStream question = new ByteArrayOutputStream();
-        question.writeBytes(new byte[] {0, 0, 0, 0, 0, 0, 0, 1, 0, 0, 0, 0, 0, 0});
+        ByteArrayOutputStream request = new ByteArrayOutputStream();
+        request.writeBytes(new byte[] {0, 0, 0, 0, 0, 0, 0, 1, 0, 0, 0, 0, 0, 0});
         for (String label : name.split("\\.", -1)) {
-            question.write(label.length());
-            question.writeBytes(label.getBytes(StandardCharsets.US_ASCII));
+            request.write(label.length());
+            request.writeBytes(label.getBytes(StandardCharsets.US_ASCII));
         }
-        question.writeBytes(new byte[] {0, 0, (byte) type, 0, 1});
-        server.write(ByteBuffer.wrap(question.toByteArray()).putShort(0, (short) (question.size() - Short.BYTES)));
+        request.writeBytes(new byte[] {0, 0, (byte) type, 0, 1});
+        server.write(ByteBuffer.wrap(request.toByteArray()).putShort(0, (short) (request.size() - Short.BYTES)));
         DataInputStream in = new DataInputStream(server.socket().getInputStream());
         return ByteBuffer.wrap(in.readNBytes(in.readUnsignedShort())).getShort(6);
     }

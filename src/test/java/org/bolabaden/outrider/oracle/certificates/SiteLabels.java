@@ -4,7 +4,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** The kinds of labels by which a container asks Traefik's resolver for a certificate. R stands for its HTTP router, and T for its TCP router. */
+/**
+ * The kinds of labels by which a container asks Traefik's resolver for a certificate. R stands for its HTTP router, and
+ * T for its TCP router.
+ */
 enum SiteLabels {
     HOST("R.rule=Host(`HOST`)"),
     TWO_HOSTS("R.rule=Host(`HOST`) || Host(`www.HOST`)"),

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 final class SituationZones {
     static final String ZONE = "example.org";
 
-    /** An address that every edge has on its loopback, and that the authority cannot reach. */
+    /** An address that every edge has on its loopback, and that the CA cannot reach. */
     static final String LAN = "192.168.7.1";
 
     static final String IPV4 = "198.51.100.";

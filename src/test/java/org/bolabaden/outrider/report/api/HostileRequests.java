@@ -32,8 +32,8 @@ public final class HostileRequests {
         Path directory = Files.createDirectories(scratch.resolve("api"));
         Files.copy(
                 Path.of("src/test/resources/registry/good/services-design.yaml"), directory.resolve("services.yaml"));
-        ConfigurationDirectory files = new ConfigurationDirectory(directory, Map.of());
-        Plan plan = GeneratedRegistries.plan(files.registry(files.settings()), 1);
+        ConfigurationDirectory configDirectory = new ConfigurationDirectory(directory, Map.of());
+        Plan plan = GeneratedRegistries.plan(configDirectory.registry(configDirectory.settings()), 1);
         return List.of(
                 Target.refusing("drain-request", IllegalArgumentException.class, HostileRequests::wish)
                         .by(new JsonGrammar()),
@@ -52,9 +52,9 @@ public final class HostileRequests {
         return Reading.taken().telling(told);
     }
 
-    /** An answer is one line: HAProxy reads words of it. */
-    private static Reading agent(Plan plan, String question) {
-        return AgentCheckReply.to(question, new NodeName("node1.bolabaden.org"), plan, Drains.NONE, Drains.NONE)
+    /** A response is one line: HAProxy reads words of it. */
+    private static Reading agent(Plan plan, String request) {
+        return AgentCheckReply.to(request, new NodeName("node1.bolabaden.org"), plan, Drains.NONE, Drains.NONE)
                 .map(line -> {
                     if (!line.endsWith("\n")) {
                         throw new IllegalStateException("an answer without an end: " + line);

@@ -25,7 +25,10 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The OpenAPI document describes each record as Jackson writes it, also the fields that no test's answer happens to have. */
+/**
+ * The OpenAPI document describes each record as Jackson writes it, also the fields that no test's response happens to
+ * have.
+ */
 @Tag("slow")
 class OpenApiTypesTest {
     private final ObjectMapper jackson =

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
+import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 import org.bolabaden.outrider.fleet.certificates.CertificateOrigin;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,8 +35,8 @@ class CertificateComparisonTest {
         return new TlsHandshakeResult.Shows(new PresentedCertificate(CertificateNames.of(WILD), day(from), day(to)));
     }
 
-    private static CertificateComparison alone(Map<String, TlsHandshakeResult> answers) {
-        return new CertificateComparison(answers, List.of(), List.of(), NOW);
+    private static CertificateComparison alone(Map<String, TlsHandshakeResult> responses) {
+        return new CertificateComparison(responses, List.of(), List.of(), NOW);
     }
 
     private static Optional<String> against(CertificateComparison view, String record) {
@@ -62,12 +62,12 @@ class CertificateComparisonTest {
 
     @Test
     void aNameWithoutACertificateCostsTheRecordOnlyIfTheFleetHasOne() {
-        Map<String, TlsHandshakeResult> answers = Map.of(SHOP, new TlsHandshakeResult.HasNone());
+        Map<String, TlsHandshakeResult> responses = Map.of(SHOP, new TlsHandshakeResult.HasNone());
 
-        assertThat(against(alone(answers), WILD)).isEmpty();
-        assertThat(against(new CertificateComparison(answers, List.of(), OF_SHOP, NOW), WILD))
+        assertThat(against(alone(responses), WILD)).isEmpty();
+        assertThat(against(new CertificateComparison(responses, List.of(), OF_SHOP, NOW), WILD))
                 .isPresent();
-        assertThat(against(new CertificateComparison(answers, OF_SHOP, OF_SHOP, NOW), WILD))
+        assertThat(against(new CertificateComparison(responses, OF_SHOP, OF_SHOP, NOW), WILD))
                 .isPresent();
     }
 
@@ -81,9 +81,7 @@ class CertificateComparisonTest {
 
     @Test
     void aValidCertificateOfTheNodesOwnWillDo() {
-        assertThat(against(
-                        new CertificateComparison(Map.of(SHOP, shows(-1, 89)), List.of(), OF_SHOP, NOW),
-                        WILD))
+        assertThat(against(new CertificateComparison(Map.of(SHOP, shows(-1, 89)), List.of(), OF_SHOP, NOW), WILD))
                 .isEmpty();
     }
 

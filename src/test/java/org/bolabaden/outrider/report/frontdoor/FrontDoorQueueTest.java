@@ -67,24 +67,25 @@ class FrontDoorQueueTest {
         assertThat(requestsInASecond()).isLessThanOrEqualTo(3);
     }
 
-    private void ask(int sites, Duration patience) {
-        TraefikProbeRateLimiter budget = new TraefikProbeRateLimiter(() -> now);
-        budget.answered(Duration.ofMillis(400).toNanos());
+    private void ask(int sites, Duration timeout) {
+        TraefikProbeRateLimiter rateLimiter = new TraefikProbeRateLimiter(() -> now);
+        rateLimiter.answered(Duration.ofMillis(400).toNanos());
         // By then the pause between two requests is short.
         now += Duration.ofMillis(7_900).toNanos();
-        assertThat(budget.isBehind()).isTrue();
-        queue = new FrontDoorQueue(budget, ended::add, () -> {}, patience);
+        assertThat(rateLimiter.isBehind()).isTrue();
+        queue = new FrontDoorQueue(rateLimiter, ended::add, () -> {}, timeout);
         Endpoint address = new Endpoint("127.0.0.1", edge.getLocalPort());
         for (int site = 0; site < sites; site++) {
             String host = "site" + site + ".test";
             queue.add(
-                    RequestPath.pending(OverviewInput.TRAEFIK, host, host), FrontDoorProbe.request(address, false, host, "/"));
+                    RequestPath.pending(OverviewInput.TRAEFIK, host, host),
+                    FrontDoorProbe.request(address, false, host, "/"));
         }
     }
 
     private int requestsInASecond() throws IOException {
-        Deadline end = Deadline.after(Duration.ofSeconds(1));
-        while (!end.hasPassed()) {
+        Deadline deadline = Deadline.after(Duration.ofSeconds(1));
+        while (!deadline.hasPassed()) {
             relieved();
         }
         return taken.size();

@@ -96,7 +96,9 @@ class MissingDnsRecordCheckTest {
             new ConcurrentHashMap<>(Map.of("shop.example.org", NODE, "wiki.example.net", NODE));
     private final Set<String> both = Set.copyOf(records.keySet());
 
-    /** Follows both names, whose records are addresses or the resolver's errors, until each has been looked up again. */
+    /**
+     * Follows both names, whose records are addresses or the resolver's errors, until each has been looked up again.
+     */
     private void followRecords() {
         lookups = new MissingDnsRecordCheck(
                 host -> {

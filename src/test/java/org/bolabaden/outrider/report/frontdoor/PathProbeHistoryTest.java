@@ -10,16 +10,16 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.HaproxyFrontends;
 import org.bolabaden.outrider.health.outliers.SiteWideErrorRate;
-import org.bolabaden.outrider.report.frontdoor.RequestPath.Trait;
 import org.bolabaden.outrider.report.frontdoor.FrontDoorResult.Kind;
-import org.bolabaden.outrider.report.overview.PathObservation.Result;
+import org.bolabaden.outrider.report.frontdoor.RequestPath.Trait;
 import org.bolabaden.outrider.report.overview.OverviewInput;
+import org.bolabaden.outrider.report.overview.PathObservation.Result;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** When a way gets a request, and what the answers show. */
+/** When a way gets a request, and what the responses show. */
 class PathProbeHistoryTest {
 
     private static final FrontDoorProbe PAGE =
@@ -33,8 +33,8 @@ class PathProbeHistoryTest {
     private static final FrontDoorProbe AT_CONTAINER = FrontDoorProbe.request(
                     new Endpoint("172.17.0.9", 80), false, PAGE.host(), "/")
             .direct(true);
-    private static final RequestPath OWN = SHOP.endingAt(
-            new PathApplication("shop@docker", List.of(AT_CONTAINER), List.of(), Optional.empty()));
+    private static final RequestPath OWN =
+            SHOP.endingAt(new PathApplication("shop@docker", List.of(AT_CONTAINER), List.of(), Optional.empty()));
     private static final FrontDoorResult NO_DATABASE = answer(500, "no database");
     private static final FrontDoorResult LOGIN = answer(401, "");
     private static final Optional<SiteWideErrorRate> ALL_FAIL =
@@ -44,7 +44,7 @@ class PathProbeHistoryTest {
     private static final FrontDoorResult REFUSED = FrontDoorResult.without(Kind.REFUSED, "is refused");
 
     private Instant now = Instant.EPOCH;
-    private PathProbeHistory record = new PathProbeHistory(SHOP, now);
+    private PathProbeHistory history = new PathProbeHistory(SHOP, now);
     private int requests;
     private final List<FrontDoorProbe> sent = new ArrayList<>();
 
@@ -53,20 +53,20 @@ class PathProbeHistoryTest {
     }
 
     /** Gives each request of the next seconds that answer, and returns the result of each second. */
-    private List<Result> run(int seconds, FrontDoorResult answer) {
-        return run(seconds, answer, answer);
+    private List<Result> run(int seconds, FrontDoorResult result) {
+        return run(seconds, result, result);
     }
 
     private List<Result> run(int seconds, FrontDoorResult ofProxy, FrontDoorResult ofContainer) {
         List<Result> results = new ArrayList<>();
         for (int second = 0; second < seconds; second++) {
-            new PeriodicProbeSchedule(List.of(record)).repeat(now);
-            record.next(now).ifPresent(visit -> {
+            new PeriodicProbeSchedule(List.of(history)).repeat(now);
+            history.next(now).ifPresent(probe -> {
                 requests++;
-                sent.add(visit);
-                record.take(visit.isDirect() ? ofContainer : ofProxy, now);
+                sent.add(probe);
+                history.take(probe.isDirect() ? ofContainer : ofProxy, now);
             });
-            results.add(record.evidence(now).result());
+            results.add(history.evidence(now).result());
             now = now.plusSeconds(1);
         }
         return results;
@@ -74,28 +74,28 @@ class PathProbeHistoryTest {
 
     @Test
     void aWayToAnotherNodeGetsOneRequestWhenItIsNewOneForEachChangeAndNoneAtRest() {
-        assertThat(record.evidence(now).result()).isEqualTo(Result.PENDING);
+        assertThat(history.evidence(now).result()).isEqualTo(Result.PENDING);
         run(1_000, SERVED);
-        record.follow(SHOP.dependingOn("another port"), now);
+        history.follow(SHOP.dependingOn("another port"), now);
 
         assertThat(run(1_000, SERVED)).containsOnly(Result.ANSWERED);
         assertThat(requests).isEqualTo(2);
-        assertThat(record.isAtRest(now)).isTrue();
+        assertThat(history.isAtRest(now)).isTrue();
     }
 
     @Test
     void aChangeThatBreaksTheWayFailsWithinTenSecondsUntilARequestIsAnswered() {
         run(10, SERVED);
-        record.follow(SHOP.dependingOn("another port"), now);
+        history.follow(SHOP.dependingOn("another port"), now);
 
         assertThat(run(10, BAD_GATEWAY)).endsWith(Result.FAILED);
         assertThat(run(100, BAD_GATEWAY)).containsOnly(Result.FAILED);
         assertThat(run(4, SERVED)).endsWith(Result.ANSWERED);
     }
 
-    private void start(RequestPath way) {
-        record = new PathProbeHistory(way, now);
-        run(2, way.is(Trait.SHIELDED) ? LOGIN : SERVED, SERVED);
+    private void start(RequestPath path) {
+        history = new PathProbeHistory(path, now);
+        run(2, path.is(Trait.SHIELDED) ? LOGIN : SERVED, SERVED);
         sent.clear();
     }
 
@@ -105,8 +105,8 @@ class PathProbeHistoryTest {
         assertThat(run(600, SERVED)).containsOnly(Result.ANSWERED);
         assertThat(sent).hasSize(10);
 
-        for (int visitor = 1; visitor <= 12; visitor++) {
-            record.count(new ClientRequestCounts(visitor, 0), now);
+        for (int client = 1; client <= 12; client++) {
+            history.count(new ClientRequestCounts(client, 0), now);
             run(50, SERVED);
         }
         assertThat(sent).hasSize(20);
@@ -139,15 +139,15 @@ class PathProbeHistoryTest {
     void anOperatorsQuestionIsSentAtOnceAndAHangIsNotCalledWell() {
         start(OWN);
 
-        record.askNow(now);
+        history.askNow(now);
 
-        assertThat(record.next(now)).contains(PAGE);
-        assertThat(record.evidence(now.plusSeconds(2)).result()).isEqualTo(Result.PENDING);
+        assertThat(history.next(now)).contains(PAGE);
+        assertThat(history.evidence(now.plusSeconds(2)).result()).isEqualTo(Result.PENDING);
     }
 
     @Test
     void eachProbeStartsAtTheFrontPageWhereverTheLastWasRedirected() {
-        record = new PathProbeHistory(OWN, now);
+        history = new PathProbeHistory(OWN, now);
         run(1, SERVED.after(List.of(PAGE.at("/login"))));
 
         run(61, NO_DATABASE);
@@ -156,11 +156,11 @@ class PathProbeHistoryTest {
     }
 
     @Test
-    void behindALoginOnlyTheContainerIsAskedAndItsOutageOutlastsItsVisitor() {
+    void behindALoginOnlyTheContainerIsAskedAndItsOutageOutlastsItsClient() {
         start(OWN.with(Trait.SHIELDED, true));
         run(300, LOGIN, SERVED);
 
-        record.count(new ClientRequestCounts(0, 1), now);
+        history.count(new ClientRequestCounts(0, 1), now);
 
         assertThat(run(15, LOGIN, NO_DATABASE)).endsWith(Result.FAILED);
         assertThat(run(600, LOGIN, NO_DATABASE)).containsOnly(Result.FAILED);
@@ -178,14 +178,14 @@ class PathProbeHistoryTest {
     @Test
     void errorsThatBecomeAnOutageAreShownWithoutAGap() {
         start(OWN);
-        record.count(new ClientRequestCounts(0, 12), now);
-        record.measure(ALL_FAIL, now);
+        history.count(new ClientRequestCounts(0, 12), now);
+        history.measure(ALL_FAIL, now);
         assertThat(run(2, SERVED)).containsOnly(Result.ERRORS);
 
         List<Result> shown = new ArrayList<>();
         for (int turn = 2; turn < 15; turn++) {
-            record.count(new ClientRequestCounts(0, 12L * turn), now);
-            record.measure(ALL_FAIL, now);
+            history.count(new ClientRequestCounts(0, 12L * turn), now);
+            history.measure(ALL_FAIL, now);
             shown.addAll(run(2, REFUSED));
         }
 
@@ -197,30 +197,30 @@ class PathProbeHistoryTest {
         start(OWN);
 
         for (int turn = 1; turn < 30; turn++) {
-            record.count(new ClientRequestCounts(0, 12L * turn), now);
-            record.measure(ALL_FAIL, now);
+            history.count(new ClientRequestCounts(0, 12L * turn), now);
+            history.measure(ALL_FAIL, now);
             assertThat(run(2, SERVED)).containsOnly(Result.ERRORS);
         }
     }
 
     @ParameterizedTest
     @CsvSource({"500", "501"})
-    void ownRequestsForAPageThatNeverWorkedAreNoFailingVisitors(int status) {
-        record = new PathProbeHistory(OWN, now);
+    void ownRequestsForAPageThatNeverWorkedAreNoFailingClients(int status) {
+        history = new PathProbeHistory(OWN, now);
         for (int second = 0; second < 3_600; second++) {
             int before = requests;
             assertThat(run(1, answer(status, "only POST"))).containsOnly(Result.UNVERIFIED);
-            record.visitors().discount(new ClientRequestCounts(0, requests - before), now);
-            record.count(new ClientRequestCounts(0, requests), now);
-            assertThat(record.visitors().failedWithin(Duration.ofHours(1), now)).isFalse();
+            history.clients().discount(new ClientRequestCounts(0, requests - before), now);
+            history.count(new ClientRequestCounts(0, requests), now);
+            assertThat(history.clients().failedWithin(Duration.ofHours(1), now)).isFalse();
         }
         assertThat(requests).isLessThan(7);
     }
 
     @Test
-    void aPageThatNeverWorkedIsAnOutageOnceManyVisitorsFailAndNoneIsServed() {
+    void aPageThatNeverWorkedIsAnOutageOnceManyClientsFailAndNoneIsServed() {
         for (int turn = 0; turn < 6; turn++) {
-            record.count(new ClientRequestCounts(0, 4L * turn), now);
+            history.count(new ClientRequestCounts(0, 4L * turn), now);
             run(2, NO_DATABASE);
         }
 
@@ -230,38 +230,38 @@ class PathProbeHistoryTest {
     @Test
     void whatHasWorkedIsRememberedWhileTheContainerIsReplaced() {
         start(OWN);
-        record.follow(RequestPath.pending(OverviewInput.TRAEFIK, "shop", PAGE.host()), now);
+        history.follow(RequestPath.pending(OverviewInput.TRAEFIK, "shop", PAGE.host()), now);
         run(100, SERVED);
         assertThat(sent).isEmpty();
 
-        record.follow(OWN.dependingOn("the new release"), now);
+        history.follow(OWN.dependingOn("the new release"), now);
 
         assertThat(run(10, NO_DATABASE)).endsWith(Result.FAILED).noneMatch(Result::passes);
     }
 
     @Test
     void theOutageThatThePreviousProcessKnewGoesOn() {
-        record.worked().down(true);
+        history.worked().down(true);
 
         assertThat(run(10, NO_DATABASE)).endsWith(Result.FAILED);
     }
 
     @Test
     void anAnswerFromBeforeAChangeVerifiesNothing() {
-        record.next(now).orElseThrow();
-        record.follow(SHOP.dependingOn("another port"), now);
-        record.take(SERVED, now);
+        history.next(now).orElseThrow();
+        history.follow(SHOP.dependingOn("another port"), now);
+        history.take(SERVED, now);
 
-        assertThat(record.evidence(now).result()).isEqualTo(Result.PENDING);
+        assertThat(history.evidence(now).result()).isEqualTo(Result.PENDING);
     }
 
     @Test
-    void anApplicationThatMaySleepIsAskedOnlyAfterAVisitorHasFailed() {
-        record = new PathProbeHistory(SHOP.with(Trait.ONLY_IN_DOUBT, true), now);
+    void anApplicationThatMaySleepIsAskedOnlyAfterAClientHasFailed() {
+        history = new PathProbeHistory(SHOP.with(Trait.ONLY_IN_DOUBT, true), now);
         assertThat(run(100, BAD_GATEWAY)).containsOnly(Result.SPARED);
         assertThat(requests).isZero();
 
-        record.count(new ClientRequestCounts(0, 1), now);
+        history.count(new ClientRequestCounts(0, 1), now);
 
         assertThat(run(8, BAD_GATEWAY)).endsWith(Result.FAILED);
     }
@@ -271,18 +271,18 @@ class PathProbeHistoryTest {
         start(OWN);
         run(100, BAD_GATEWAY);
 
-        record.count(new ClientRequestCounts(1, 0), now);
+        history.count(new ClientRequestCounts(1, 0), now);
         assertThat(run(5, BAD_GATEWAY)).containsOnly(Result.FAILED);
 
-        record.count(new ClientRequestCounts(20, 4), now);
+        history.count(new ClientRequestCounts(20, 4), now);
         assertThat(run(5, BAD_GATEWAY)).containsOnly(Result.FAILED);
     }
 
     @Test
-    void anApplicationThatRefusesTheRequestIsSeldomAskedAndVerifiedByAVisitor() {
+    void anApplicationThatRefusesTheRequestIsSeldomAskedAndVerifiedByAClient() {
         assertThat(run(3_600, answer(400, "no such bucket"))).containsOnly(Result.UNVERIFIED);
         assertThat(requests).isLessThan(12);
-        record.count(new ClientRequestCounts(1, 0), now);
+        history.count(new ClientRequestCounts(1, 0), now);
 
         assertThat(run(10, answer(400, "no such bucket"))).allMatch(Result::passes);
     }
@@ -290,28 +290,28 @@ class PathProbeHistoryTest {
     @Test
     void aPageThatIsGoneAfterAnUpdateIsAnOutage() {
         assertThat(run(10, answer(404, ""))).containsOnly(Result.ANSWERED);
-        record.follow(SHOP.dependingOn(1), now);
+        history.follow(SHOP.dependingOn(1), now);
         run(10, SERVED);
-        record.follow(SHOP.dependingOn(2), now);
+        history.follow(SHOP.dependingOn(2), now);
 
         assertThat(run(10, answer(404, ""))).endsWith(Result.FAILED);
     }
 
     @Test
-    void aLoginThatAnswersDoesNotHideVisitorsWhoFailBehindIt() {
+    void aLoginThatAnswersDoesNotHideClientsWhoFailBehindIt() {
         FrontDoorResult login = LOGIN;
-        record = new PathProbeHistory(SHOP.with(Trait.SHIELDED, true), now);
+        history = new PathProbeHistory(SHOP.with(Trait.SHIELDED, true), now);
         run(10, login);
-        record.count(new ClientRequestCounts(0, 20), now);
+        history.count(new ClientRequestCounts(0, 20), now);
         assertThat(run(20, login)).as("one visitor has left a page").containsOnly(Result.ANSWERED);
 
         for (int failed = 21; failed <= 23; failed++) {
-            record.count(new ClientRequestCounts(0, failed), now);
+            history.count(new ClientRequestCounts(0, failed), now);
             run(3, login);
         }
         assertThat(run(600, login)).as("the visitors have given up").containsOnly(Result.FAILED);
 
-        record.count(new ClientRequestCounts(1, 23), now);
+        history.count(new ClientRequestCounts(1, 23), now);
         assertThat(run(3, login)).containsOnly(Result.ANSWERED);
     }
 
@@ -325,22 +325,22 @@ class PathProbeHistoryTest {
     void aPortFailsWhileNewClientsGetNothingFromAServerThatUsedToAnswer(
             String server, int sentBefore, int sends, int newSessions, Result expected) {
         FrontDoorResult taken = FrontDoorResult.without(Kind.ANSWERED, "is accepted");
-        record = new PathProbeHistory(
-                RequestPath.pending(OverviewInput.HAPROXY, "db", "").asking(FrontDoorProbe.connection(PAGE.address())), now);
+        history = new PathProbeHistory(
+                RequestPath.pending(OverviewInput.HAPROXY, "db", "").asking(FrontDoorProbe.connection(PAGE.address())),
+                now);
 
         for (int turn = 1; turn <= 4; turn++) {
-            record.visitors()
+            history.clients()
                     .carry(
-                            new HaproxyFrontends.Bytes(
-                                    1 + turn * newSessions, turn * 20, sentBefore + turn * sends),
+                            new HaproxyFrontends.Bytes(1 + turn * newSessions, turn * 20, sentBefore + turn * sends),
                             now);
             run(3, taken);
         }
 
         assertThat(run(100, taken)).as(server).containsOnly(expected);
-        record.visitors().carry(new HaproxyFrontends.Bytes(9, 999, 999), now);
+        history.clients().carry(new HaproxyFrontends.Bytes(9, 999, 999), now);
         assertThat(run(1, taken)).containsOnly(Result.ANSWERED);
-        assertThat(record.isAtRest(now)).isTrue();
+        assertThat(history.isAtRest(now)).isTrue();
     }
 
     @Test
@@ -350,11 +350,11 @@ class PathProbeHistoryTest {
 
     @Test
     void countersThatBeginAnewAreNoOutage() {
-        record = new PathProbeHistory(BY_HAND, now);
-        record.count(new ClientRequestCounts(9, 0), now);
+        history = new PathProbeHistory(BY_HAND, now);
+        history.count(new ClientRequestCounts(9, 0), now);
         assertThat(run(20, SERVED)).endsWith(Result.ANSWERED);
 
-        record.count(ClientRequestCounts.NONE, now);
+        history.count(ClientRequestCounts.NONE, now);
 
         assertThat(run(5, SERVED)).containsOnly(Result.ANSWERED);
         assertThat(run(10, SERVED)).as("the next request is not counted either").endsWith(Result.FAILED);
@@ -362,16 +362,16 @@ class PathProbeHistoryTest {
 
     @Test
     void aHandWrittenFrontendMustLeadToTheBackendAndGoOnDoingSo() {
-        record = new PathProbeHistory(BY_HAND, now);
+        history = new PathProbeHistory(BY_HAND, now);
         assertThat(run(10, SERVED)).as("another backend answers").endsWith(Result.UNVERIFIED);
-        record.count(new ClientRequestCounts(1, 0), now);
+        history.count(new ClientRequestCounts(1, 0), now);
         assertThat(run(1, SERVED)).containsOnly(Result.ANSWERED);
 
-        record.follow(BY_HAND.dependingOn("a reload"), now);
-        record.count(ClientRequestCounts.NONE, now);
+        history.follow(BY_HAND.dependingOn("a reload"), now);
+        history.count(ClientRequestCounts.NONE, now);
         assertThat(run(12, REFUSED)).endsWith(Result.FAILED);
 
-        record.count(new ClientRequestCounts(1, 0), now);
+        history.count(new ClientRequestCounts(1, 0), now);
         assertThat(run(5, REFUSED).getLast().passes())
                 .as("a client has found the new port")
                 .isTrue();
@@ -429,14 +429,14 @@ class PathProbeHistoryTest {
     }
 
     private List<Result> runAll(
-            List<PathProbeHistory> all, ProbeRetryRateLimit pace, int seconds, FrontDoorResult answer) {
+            List<PathProbeHistory> all, ProbeRetryRateLimit pace, int seconds, FrontDoorResult result) {
         List<Result> results = List.of();
         for (int second = 0; second < seconds; second++) {
             new PeriodicProbeSchedule(all).repeat(now);
             pace.admit(all, now)
-                    .forEach(way -> way.next(now).ifPresent(visit -> {
+                    .forEach(way -> way.next(now).ifPresent(probe -> {
                         requests++;
-                        way.take(answer, now);
+                        way.take(result, now);
                     }));
             results = all.stream().map(way -> way.evidence(now).result()).toList();
             now = now.plusSeconds(1);
@@ -447,14 +447,14 @@ class PathProbeHistoryTest {
     @Test
     void theErrorsOfAnUpdateAreNoWarningAfterIt() {
         start(OWN);
-        record.follow(RequestPath.pending(OverviewInput.TRAEFIK, "shop", PAGE.host()), now);
+        history.follow(RequestPath.pending(OverviewInput.TRAEFIK, "shop", PAGE.host()), now);
         run(20, SERVED);
-        record.follow(OWN, now);
+        history.follow(OWN, now);
         run(2, SERVED);
-        record.count(new ClientRequestCounts(0, 12), now);
+        history.count(new ClientRequestCounts(0, 12), now);
 
         for (int second = 0; second < 30; second++) {
-            record.measure(ALL_FAIL, now);
+            history.measure(ALL_FAIL, now);
             assertThat(run(1, SERVED)).containsOnly(Result.ANSWERED);
         }
     }
@@ -462,22 +462,22 @@ class PathProbeHistoryTest {
     @Test
     void aSiteWhoseClientsAllLeaveWithoutAResponseIsNotVerifiedUntilOneIsServed() {
         start(OWN);
-        record.count(new ClientRequestCounts(0, 12), now);
-        record.measure(Optional.of(new SiteWideErrorRate(true, false, "12 of 12 requests got no answer")), now);
+        history.count(new ClientRequestCounts(0, 12), now);
+        history.measure(Optional.of(new SiteWideErrorRate(true, false, "12 of 12 requests got no answer")), now);
 
         assertThat(run(9, SERVED)).endsWith(Result.UNVERIFIED).doesNotContain(Result.ERRORS, Result.FAILED);
 
-        record.count(new ClientRequestCounts(20, 12), now);
+        history.count(new ClientRequestCounts(20, 12), now);
 
         assertThat(run(5, SERVED)).endsWith(Result.ANSWERED);
     }
 
     @Test
-    void aHangThatAVisitorHasMetFailsWithTheFirstRequest() {
+    void aHangThatAClientHasMetFailsWithTheFirstRequest() {
         start(OWN);
         run(10, SERVED);
 
-        record.count(new ClientRequestCounts(0, 1), now);
+        history.count(new ClientRequestCounts(0, 1), now);
 
         assertThat(run(1, FrontDoorResult.without(Kind.SILENT, "gets no answer")))
                 .containsOnly(Result.FAILED);
@@ -498,7 +498,7 @@ class PathProbeHistoryTest {
     void aPageThatWorkedDecidesWhileOtherPathsAreServed(int status, Result expected) {
         start(OWN);
         for (int second = 1; second < 70; second++) {
-            record.count(new ClientRequestCounts(5L * second, 0), now);
+            history.count(new ClientRequestCounts(5L * second, 0), now);
             run(1, answer(status, "text"));
         }
 
@@ -508,7 +508,7 @@ class PathProbeHistoryTest {
     @Test
     void aNewAllowlistIsNoOutage() {
         start(OWN);
-        record.follow(OWN.with(Trait.SHIELDED, true), now);
+        history.follow(OWN.with(Trait.SHIELDED, true), now);
 
         assertThat(run(200, answer(403, ""), SERVED)).containsOnly(Result.ANSWERED);
     }
@@ -516,12 +516,12 @@ class PathProbeHistoryTest {
     @Test
     void theFirstErrorOfAClientBringsTheProbeForwardAndAScannerAddsNone() {
         start(OWN);
-        record.count(new ClientRequestCounts(50, 0, 1, 0), now);
+        history.count(new ClientRequestCounts(50, 0, 1, 0), now);
         run(1, SERVED);
         assertThat(sent).hasSize(1);
 
         for (int second = 2; second < 600; second++) {
-            record.count(new ClientRequestCounts(50, 0, second, 0), now);
+            history.count(new ClientRequestCounts(50, 0, second, 0), now);
             run(1, SERVED);
         }
         assertThat(sent).hasSize(10);
@@ -530,7 +530,7 @@ class PathProbeHistoryTest {
     @ParameterizedTest
     @CsvSource({"false,false,1", "true,false,2", "false,true,60"})
     void aProbeThatGot401IsRepeatedOnlyForANamedPage(boolean shielded, boolean named, int inAnHour) {
-        record = new PathProbeHistory(OWN.with(Trait.SHIELDED, shielded).with(Trait.NAMED_PAGE, named), now);
+        history = new PathProbeHistory(OWN.with(Trait.SHIELDED, shielded).with(Trait.NAMED_PAGE, named), now);
 
         assertThat(run(3_600, LOGIN)).endsWith(Result.ANSWERED);
         assertThat(sent).hasSize(inAnHour);
@@ -538,16 +538,16 @@ class PathProbeHistoryTest {
 
     @Test
     void aSiteThatAnswers401IsJudgedByItsClients() {
-        record = new PathProbeHistory(OWN, now);
+        history = new PathProbeHistory(OWN, now);
         for (int failed = 0; failed < 200; failed++) {
-            record.count(new ClientRequestCounts(0, failed), now);
-            record.measure(ALL_FAIL, now);
+            history.count(new ClientRequestCounts(0, failed), now);
+            history.measure(ALL_FAIL, now);
             run(2, LOGIN);
         }
         assertThat(run(1, LOGIN)).containsOnly(Result.FAILED);
 
-        record.count(new ClientRequestCounts(9, 199), now);
-        record.measure(Optional.empty(), now);
+        history.count(new ClientRequestCounts(9, 199), now);
+        history.measure(Optional.empty(), now);
         assertThat(run(1, LOGIN)).containsOnly(Result.ANSWERED);
         assertThat(sent).hasSize(3);
     }
@@ -567,11 +567,11 @@ class PathProbeHistoryTest {
         run(100, BAD_GATEWAY);
         now = now.plusSeconds(3);
 
-        record.next(now).orElseThrow();
-        record.take(SERVED, now);
-        record.count(new ClientRequestCounts(0, 2), now);
+        history.next(now).orElseThrow();
+        history.take(SERVED, now);
+        history.count(new ClientRequestCounts(0, 2), now);
 
-        assertThat(record.evidence(now).result()).isEqualTo(Result.ANSWERED);
+        assertThat(history.evidence(now).result()).isEqualTo(Result.ANSWERED);
     }
 
     private static final RequestPath BOUNCED = SHOP.asking(PAGE.ifOpen(List.of(AT_CONTAINER.address())))
@@ -587,12 +587,12 @@ class PathProbeHistoryTest {
     @CsvSource({"500,200,true", "502,200,false", "500,500,false"})
     void aMiddlewareIsBlamedOnlyForItsOwnErrorBeforeAContainerThatAnswers(
             int ofProxy, int ofContainer, boolean blamed) {
-        record = new PathProbeHistory(BOUNCED, now);
+        history = new PathProbeHistory(BOUNCED, now);
         run(10, SERVED);
-        record.count(new ClientRequestCounts(0, 1), now);
+        history.count(new ClientRequestCounts(0, 1), now);
 
         assertThat(run(20, answer(ofProxy, ""), answer(ofContainer, ""))).endsWith(Result.FAILED);
-        assertThat(record.evidence(now).seen().startsWith("its middleware bouncer@file fails: GET "))
+        assertThat(history.evidence(now).seen().startsWith("its middleware bouncer@file fails: GET "))
                 .isEqualTo(blamed);
     }
 
@@ -602,52 +602,53 @@ class PathProbeHistoryTest {
     private List<Result> refuseClients(int minutes, FrontDoorResult ofProxy) {
         List<Result> results = new ArrayList<>();
         for (int turn = 0; turn < 6 * minutes; turn++) {
-            record.count(record.visitors().total().plus(new ClientRequestCounts(0, 0, 1, 1)), now);
+            history.count(history.clients().total().plus(new ClientRequestCounts(0, 0, 1, 1)), now);
             results.addAll(run(10, ofProxy, SERVED));
         }
         return results;
     }
 
     private void serveClient() {
-        record.count(record.visitors().total().plus(new ClientRequestCounts(1, 0)), now);
+        history.count(history.clients().total().plus(new ClientRequestCounts(1, 0)), now);
     }
 
     @Test
     void aBouncerThatRefusesClientsAndTheProbeIsAnOutageUntilTheProbePasses() {
-        record = new PathProbeHistory(BOUNCED, now);
+        history = new PathProbeHistory(BOUNCED, now);
         run(10, SERVED);
 
         assertThat(refuseClients(5, FORBIDDEN).subList(15, 300)).containsOnly(Result.FAILED);
-        assertThat(record.evidence(now).seen()).startsWith("its middleware bouncer@file fails");
+        assertThat(history.evidence(now).seen()).startsWith("its middleware bouncer@file fails");
         assertThat(run(20, SERVED)).endsWith(Result.ANSWERED);
     }
 
     @Test
     void aBannedClientIsNoOutageAndCostsAboutOneProbeAMinute() {
-        record = new PathProbeHistory(BOUNCED, now);
+        history = new PathProbeHistory(BOUNCED, now);
         run(10, SERVED);
         sent.clear();
 
         assertThat(refuseClients(10, SERVED)).containsOnly(Result.ANSWERED);
-        assertThat(sent).filteredOn(visit -> !visit.isDirect()).hasSizeBetween(10, 12);
+        assertThat(sent).filteredOn(probe -> !probe.isDirect()).hasSizeBetween(10, 12);
     }
 
     @Test
     void aGuardThatHasAlwaysRefusedTheProbeOrIsNewStaysSilent() {
-        record = new PathProbeHistory(BOUNCED, now);
+        history = new PathProbeHistory(BOUNCED, now);
         run(10, FORBIDDEN, SERVED);
         assertThat(refuseClients(5, FORBIDDEN)).containsOnly(Result.ANSWERED);
 
-        record = new PathProbeHistory(BOUNCED, now);
+        history = new PathProbeHistory(BOUNCED, now);
         run(10, SERVED);
-        record.follow(
-                BOUNCED.endingAt(BOUNCED.application().behind(new PathAccessControl(List.of("sso@file"), List.of()))), now);
+        history.follow(
+                BOUNCED.endingAt(BOUNCED.application().behind(new PathAccessControl(List.of("sso@file"), List.of()))),
+                now);
         assertThat(refuseClients(5, FORBIDDEN)).containsOnly(Result.ANSWERED);
     }
 
     @Test
     void aBouncerThatBansOnlyTheProbeIsNoOutageWhileClientsAreServed() {
-        record = new PathProbeHistory(BOUNCED, now);
+        history = new PathProbeHistory(BOUNCED, now);
         run(10, SERVED);
         refuseClients(1, FORBIDDEN);
         serveClient();
@@ -662,7 +663,7 @@ class PathProbeHistoryTest {
 
     @Test
     void aPluginGetsOneProbeOnceAClientIsServedAndNoneThatCouldWakeItsApplication() {
-        record = new PathProbeHistory(BOUNCED.asking(PAGE).with(Trait.ONLY_IN_DOUBT, true), now);
+        history = new PathProbeHistory(BOUNCED.asking(PAGE).with(Trait.ONLY_IN_DOUBT, true), now);
         run(600, SERVED);
         assertThat(sent).containsOnly(AT_CONTAINER);
 
@@ -672,16 +673,16 @@ class PathProbeHistoryTest {
         }
 
         assertThat(sent)
-                .filteredOn(visit -> !visit.isDirect())
+                .filteredOn(probe -> !probe.isDirect())
                 .containsExactly(PAGE.ifOpen(List.of(AT_CONTAINER.address())));
         assertThat(refuseClients(1, FORBIDDEN)).endsWith(Result.FAILED);
     }
 
     @Test
     void aSiteOfServicesYamlIsDownIfItsBouncerRefusesEverybody() {
-        record = new PathProbeHistory(
-                SHOP.endingAt(PathApplication.UNKNOWN.behind(
-                        BOUNCED.application().guards())),
+        history = new PathProbeHistory(
+                SHOP.endingAt(
+                        PathApplication.UNKNOWN.behind(BOUNCED.application().guards())),
                 now);
         run(10, SERVED);
 

@@ -20,8 +20,8 @@ import org.bolabaden.outrider.apply.certificates.CertificateWithKey;
 import org.bolabaden.outrider.apply.certificates.FleetCertificateRepository;
 import org.bolabaden.outrider.apply.certificates.TestAuthority;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.OutboundAddressPolicy;
 import org.bolabaden.outrider.config.registry.BackendTls;
+import org.bolabaden.outrider.config.registry.OutboundAddressPolicy;
 import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
@@ -52,9 +52,9 @@ import org.junit.jupiter.api.io.TempDir;
 class ProxyCertificateMonitorTest {
     private static final String SHOP = "shop.example.org";
     private static final ServedHostName NAME = new ServedHostName(SHOP, SHOP, "/", true, Set.of());
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final HealthCheckDefinition.Schedule SCHEDULE =
-            new HealthCheckDefinition.Schedule(Duration.ofMillis(50), PATIENCE);
+            new HealthCheckDefinition.Schedule(Duration.ofMillis(50), TIMEOUT);
 
     @TempDir
     static Path directory;
@@ -73,7 +73,7 @@ class ProxyCertificateMonitorTest {
     private final ProbeEngine engine = ProbeEngine.start(
             new ProbeSettings(
                     8, "outrider/test", () -> null, _ -> true, new NodeName("alder"), OutboundAddressPolicy.ANY),
-            (_, _) -> PATIENCE,
+            (_, _) -> TIMEOUT,
             _ -> {});
     private long now;
     /** The server that gets all handshakes, in place of the one at their address. */
@@ -237,7 +237,7 @@ class ProxyCertificateMonitorTest {
             discover("blog.example.org", other, valid);
             discover("wiki.example.org", other, valid);
 
-            await().atMost(PATIENCE).pollInSameThread().until(() -> look(own).isEmpty() && probed.size() >= 2);
+            await().atMost(TIMEOUT).pollInSameThread().until(() -> look(own).isEmpty() && probed.size() >= 2);
 
             assertThat(probed)
                     .extracting(backend -> backend.upstreamTls().serverName().orElseThrow())
@@ -253,11 +253,11 @@ class ProxyCertificateMonitorTest {
             BackendId blog = discover("blog.example.org", other, valid);
             BackendId wiki = discover("wiki.example.org", other, valid);
 
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .pollInSameThread()
                     .until(() -> watch.look(List.of(), List.of()).isEmpty() && !probed.isEmpty());
 
-            await().atMost(PATIENCE).untilAsserted(() -> assertThat(rechecked).containsExactlyInAnyOrder(blog, wiki));
+            await().atMost(TIMEOUT).untilAsserted(() -> assertThat(rechecked).containsExactlyInAnyOrder(blog, wiki));
         }
     }
 }

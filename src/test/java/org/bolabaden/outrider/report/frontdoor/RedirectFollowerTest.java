@@ -14,7 +14,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class RedirectFollowerTest {
     private static final String HOST = "shop.example.org";
-    private static final FrontDoorProbe PAGE = FrontDoorProbe.request(new Endpoint("127.0.0.1", 443), true, HOST, "/a/b")
+    private static final FrontDoorProbe PAGE = FrontDoorProbe.request(
+                    new Endpoint("127.0.0.1", 443), true, HOST, "/a/b")
             .following(Optional.of(RouterMiddlewareChain.scope(
                     "Host(`" + HOST + "`)", Stream.of("Path(`/hook`)", "PathPrefix(`/`)"), HOST, "/")));
 

@@ -31,7 +31,9 @@ class RoutingFaultDelayTest {
         return fates;
     }
 
-    /** Reads each second while Traefik lacks the shop's router, and returns the first second at which that is a fault. */
+    /**
+     * Reads each second while Traefik lacks the shop's router, and returns the first second at which that is a fault.
+     */
     private int firstFault(int otherNames, IntUnaryOperator lastRewrite) {
         return IntStream.range(0, 100)
                 .filter(second -> delay.faulty(

@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.haproxy.HaproxyFrontends;
-import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.RegistrySection;
+import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
@@ -23,7 +23,10 @@ import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.report.overview.PathObservation;
 import org.bolabaden.outrider.support.observe.KeyedMemoizer;
 
-/** Gathers the evidence of a simulated node by the product's rules. It stands in for {@link RequestPathMonitor}'s clock, queue and sockets. */
+/**
+ * Gathers the evidence of a simulated node by the product's rules. It stands in for {@link RequestPathMonitor}'s clock,
+ * queue and sockets.
+ */
 public final class SimulatedWays {
     private static final int SECONDS_TO_NOTICE = 15;
 
@@ -34,14 +37,14 @@ public final class SimulatedWays {
     private Instant now = Instant.EPOCH;
 
     /**
-     * Returns the evidence after fifteen seconds with visitors, in which nothing changes.
+     * Returns the evidence after fifteen seconds with clients, in which nothing changes.
      *
      * @param labels Traefik's configuration apart from Outrider's
      * @param loaded all that Traefik routes by
-     * @param answers true if the proxy serves that host and path, which are both empty for a port
+     * @param responses true if the proxy serves that host and path, which are both empty for a port
      */
     public List<PathObservation> watch(
-            PlanToApply update, TraefikConfig labels, TraefikConfig loaded, BiPredicate<String, String> answers) {
+            PlanToApply update, TraefikConfig labels, TraefikConfig loaded, BiPredicate<String, String> responses) {
         List<RequestPath> ways = RequestPathFinder.of(
                 update, Optional.of(traefik(update, labels, loaded, matched)), haproxy(update), byService);
         assertThat(ways)
@@ -52,43 +55,44 @@ public final class SimulatedWays {
                         haproxy(update),
                         new KeyedMemoizer<>()));
         records.keySet().retainAll(ways.stream().map(RequestPath::key).toList());
-        ways.forEach(way -> records.computeIfAbsent(way.key(), _ -> new PathProbeHistory(way, now))
-                .follow(way, now));
-        List<PathObservation> evidence =
-                records.values().stream().map(record -> watch(record, answers)).toList();
+        ways.forEach(path -> records.computeIfAbsent(path.key(), _ -> new PathProbeHistory(path, now))
+                .follow(path, now));
+        List<PathObservation> evidence = records.values().stream()
+                .map(history -> watch(history, responses))
+                .toList();
         now = now.plusSeconds(SECONDS_TO_NOTICE);
         return evidence;
     }
 
-    private PathObservation watch(PathProbeHistory record, BiPredicate<String, String> answers) {
-        RequestPath way = record.way();
-        boolean served = way.is(RequestPath.Trait.DIRECT)
-                || way.visit()
-                        .or(way::atContainer)
-                        .filter(visit -> answers.test(visit.host(), visit.path()))
+    private PathObservation watch(PathProbeHistory history, BiPredicate<String, String> responses) {
+        RequestPath path = history.path();
+        boolean served = path.is(RequestPath.Trait.DIRECT)
+                || path.visit()
+                        .or(path::atContainer)
+                        .filter(probe -> responses.test(probe.host(), probe.path()))
                         .isPresent();
         for (int second = 0; second < SECONDS_TO_NOTICE; second++) {
             Instant then = now.plusSeconds(second);
-            if (!way.counters().isEmpty()) {
-                record.count(oneMoreVisitor(way, served), then);
+            if (!path.counters().isEmpty()) {
+                history.count(oneMoreClient(path, served), then);
             }
-            record.next(then).ifPresent(visit -> record.take(answer(visit, served || visit.isDirect()), then));
-            record.evidence(then);
+            history.next(then).ifPresent(probe -> history.take(answer(probe, served || probe.isDirect()), then));
+            history.evidence(then);
         }
-        return record.evidence(now.plusSeconds(SECONDS_TO_NOTICE));
+        return history.evidence(now.plusSeconds(SECONDS_TO_NOTICE));
     }
 
-    private ClientRequestCounts oneMoreVisitor(RequestPath way, boolean served) {
+    private ClientRequestCounts oneMoreClient(RequestPath path, boolean served) {
         return counts.merge(
-                way.key(),
+                path.key(),
                 served ? new ClientRequestCounts(1, 0) : new ClientRequestCounts(0, 1),
                 (sum, one) -> new ClientRequestCounts(sum.served() + one.served(), sum.failed() + one.failed()));
     }
 
-    private static FrontDoorResult answer(FrontDoorProbe visit, boolean served) {
-        return visit.scheme() == FrontDoorProbe.Scheme.TCP
+    private static FrontDoorResult answer(FrontDoorProbe probe, boolean served) {
+        return probe.scheme() == FrontDoorProbe.Scheme.TCP
                 ? FrontDoorResult.without(served ? FrontDoorResult.Kind.ANSWERED : FrontDoorResult.Kind.SILENT, "")
-                : FrontDoorResult.of(visit, served ? 200 : 503, _ -> Optional.empty(), "");
+                : FrontDoorResult.of(probe, served ? 200 : 503, _ -> Optional.empty(), "");
     }
 
     private static TraefikPathFinder traefik(
@@ -105,7 +109,7 @@ public final class SimulatedWays {
                 labels,
                 fates,
                 PlannedRouting.of(update.plan()).passed().stream()
-                        .map(passed -> passed.copies().name().toString())
+                        .map(passthrough -> passthrough.copies().name().toString())
                         .collect(Collectors.toMap(name -> name, passingOn::contains)),
                 List.of());
     }

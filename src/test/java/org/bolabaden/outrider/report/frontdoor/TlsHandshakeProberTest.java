@@ -35,8 +35,8 @@ class TlsHandshakeProberTest {
     private final Map<Target, PresentedCertificateChain> shown = new HashMap<>();
     private final List<Target> asked = new ArrayList<>();
     private long now;
-    private final TraefikProbeRateLimiter budget = new TraefikProbeRateLimiter(() -> now);
-    private final TlsHandshakeProber handshakes = new TlsHandshakeProber(this::handshake, budget, () -> now);
+    private final TraefikProbeRateLimiter rateLimiter = new TraefikProbeRateLimiter(() -> now);
+    private final TlsHandshakeProber handshakes = new TlsHandshakeProber(this::handshake, rateLimiter, () -> now);
 
     @BeforeAll
     static void issue(@TempDir Path directory) throws Exception {
@@ -174,7 +174,7 @@ class TlsHandshakeProberTest {
         pass(5);
 
         assertThat(result(site).shown()).isEmpty();
-        assertThat(result(site).answer()).isEqualTo(TlsHandshakeResult.of(wildcard, site.host()));
+        assertThat(result(site).response()).isEqualTo(TlsHandshakeResult.of(wildcard, site.host()));
     }
 
     @Test
@@ -217,7 +217,7 @@ class TlsHandshakeProberTest {
         List<Target> sites = sites(TRAEFIK, 40);
         serve(sites, wildcard);
         handshakes.follow(new LinkedHashSet<>(sites));
-        budget.answered(Duration.ofMillis(200).toNanos());
+        rateLimiter.answered(Duration.ofMillis(200).toNanos());
 
         handshakes.run();
         handshakes.run();

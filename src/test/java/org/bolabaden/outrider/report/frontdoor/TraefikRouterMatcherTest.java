@@ -15,7 +15,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Routers that look like a fault and are none, beside those that are one. {@code FrontDoorIT} compares with a real Traefik. */
+/**
+ * Routers that look like a fault and are none, beside those that are one. {@code FrontDoorIT} compares with a real
+ * Traefik.
+ */
 class TraefikRouterMatcherTest {
     private static final String SHOP =
             "shop: {rule: 'Host(`shop.example.org`)', service: shop.example.org, entryPoints: [websecure], tls: {}}";
@@ -110,12 +113,12 @@ class TraefikRouterMatcherTest {
                 "service: parked, entryPoints: [lan], tls: {}",
                 "service: shop.example.org, entryPoints: [websecure], tls: {}"
             })
-    void aCatchAllAtAnotherEntranceOrToTheSameServiceIsNotInTheWay(String keys) {
+    void aCatchAllAtAnotherEntryPointOrToTheSameServiceIsNotInTheWay(String keys) {
         assertThat(fate(SHOP, other("HostRegexp(`.+`)", keys))).isInstanceOf(Fate.Routed.class);
     }
 
     @Test
-    void anInternalEntryPointDoesNotMakeUpForTheVisitorsOwn() {
+    void anInternalEntryPointDoesNotMakeUpForTheClientsOwn() {
         assertThat(fate(
                         SHOP.replace("[websecure]", "[lan, websecure]"),
                         other("PathPrefix(`/`)", "service: parked, entryPoints: [websecure], tls: {}")))

@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.bolabaden.outrider.report.overview.CrashLoops;
-import org.bolabaden.outrider.report.overview.RedeployAlertSuppression;
 import org.bolabaden.outrider.report.overview.Overview;
+import org.bolabaden.outrider.report.overview.RedeployAlertSuppression;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
@@ -29,10 +29,10 @@ class CrashLoopIncidentTest {
             boolean down = second < 120 && second % 12 < 8;
             Condition condition = down ? Condition.DOWN : Condition.WELL;
             Cause crash = Cause.ofOutage(CauseKind.GONE, "wiki", "wiki is down", "exited", "", now, List.of("wiki"));
-            Overview verdict =
+            Overview overview =
                     new Overview(condition, "", down ? List.of(crash) : List.of(), Map.of("wiki", condition), Map.of());
-            loops = loops.after(verdict, now);
-            ended.addAll(open.see(loops.addedTo(verdict).causes(), RedeployAlertSuppression.NONE, now));
+            loops = loops.after(overview, now);
+            ended.addAll(open.see(loops.addedTo(overview).causes(), RedeployAlertSuppression.NONE, now));
         }
 
         assertThat(Incident.withoutCrashesOfLoops(ended))

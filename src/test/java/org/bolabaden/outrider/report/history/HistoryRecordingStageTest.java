@@ -19,9 +19,9 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.bolabaden.outrider.apply.haproxy.traffic.DryRunObserver;
-import org.bolabaden.outrider.report.overview.RedeployAlertSuppression;
 import org.bolabaden.outrider.report.overview.NotReadyDiagnostics;
 import org.bolabaden.outrider.report.overview.Overview;
+import org.bolabaden.outrider.report.overview.RedeployAlertSuppression;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
@@ -98,7 +98,7 @@ class HistoryRecordingStageTest {
         }
     }
 
-    /** Takes the worker's turns at its own pace, beside a visitor who asks once a second. */
+    /** Takes the worker's turns at its own pace, beside a client who asks once a second. */
     private void runs(Duration time) {
         Instant end = now.plus(time);
         while (now.isBefore(end)) {

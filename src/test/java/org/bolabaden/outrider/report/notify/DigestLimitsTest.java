@@ -52,7 +52,7 @@ class DigestLimitsTest {
         assertThat(message.missed()).isEqualTo(2);
         assertThat(message.items())
                 .hasSize(200)
-                .filteredOn(item -> item.times() == 2)
+                .filteredOn(line -> line.times() == 2)
                 .extracting(NotificationLine::backend)
                 .containsExactly(Optional.of("node7:80"));
     }
@@ -67,9 +67,9 @@ class DigestLimitsTest {
         NotificationMessage message = heard.hears(down("web", "bad:80")).next();
 
         assertThat(message.items())
-                .filteredOn(item -> item.kind() == NotificationLine.Kind.BRIEF)
+                .filteredOn(line -> line.kind() == NotificationLine.Kind.BRIEF)
                 .hasSize(200)
-                .filteredOn(item -> item.times() == 2)
+                .filteredOn(line -> line.times() == 2)
                 .extracting(NotificationLine::backend)
                 .containsExactly(Optional.of("node7:80"));
         assertThat(message.missed()).isZero();
@@ -117,7 +117,7 @@ class DigestLimitsTest {
         heard.hears(down("web", "node3:80"));
 
         assertThat(heard.next().items())
-                .extracting(NotificationLine::kind, item -> item.backend().orElseThrow())
+                .extracting(NotificationLine::kind, line -> line.backend().orElseThrow())
                 .containsExactly(tuple(NotificationLine.Kind.BAD, "node3:80"));
     }
 

@@ -59,23 +59,23 @@ class NotificationTrackerPropertyTest {
         void reads(NotificationMessage message) {
             assertThat(message.items()).isNotEmpty();
             at.add(message.at());
-            message.items().forEach(item -> reads(item));
+            message.items().forEach(line -> reads(line));
         }
 
-        private void reads(NotificationLine item) {
-            FaultDedupKey subject = subject(item);
-            switch (item.kind()) {
-                case BAD -> assertThat(believesBad.add(subject)).isTrue();
-                case OVER -> assertThat(believesBad.remove(subject)).isTrue();
-                case STILL -> assertThat(believesBad).contains(subject);
+        private void reads(NotificationLine line) {
+            FaultDedupKey key = subject(line);
+            switch (line.kind()) {
+                case BAD -> assertThat(believesBad.add(key)).isTrue();
+                case OVER -> assertThat(believesBad.remove(key)).isTrue();
+                case STILL -> assertThat(believesBad).contains(key);
                 case NEWS, BRIEF -> {}
             }
         }
 
-        private static FaultDedupKey subject(NotificationLine item) {
-            Event event = Event.warn(item.event());
-            Event named = item.service().map(event::service).orElse(event);
-            return FaultDedupKey.of(item.backend().map(named::backend).orElse(named));
+        private static FaultDedupKey subject(NotificationLine line) {
+            Event event = Event.warn(line.event());
+            Event named = line.service().map(event::service).orElse(event);
+            return FaultDedupKey.of(line.backend().map(named::backend).orElse(named));
         }
     }
 

@@ -24,7 +24,7 @@ class NotificationTrackerTest {
 
         assertThat(heard.after(5).told()).isEmpty();
         assertThat(heard.after(1).told().orElseThrow().items())
-                .extracting(NotificationLine::kind, item -> item.backend().orElseThrow())
+                .extracting(NotificationLine::kind, line -> line.backend().orElseThrow())
                 .containsExactly(
                         tuple(NotificationLine.Kind.BAD, "node1:80"), tuple(NotificationLine.Kind.BAD, "node2:80"));
         assertThat(heard.digest().due(heard.now())).contains(heard.now().plus(Duration.ofHours(4)));
@@ -45,10 +45,10 @@ class NotificationTrackerTest {
 
         heard.after(60).hears(up("web", "node1:80"));
 
-        NotificationLine item = heard.next().items().getFirst();
-        assertThat(item.kind()).isEqualTo(NotificationLine.Kind.OVER);
-        assertThat(item.event()).isEqualTo("backend_down");
-        assertThat(item.lasted()).contains(Duration.ofSeconds(70));
+        NotificationLine line = heard.next().items().getFirst();
+        assertThat(line.kind()).isEqualTo(NotificationLine.Kind.OVER);
+        assertThat(line.event()).isEqualTo("backend_down");
+        assertThat(line.lasted()).contains(Duration.ofSeconds(70));
         assertThat(heard.digest().due(heard.now())).isEmpty();
     }
 
@@ -250,7 +250,7 @@ class NotificationTrackerTest {
         heard.after(60).hears(up("web", "node1:80"));
 
         assertThat(heard.told().orElseThrow().items())
-                .extracting(NotificationLine::kind, item -> item.backend().orElseThrow())
+                .extracting(NotificationLine::kind, line -> line.backend().orElseThrow())
                 .containsExactly(
                         tuple(NotificationLine.Kind.BAD, "node2:80"), tuple(NotificationLine.Kind.BRIEF, "node1:80"));
     }
@@ -263,7 +263,7 @@ class NotificationTrackerTest {
         heard.digest().retain(db::equals, heard.now());
 
         assertThat(heard.next().items())
-                .extracting(item -> item.service().orElseThrow(), NotificationLine::kind)
+                .extracting(line -> line.service().orElseThrow(), NotificationLine::kind)
                 .containsExactly(tuple("web", NotificationLine.Kind.OVER));
     }
 

@@ -41,7 +41,9 @@ final class SharedPhone {
         final String name;
         boolean runs = true;
         boolean reachesThePhone = true;
-        /** False for a node that is cut off from its peers, or runs a release that tells them nothing of its messages. */
+        /**
+         * False for a node that is cut off from its peers, or runs a release that tells them nothing of its messages.
+         */
         boolean shares = true;
 
         Condition own = Condition.WELL;
@@ -81,13 +83,13 @@ final class SharedPhone {
         }
 
         private void work() {
-            Overview verdict = new Overview(
+            Overview overview = new Overview(
                     Condition.WELL,
                     "",
                     causes,
                     Map.of("wiki", Condition.WELL, "shop", Condition.WELL),
                     nodes.stream().collect(Collectors.toMap(node -> node.name, node -> node.own)));
-            var _ = tracker.judged(new FiringAlerts(verdict, _ -> false, crashed), now());
+            var _ = tracker.judged(new FiringAlerts(overview, _ -> false, crashed), now());
             tracker.compare(heard.values(), now());
             // A node that does not reach the phone hangs in its attempt, and stays announced.
             if (turn.take(tracker.due(now()), heard, now()) && reachesThePhone) {

@@ -12,9 +12,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.report.overview.CrashLoops;
-import org.bolabaden.outrider.report.overview.RedeployAlertSuppression;
 import org.bolabaden.outrider.report.overview.Overview;
 import org.bolabaden.outrider.report.overview.OverviewInput;
+import org.bolabaden.outrider.report.overview.RedeployAlertSuppression;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
@@ -42,11 +42,12 @@ class VerdictMessagesTest {
         return new OverviewInput.OfService(name, true, List.of(backend), List.of(), Optional.empty(), Optional.empty());
     }
 
-    private static Overview verdict(OverviewInput.Contact birch, List<Cause> noted, OverviewInput.OfService... services) {
-        return Overview.of(facts(birch, noted, services));
+    private static Overview overview(
+            OverviewInput.Contact birch, List<Cause> noted, OverviewInput.OfService... services) {
+        return Overview.of(input(birch, noted, services));
     }
 
-    private static OverviewInput facts(
+    private static OverviewInput input(
             OverviewInput.Contact birch, List<Cause> noted, OverviewInput.OfService... services) {
         return new OverviewInput(
                 Heard.START,
@@ -61,13 +62,13 @@ class VerdictMessagesTest {
     }
 
     private static Overview wiki(boolean up, Cause... noted) {
-        return verdict(OverviewInput.Contact.ANSWERS, List.of(noted), site("wiki", "alder", up));
+        return overview(OverviewInput.Contact.ANSWERS, List.of(noted), site("wiki", "alder", up));
     }
 
-    private void lasts(int seconds, Overview verdict) {
+    private void lasts(int seconds, Overview overview) {
         for (int second = 0; second < seconds; second++) {
-            loops = loops.after(verdict, heard.now());
-            Overview published = loops.addedTo(verdict);
+            loops = loops.after(overview, heard.now());
+            Overview published = loops.addedTo(overview);
             headlines.add(published.headline());
             var _ = heard.digest().judged(new FiringAlerts(published, muted::contains), heard.now());
             heard.told().ifPresent(sent::add);
@@ -142,14 +143,14 @@ class VerdictMessagesTest {
     void aDeadNodeIsOneMessageThatNamesItsSites() {
         lasts(
                 30,
-                verdict(
+                overview(
                         OverviewInput.Contact.SILENT,
                         List.of(),
                         site("shop", "birch", false),
                         site("wiki", "birch", false)));
         lasts(
                 30,
-                verdict(
+                overview(
                         OverviewInput.Contact.ANSWERS,
                         List.of(),
                         site("shop", "birch", true),
@@ -165,7 +166,7 @@ class VerdictMessagesTest {
     void theCauseOfSeveralSitesIsSaidOnce() {
         lasts(
                 30,
-                verdict(
+                overview(
                         OverviewInput.Contact.SILENT,
                         List.of(),
                         site("shop", "birch", false),
@@ -180,11 +181,11 @@ class VerdictMessagesTest {
     void anApplicationThatFailsOnAllNodesBlamesNoNode() {
         lasts(
                 30,
-                verdict(
+                overview(
                         OverviewInput.Contact.ANSWERS,
                         List.of(),
-                        twin("api", false, false),
-                        twin("admin", false, false)));
+                        copy("api", false, false),
+                        copy("admin", false, false)));
 
         assertThat(titles()).containsExactly("admin and api are down");
         assertThat(NotificationTextFormatter.body(sent.getFirst(), 2_000)).doesNotContain("Docker");
@@ -194,7 +195,7 @@ class VerdictMessagesTest {
     void nodesThatAnswerAreNotCalledDownTogether() {
         lasts(
                 30,
-                verdict(
+                overview(
                         OverviewInput.Contact.ANSWERS,
                         List.of(),
                         site("a", "alder", false),
@@ -210,10 +211,10 @@ class VerdictMessagesTest {
 
     @Test
     void aRecoveryNamesWhatWasReported() {
-        Overview hung = verdict(OverviewInput.Contact.SILENT, List.of(), site("wiki", "alder", true));
+        Overview hung = overview(OverviewInput.Contact.SILENT, List.of(), site("wiki", "alder", true));
         lasts(40, hung);
         lasts(30, wiki(true));
-        lasts(30, verdict(OverviewInput.Contact.SILENT, List.of(), twin("wiki", true, false)));
+        lasts(30, overview(OverviewInput.Contact.SILENT, List.of(), copy("wiki", true, false)));
         lasts(10, hung);
         lasts(30, wiki(true));
 
@@ -229,9 +230,14 @@ class VerdictMessagesTest {
     void aSiteThatOtherNodesServeFailsOnlyForTheClientsOfADeadProxy() {
         Function<OverviewInput.OfService, OverviewInput.OfService> behindIt = site -> new OverviewInput.OfService(
                 site.name(), true, site.backends(), List.of(), Optional.empty(), Optional.of(OverviewInput.TRAEFIK));
-        OverviewInput usual = facts(OverviewInput.Contact.ANSWERS, List.of());
+        OverviewInput usual = input(OverviewInput.Contact.ANSWERS, List.of());
         OverviewInput.OfNode alder = new OverviewInput.OfNode(
-                "alder", OverviewInput.Contact.ANSWERS, Heard.START, "", Map.of(OverviewInput.TRAEFIK, "refused"), false);
+                "alder",
+                OverviewInput.Contact.ANSWERS,
+                Heard.START,
+                "",
+                Map.of(OverviewInput.TRAEFIK, "refused"),
+                false);
 
         lasts(
                 30,
@@ -268,13 +274,13 @@ class VerdictMessagesTest {
                         .raised()
                         .values())
                 .extracting(
-                        alarm -> alarm.title() + ": " + alarm.asEvent().reason().orElseThrow())
+                        alert -> alert.title() + ": " + alert.asEvent().reason().orElseThrow())
                 .containsExactly("wiki is still down after its update: it is not healthy");
     }
 
     @Test
     void aSilentNodeWithoutBackendsIsReportedButARestartOfItsOutriderIsNot() {
-        Overview silent = verdict(OverviewInput.Contact.SILENT, List.of(), site("wiki", "alder", true));
+        Overview silent = overview(OverviewInput.Contact.SILENT, List.of(), site("wiki", "alder", true));
         lasts(15, silent);
         lasts(60, wiki(true));
         assertThat(sent).isEmpty();
@@ -400,7 +406,7 @@ class VerdictMessagesTest {
     @Test
     void aSiteThatIsRemovedHasNotRecovered() {
         lasts(20, wiki(false));
-        lasts(20, verdict(OverviewInput.Contact.ANSWERS, List.of()));
+        lasts(20, overview(OverviewInput.Contact.ANSWERS, List.of()));
 
         assertThat(titles())
                 .containsExactly(
@@ -426,17 +432,20 @@ class VerdictMessagesTest {
                 .contains("outrider_site_down", "outrider_backend");
     }
 
-    /** Shop and wiki have a container on alder, which is up or not, and each one on birch that has the given state. Both are being updated. */
-    private static Overview twins(
+    /**
+     * Shop and wiki have a container on alder, which is up or not, and each one on birch that has the given state. Both
+     * are being updated.
+     */
+    private static Overview copies(
             boolean onAlder, boolean shopOnBirch, boolean wikiOnBirch, OverviewInput.Contact birch) {
-        OverviewInput facts =
-                facts(birch, List.of(), twin("shop", onAlder, shopOnBirch), twin("wiki", onAlder, wikiOnBirch));
-        Overview verdict = Overview.of(facts);
-        return verdict.allowing(
-                RedeployAlertSuppression.of(facts, verdict, Set.of("shop", "wiki"), Set.of("shop", "wiki")));
+        OverviewInput input =
+                input(birch, List.of(), copy("shop", onAlder, shopOnBirch), copy("wiki", onAlder, wikiOnBirch));
+        Overview overview = Overview.of(input);
+        return overview.allowing(
+                RedeployAlertSuppression.of(input, overview, Set.of("shop", "wiki"), Set.of("shop", "wiki")));
     }
 
-    private static OverviewInput.OfService twin(String name, boolean onAlder, boolean onBirch) {
+    private static OverviewInput.OfService copy(String name, boolean onAlder, boolean onBirch) {
         return new OverviewInput.OfService(
                 name,
                 true,
@@ -449,13 +458,13 @@ class VerdictMessagesTest {
     }
 
     private void wikiFailsOnBirch(int seconds, boolean shopToo) {
-        lasts(20, twins(true, true, true, OverviewInput.Contact.ANSWERS));
+        lasts(20, copies(true, true, true, OverviewInput.Contact.ANSWERS));
         heard.hears(Heard.down("wiki", "birch:80"));
-        lasts(seconds, twins(true, !shopToo, false, OverviewInput.Contact.ANSWERS));
+        lasts(seconds, copies(true, !shopToo, false, OverviewInput.Contact.ANSWERS));
     }
 
     @Test
-    void slowUpdatesOfATwinOrOfAllContainersOfANodeSendNothing() {
+    void slowUpdatesOfACopyOrOfAllContainersOfANodeSendNothing() {
         heard = new Heard(Heard.rules());
         for (int update = 0; update < 8; update++) {
             wikiFailsOnBirch(90, update % 2 == 0);
@@ -463,13 +472,13 @@ class VerdictMessagesTest {
         }
         wikiFailsOnBirch(12, false);
         heard.hears(Event.info("backend_absent").service("wiki").backend("birch:80"));
-        lasts(600, twins(true, true, true, OverviewInput.Contact.ANSWERS));
+        lasts(600, copies(true, true, true, OverviewInput.Contact.ANSWERS));
 
         assertThat(sent).isEmpty();
     }
 
     @Test
-    void aTwinThatDoesNotComeBackIsOneMessage() {
+    void aCopyThatDoesNotComeBackIsOneMessage() {
         heard = new Heard(Heard.rules());
         wikiFailsOnBirch(130, false);
 
@@ -482,14 +491,14 @@ class VerdictMessagesTest {
     @Test
     void anOutageDuringAnUpdateDoesNotWait() {
         wikiFailsOnBirch(20, false);
-        lasts(11, twins(false, true, false, OverviewInput.Contact.ANSWERS));
+        lasts(11, copies(false, true, false, OverviewInput.Contact.ANSWERS));
 
         assertThat(titles()).containsExactly("all backends on alder are down; wiki is down");
     }
 
     @Test
-    void aDeadNodeDoesNotWaitAlthoughTwinsServe() {
-        lasts(11, twins(true, false, false, OverviewInput.Contact.SILENT));
+    void aDeadNodeDoesNotWaitAlthoughCopiesServe() {
+        lasts(11, copies(true, false, false, OverviewInput.Contact.SILENT));
 
         assertThat(titles()).containsExactly("birch does not answer");
     }

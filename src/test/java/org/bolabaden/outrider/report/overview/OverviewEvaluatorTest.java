@@ -83,19 +83,19 @@ class OverviewEvaluatorTest {
         "FAILED,DOWN,false"
     })
     void theWayDecidesAndOnlyAFailureChangesTheExitCode(Result seen, Condition expected, boolean ok) {
-        Overview verdict = judge(state(PLAN, way("site", seen)));
+        Overview overview = judge(state(PLAN, way("site", seen)));
 
-        assertThat(verdict.condition()).isEqualTo(expected);
-        assertThat(verdict.services()).containsEntry("site", expected);
-        assertThat(verdict.isOk()).isEqualTo(ok);
+        assertThat(overview.condition()).isEqualTo(expected);
+        assertThat(overview.services()).containsEntry("site", expected);
+        assertThat(overview.isOk()).isEqualTo(ok);
     }
 
     @Test
     void thePlanAloneMakesNoSiteWellButCountsForItsUptime() {
-        Overview verdict = judge(state(PLAN));
+        Overview overview = judge(state(PLAN));
 
-        assertThat(verdict.headline()).isEqualTo("All checks pass; site is not verified yet");
-        assertThat(verdict.byChecks().services()).containsEntry("site", Condition.WELL);
+        assertThat(overview.headline()).isEqualTo("All checks pass; site is not verified yet");
+        assertThat(overview.byChecks().services()).containsEntry("site", Condition.WELL);
     }
 
     /** HAProxy has moved the server, has it as a backup behind a new one, or has it without a weight. */
@@ -111,9 +111,8 @@ class OverviewEvaluatorTest {
                 BACKEND.url(),
                 BACKEND.upstreamTls(),
                 BACKEND.check(),
-                BACKEND.wire(),
-                Optional.of(new FollowedServer(
-                        "site", "s0", false, false, FollowedServer.Checking.REGULARLY)));
+                BACKEND.protocol(),
+                Optional.of(new FollowedServer("site", "s0", false, false, FollowedServer.Checking.REGULARLY)));
         NodeState planned = state(new Situation().up(followed).decide().plan(), way("site", Result.ANSWERED));
         BackendsReceivingTraffic moved = _ -> new BackendsReceivingTraffic.Served(Map.of(
                 BACKEND.id(),
@@ -122,7 +121,7 @@ class OverviewEvaluatorTest {
                         Optional.empty(),
                         Optional.ofNullable(weight).map(now -> new BackendsReceivingTraffic.Weights(now, 1)))));
 
-        Overview verdict = judge(new NodeState(
+        Overview overview = judge(new NodeState(
                 NOW,
                 planned.plan(),
                 planned.health(),
@@ -135,7 +134,7 @@ class OverviewEvaluatorTest {
                 planned.edge(),
                 planned.findings()));
 
-        assertThat(verdict.services()).containsEntry("site", expected);
+        assertThat(overview.services()).containsEntry("site", expected);
     }
 
     @Test
@@ -165,27 +164,21 @@ class OverviewEvaluatorTest {
         Plan plan = new Plan(
                 1,
                 Map.of(),
-                PLAN.forwarding(),
+                PLAN.hopConfig(),
                 new PlannedRouting(
-                        names,
-                        List.of(),
-                        List.of(),
-                        PlannedProxyFiles.NONE,
-                        false,
-                        false,
-                        GoneServices.NONE));
+                        names, List.of(), List.of(), PlannedProxyFiles.NONE, false, false, GoneServices.NONE));
 
-        Overview verdict = judge(state(plan, way("on.alder", Result.FAILED)));
+        Overview overview = judge(state(plan, way("on.alder", Result.FAILED)));
 
-        assertThat(verdict.services()).containsEntry("on.alder", Condition.DOWN);
-        assertThat(verdict.unverified()).containsExactly("on.birch");
+        assertThat(overview.services()).containsEntry("on.alder", Condition.DOWN);
+        assertThat(overview.unverified()).containsExactly("on.birch");
     }
 
     @Test
     void aVerdictIsPublishedOnlyWhenItChanges() {
         LatestOverview latest = new LatestOverview();
         List<Condition> told = new ArrayList<>();
-        latest.follow(verdict -> told.add(verdict.condition()));
+        latest.follow(overview -> told.add(overview.condition()));
         Overview down = judge(state(PLAN, way("site", Result.FAILED)));
 
         latest.publish(down);
@@ -260,9 +253,10 @@ class OverviewEvaluatorTest {
                                                 ContainerUpdatePhase.valueOf(words[1]),
                                                 words.length > 3 ? Long.parseLong(words[3]) : 1)),
                         now);
-                Overview verdict = Overview.of(state(PLAN, way("site", Result.valueOf(words[2]))), updates.excused(now));
-                updates = updates.after(verdict, now);
-                said = verdict.headline();
+                Overview overview =
+                        Overview.of(state(PLAN, way("site", Result.valueOf(words[2]))), updates.excused(now));
+                updates = updates.after(overview, now);
+                said = overview.headline();
             }
         }
         assertThat(said)
@@ -278,7 +272,7 @@ class OverviewEvaluatorTest {
         OverviewInput.OfNode birch = new OverviewInput.OfNode(
                 BACKEND.node().value(), OverviewInput.Contact.SILENT, NOW, "", Map.of(), drained);
 
-        Overview verdict = judge(new NodeState(
+        Overview overview = judge(new NodeState(
                 NOW,
                 PLAN,
                 usual.health(),
@@ -291,8 +285,8 @@ class OverviewEvaluatorTest {
                 usual.edge(),
                 DiagnosedCauses.NONE));
 
-        assertThat(verdict.condition()).isEqualTo(expected);
-        assertThat(verdict.causes().isEmpty()).isEqualTo(drained);
+        assertThat(overview.condition()).isEqualTo(expected);
+        assertThat(overview.causes().isEmpty()).isEqualTo(drained);
     }
 
     @ParameterizedTest
@@ -300,16 +294,13 @@ class OverviewEvaluatorTest {
     void aSuccessorThatKeepsAnsweringWithItsOwnErrorIsNoLongerUpdating(int status, boolean excused) {
         RedeployGraceTimers updates = RedeployGraceTimers.NONE.hearing(
                 Map.of("site", new ContainerUpdateAnnouncement(ContainerUpdatePhase.STARTED, 1)), NOW);
-        Overview verdict = Overview.of(
-                state(
-                        PLAN,
-                        PathObservation.of(
-                                "site", "site", Result.FAILED, PathObservation.answeredWith(status))),
+        Overview overview = Overview.of(
+                state(PLAN, PathObservation.of("site", "site", Result.FAILED, PathObservation.answeredWith(status))),
                 Set.of("site"));
         Instant later = NOW.plusSeconds(30);
 
-        assertThat(updates.after(verdict, NOW).excused(NOW)).contains("site");
-        assertThat(updates.after(verdict, later).excused(later).contains("site"))
+        assertThat(updates.after(overview, NOW).excused(NOW)).contains("site");
+        assertThat(updates.after(overview, later).excused(later).contains("site"))
                 .isEqualTo(excused);
     }
 }

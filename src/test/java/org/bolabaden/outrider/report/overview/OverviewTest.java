@@ -44,7 +44,8 @@ class OverviewTest {
     }
 
     private static OverviewInput.OfService site(String name, OverviewInput.OfBackend... backends) {
-        return new OverviewInput.OfService(name, true, List.of(backends), List.of(), Optional.empty(), Optional.empty());
+        return new OverviewInput.OfService(
+                name, true, List.of(backends), List.of(), Optional.empty(), Optional.empty());
     }
 
     private static Overview of(Contact second, OverviewInput.OfService... services) {
@@ -84,12 +85,12 @@ class OverviewTest {
 
     @Test
     void aNameThatHasNotEvenBecomeAServiceIsDown() {
-        Overview verdict =
+        Overview overview =
                 of(List.of(fails("blog", RequestPathStep.OWNER_ROUTER, true)), site("www", on("a", Status.UP)));
 
-        assertThat(verdict.headline()).isEqualTo("1 site is down: blog, because it has no owner_router");
-        assertThat(verdict.isOk()).isFalse();
-        assertThat(verdict.causes()).extracting(Cause::title).containsExactly("blog has no owner_router");
+        assertThat(overview.headline()).isEqualTo("1 site is down: blog, because it has no owner_router");
+        assertThat(overview.isOk()).isFalse();
+        assertThat(overview.causes()).extracting(Cause::title).containsExactly("blog has no owner_router");
     }
 
     @ParameterizedTest
@@ -103,11 +104,11 @@ class OverviewTest {
     }
 
     @Test
-    void aRefusedTwinIsTroubleWhileAnotherServes() {
-        Overview verdict =
+    void aRefusedCopyIsTroubleWhileAnotherServes() {
+        Overview overview =
                 of(List.of(fails("www", RequestPathStep.OWNER_ROUTER, true, "www")), site("www", on("a", Status.UP)));
 
-        assertThat(verdict.headline()).isEqualTo("All sites are up; www has no owner_router");
+        assertThat(overview.headline()).isEqualTo("All sites are up; www has no owner_router");
     }
 
     @Test
@@ -117,10 +118,10 @@ class OverviewTest {
         OverviewInput.OfName awaited =
                 new OverviewInput.OfName(new SiteRequestPathFault("www", ordering), "a", List.of("www"));
 
-        Overview verdict = of(
+        Overview overview = of(
                 List.of(awaited, fails("www", RequestPathStep.CONTAINER, false, "www")), site("www", untrusted("b")));
 
-        assertThat(verdict.causes()).extracting(Cause::next).containsExactly("mend container", "wait");
+        assertThat(overview.causes()).extracting(Cause::next).containsExactly("mend container", "wait");
     }
 
     @Test
@@ -134,7 +135,7 @@ class OverviewTest {
         Overview certified = of(List.of(container), site("www", on("b", Status.DOWN)));
 
         assertThat(List.of(all, inDns, certified))
-                .extracting(verdict -> verdict.causes().getFirst())
+                .extracting(overview -> overview.causes().getFirst())
                 .allSatisfy(cause -> assertThat(cause.down()).containsExactly("www"))
                 .extracting(Cause::next)
                 .containsExactly("mend dns", "mend certificate", "mend container");
@@ -143,22 +144,22 @@ class OverviewTest {
 
     @Test
     void aMissingRecordDoesNotHideADeadContainer() {
-        Overview verdict =
+        Overview overview =
                 of(List.of(fails("www", RequestPathStep.DNS, false, "www")), site("www", on("b", Status.DOWN)));
 
-        assertThat(verdict.causes()).extracting(Cause::title).containsExactly("www is down", "www has no dns");
+        assertThat(overview.causes()).extracting(Cause::title).containsExactly("www is down", "www has no dns");
     }
 
     @Test
-    void twoContainersWithMistakesAreNotBlamedOnTheirNodesDocker() {
-        Overview verdict = of(
+    void twoContainersWithErrorsAreNotBlamedOnTheirNodesDocker() {
+        Overview overview = of(
                 List.of(
                         fails("www", RequestPathStep.CONTAINER, false, "www"),
                         fails("shop", RequestPathStep.CONTAINER, false, "shop")),
                 site("www", on("b", Status.DOWN)),
                 site("shop", on("b", Status.DOWN)));
 
-        assertThat(verdict.causes()).extracting(Cause::next).containsExactly("mend container", "mend container");
+        assertThat(overview.causes()).extracting(Cause::next).containsExactly("mend container", "mend container");
     }
 
     @Test
@@ -166,23 +167,23 @@ class OverviewTest {
         Cause outage =
                 Cause.ofOutage(CauseKind.FRONT_DOOR, "www", "www answers 404", "why", "next", NOW, List.of("www"));
 
-        Overview verdict = of(Contact.ANSWERS, List.of(outage), site("www", on("a", Status.UP)));
+        Overview overview = of(Contact.ANSWERS, List.of(outage), site("www", on("a", Status.UP)));
 
-        assertThat(verdict.headline()).isEqualTo("1 site is down: www, because it answers 404");
-        assertThat(verdict.services()).containsEntry("www", Condition.DOWN);
-        assertThat(verdict.causes()).containsExactly(outage);
+        assertThat(overview.headline()).isEqualTo("1 site is down: www, because it answers 404");
+        assertThat(overview.services()).containsEntry("www", Condition.DOWN);
+        assertThat(overview.causes()).containsExactly(outage);
     }
 
     @Test
     void aHostThatAnswersIsNotCalledDownWithItsBackends() {
-        Overview verdict = of(
+        Overview overview = of(
                 Contact.ANSWERS,
                 site("www", on("a", Status.UP), on("b", Status.DOWN)),
                 site("shop", on("a", Status.UP), on("b", Status.DOWN)));
 
-        assertThat(verdict.headline()).isEqualTo("All sites are up; all backends on b are down");
-        assertThat(verdict.causes()).extracting(Cause::effect).containsExactly("no site is down");
-        assertThat(verdict.nodes()).containsEntry("b", Condition.TROUBLE);
+        assertThat(overview.headline()).isEqualTo("All sites are up; all backends on b are down");
+        assertThat(overview.causes()).extracting(Cause::effect).containsExactly("no site is down");
+        assertThat(overview.nodes()).containsEntry("b", Condition.TROUBLE);
     }
 
     @Test
@@ -200,23 +201,23 @@ class OverviewTest {
                 Optional.empty(),
                 OptionalInt.of(500));
 
-        Overview verdict = of(Contact.ANSWERS, site("api", failing), site("www", on("a", Status.UP), failing));
+        Overview overview = of(Contact.ANSWERS, site("api", failing), site("www", on("a", Status.UP), failing));
 
-        assertThat(verdict.headline()).isEqualTo("1 site is down: api (its backend answers 500)");
-        assertThat(verdict.causes().getFirst().next()).startsWith("Read the application's log.");
-        assertThat(verdict.nodes()).doesNotContainValue(Condition.DOWN);
+        assertThat(overview.headline()).isEqualTo("1 site is down: api (its backend answers 500)");
+        assertThat(overview.causes().getFirst().next()).startsWith("Read the application's log.");
+        assertThat(overview.nodes()).doesNotContainValue(Condition.DOWN);
     }
 
     @Test
     void aCertificateIsOneCauseBesideWhatElseIsWrongOnItsNode() {
-        Overview verdict = of(
+        Overview overview = of(
                 Contact.ANSWERS,
                 site("www", untrusted("b")),
                 site("wiki", untrusted("b")),
                 site("shop", on("b", Status.DOWN)));
 
-        assertThat(verdict.headline()).isEqualTo("3 sites are down: shop, wiki and www");
-        assertThat(verdict.causes())
+        assertThat(overview.headline()).isEqualTo("3 sites are down: shop, wiki and www");
+        assertThat(overview.causes())
                 .extracting(Cause::sentence)
                 .containsExactly(
                         "the certificate of b is not trusted here: wiki and www are down",
@@ -225,7 +226,7 @@ class OverviewTest {
 
     @Test
     void whatDependsOnADeadServiceIsNoCauseOfItsOwn() {
-        Overview verdict = of(
+        Overview overview = of(
                 Contact.ANSWERS,
                 site("db", on("a", Status.DOWN)),
                 new OverviewInput.OfService(
@@ -236,8 +237,8 @@ class OverviewTest {
                         Optional.empty(),
                         Optional.empty()));
 
-        assertThat(verdict.headline()).isEqualTo("2 sites are down: db and shop, because db is down");
-        assertThat(verdict.causes())
+        assertThat(overview.headline()).isEqualTo("2 sites are down: db and shop, because db is down");
+        assertThat(overview.causes())
                 .extracting(Cause::sentence)
                 .containsExactly("db is down: no healthy backend, which also affects 1 site");
     }
@@ -254,10 +255,10 @@ class OverviewTest {
 
     @Test
     void oneDeadBackendOfTwoIsTroubleAndLeavesTheStatusOk() {
-        Overview verdict = of(Contact.ANSWERS, site("www", on("a", Status.UP), on("b", Status.DOWN)));
+        Overview overview = of(Contact.ANSWERS, site("www", on("a", Status.UP), on("b", Status.DOWN)));
 
-        assertThat(verdict.condition()).isEqualTo(Condition.TROUBLE);
-        assertThat(verdict.isOk()).isTrue();
+        assertThat(overview.condition()).isEqualTo(Condition.TROUBLE);
+        assertThat(overview.isOk()).isTrue();
     }
 
     @ParameterizedTest
@@ -292,19 +293,19 @@ class OverviewTest {
 
     @Test
     void aServiceWhoseBackendsAreAllDrainedDegradesTheStatusWithACause() {
-        Overview verdict =
+        Overview overview =
                 of(Contact.ANSWERS, site("www", drained("a")), site("shop", drained("a"), on("b", Status.UP)));
 
-        assertThat(verdict.isOk()).isFalse();
-        assertThat(verdict.headline()).isEqualTo("1 site is offline for planned maintenance");
-        assertThat(verdict.causes())
+        assertThat(overview.isOk()).isFalse();
+        assertThat(overview.headline()).isEqualTo("1 site is offline for planned maintenance");
+        assertThat(overview.causes())
                 .extracting(Cause::why)
                 .containsExactly("www: the backends are drained or in a maintenance window");
     }
 
     @Test
     void aProxyThatIsStoppedOnADrainedNodeDegradesTheStatusAndIsNotDown() {
-        Overview verdict = Overview.of(new OverviewInput(
+        Overview overview = Overview.of(new OverviewInput(
                 NOW,
                 List.of(new OverviewInput.OfNode(
                         "a", Contact.ANSWERS, NOW, "", Map.of(OverviewInput.TRAEFIK, "refused"), true)),
@@ -313,20 +314,19 @@ class OverviewTest {
                 Optional.empty(),
                 List.of()));
 
-        assertThat(verdict.isOk()).isFalse();
-        assertThat(verdict.condition()).isEqualTo(Condition.PLANNED);
-        assertThat(verdict.headline()).isEqualTo("All sites are up; Traefik on a is stopped");
+        assertThat(overview.isOk()).isFalse();
+        assertThat(overview.condition()).isEqualTo(Condition.PLANNED);
+        assertThat(overview.headline()).isEqualTo("All sites are up; Traefik on a is stopped");
     }
 
     @Test
     void theHeadlineDoesNotSayThatAllIsWellWhileAFileIsBeingChecked() {
-        Cause checking =
-                NotReadyDiagnostics.waiting("/etc/http.cfg", "http.cfg is being checked", "why", NOW);
+        Cause checking = NotReadyDiagnostics.waiting("/etc/http.cfg", "http.cfg is being checked", "why", NOW);
 
-        Overview verdict = of(Contact.ANSWERS, List.of(checking), site("www", on("a", Status.UP)));
+        Overview overview = of(Contact.ANSWERS, List.of(checking), site("www", on("a", Status.UP)));
 
-        assertThat(verdict.isOk()).isFalse();
-        assertThat(verdict.headline()).isEqualTo("All sites are up; http.cfg is being checked");
+        assertThat(overview.isOk()).isFalse();
+        assertThat(overview.headline()).isEqualTo("All sites are up; http.cfg is being checked");
     }
 
     @Test
@@ -349,26 +349,26 @@ class OverviewTest {
                             Optional.empty()))
                     .toArray(OverviewInput.OfService[]::new);
 
-            Overview verdict = of(Contact.values()[random.nextInt(4)], services);
+            Overview overview = of(Contact.values()[random.nextInt(4)], services);
 
-            assertThat(verdict.isOk())
+            assertThat(overview.isOk())
                     .as("round %d", round)
                     .isEqualTo(Stream.of(services)
                             .allMatch(
                                     service -> service.backends().stream().anyMatch(OverviewInput.OfBackend::serving)));
-            assertThat(verdict.isOk() || !verdict.causes().isEmpty())
+            assertThat(overview.isOk() || !overview.causes().isEmpty())
                     .as("round %d", round)
                     .isTrue();
 
             for (OverviewInput.OfService service : services) {
                 boolean served = service.backends().stream().anyMatch(OverviewInput.OfBackend::serving);
-                assertThat(served || verdict.condition() != Condition.WELL)
+                assertThat(served || overview.condition() != Condition.WELL)
                         .as("round %d", round)
                         .isTrue();
-                assertThat(verdict.causes().stream()
+                assertThat(overview.causes().stream()
                                 .anyMatch(cause -> cause.down().contains(service.name())))
                         .as("round %d", round)
-                        .isEqualTo(verdict.services().get(service.name()) == Condition.DOWN);
+                        .isEqualTo(overview.services().get(service.name()) == Condition.DOWN);
             }
         }
     }
@@ -400,7 +400,8 @@ class OverviewTest {
                 Optional.of(NonBackendCheckFailure.SLOW_TRAEFIK));
 
         Overview serving = withSlowTraefik(site("www", on("b", Status.UP)));
-        Overview takenOut = withSlowTraefik(site("www", on("a", Status.UP), out), site("shop", on("a", Status.UP), out));
+        Overview takenOut =
+                withSlowTraefik(site("www", on("a", Status.UP), out), site("shop", on("a", Status.UP), out));
 
         assertThat(serving.causes())
                 .extracting(Cause::sentence)
@@ -426,11 +427,11 @@ class OverviewTest {
                 Cause.About.ofNode("a"),
                 List.of());
 
-        Overview verdict = of(
+        Overview overview = of(
                 Contact.ANSWERS, List.of(lost), site("www", on("a", Status.DOWN)), site("shop", on("a", Status.DOWN)));
 
-        assertThat(verdict.causes()).extracting(Cause::next).containsExactly("Start the VPN.");
-        assertThat(verdict.headline())
+        assertThat(overview.causes()).extracting(Cause::next).containsExactly("Start the VPN.");
+        assertThat(overview.headline())
                 .isEqualTo("2 sites are down: shop and www, because a has lost its address 10.8.0.1");
     }
 }

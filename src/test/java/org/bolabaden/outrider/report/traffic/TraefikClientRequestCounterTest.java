@@ -22,7 +22,7 @@ import org.bolabaden.outrider.support.observe.RequestCounts;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Which of the requests that one node's Traefik has counted are visitors that count at this node. */
+/** Which of the requests that one node's Traefik has counted are clients that count at this node. */
 class TraefikClientRequestCounterTest {
     private static final String HERE = "https://10.8.0.1:443";
     private static final String THERE = "https://10.8.0.2:443";
@@ -36,7 +36,7 @@ class TraefikClientRequestCounterTest {
             DiscoveredServices.of("www.shop.test").here("alder", HERE).build(),
             DiscoveredServices.of("wiki.test").at("birch", THERE).build(),
             TestBackends.service(TestBackends.peer("blog.test", "birch", 8080)));
-    private final TraefikClientRequestCounter visitors = new TraefikClientRequestCounter();
+    private final TraefikClientRequestCounter clients = new TraefikClientRequestCounter();
     private final Map<String, RequestCounts> totals = new HashMap<>();
     private Optional<TraefikConfig> traefik = Optional.of(FileConfigParser.read("labels.yaml", """
             http:
@@ -54,7 +54,7 @@ class TraefikClientRequestCounterTest {
     /** Two seconds pass, with that growth of Traefik's counters and those checks. */
     private void step(Map<TraefikMetricKey, RequestCounts> grown, Map<Checked, RequestCounts> checks) {
         now += Duration.ofSeconds(2).toNanos();
-        visitors.next(new TraefikClientRequestCounter.Input(
+        clients.next(new TraefikClientRequestCounter.Input(
                         registry, traefik, Optional.of(grown), now, checks, _ -> unserved, now))
                 .forEach((service, counts) -> totals.merge(service.value(), counts, RequestCounts::plus));
     }
@@ -101,7 +101,7 @@ class TraefikClientRequestCounterTest {
     }
 
     @Test
-    void aWrittenServiceCountsItsVisitorsAndNotWhatPeersSendToItsOwnBackends() {
+    void aWrittenServiceCountsItsClientsAndNotWhatPeersSendToItsOwnBackends() {
         counts("blog.test@file", "blog.test@file", false, 30);
         counts("blog.test:static@file", "blog.test@file", false, 4);
         counts("blog.test:direct@file", "blog.test:local@file", false, 50);
@@ -151,7 +151,7 @@ class TraefikClientRequestCounterTest {
     }
 
     @Test
-    void checksAreNoVisitorsWhetherTheyAreToldBeforeOrAfterTraefikIsRead() {
+    void checksAreNoClientsWhetherTheyAreToldBeforeOrAfterTraefikIsRead() {
         step(Map.of(), checks("shop.test", 1, 0));
         counts("shop@file", "shop@file", false, 3);
         step(Map.of(), Map.of());
@@ -161,7 +161,7 @@ class TraefikClientRequestCounterTest {
     }
 
     @Test
-    void aCheckThatTraefikNeverCountedCostsNoLaterVisitor() {
+    void aCheckThatTraefikNeverCountedCostsNoLaterClient() {
         step(Map.of(), checks("shop.test", 4, 0));
         step(Map.of(), Map.of());
         counts("shop@file", "shop@file", false, 60);
@@ -170,11 +170,11 @@ class TraefikClientRequestCounterTest {
     }
 
     @Test
-    void manyQuickChecksChangeNeitherTheNumberNorTheMeanOfAFewSlowVisitors() {
+    void manyQuickChecksChangeNeitherTheNumberNorTheMeanOfAFewSlowClients() {
         for (int round = 0; round < 100; round++) {
-            int visitor = round % 10 == 0 ? 1 : 0;
+            int client = round % 10 == 0 ? 1 : 0;
             step(
-                    Map.of(SHOP, RequestCounts.timed(3 + visitor, 0.003 + visitor * 0.5, false)),
+                    Map.of(SHOP, RequestCounts.timed(3 + client, 0.003 + client * 0.5, false)),
                     checks("shop.test", 3, 0.003));
         }
 
@@ -187,7 +187,7 @@ class TraefikClientRequestCounterTest {
         Map<TraefikMetricKey, RequestCounts> grown = Map.of(SHOP, RequestCounts.timed(4, 0, false));
         long later = Duration.ofSeconds(7).toNanos();
 
-        assertThat(visitors.next(new TraefikClientRequestCounter.Input(
+        assertThat(clients.next(new TraefikClientRequestCounter.Input(
                         registry, traefik, Optional.of(grown), 0, Map.of(), _ -> false, later)))
                 .containsEntry(new ServiceName("shop.test"), grown.get(SHOP));
     }

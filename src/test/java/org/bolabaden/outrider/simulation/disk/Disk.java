@@ -65,7 +65,9 @@ public final class Disk {
         condition = next;
     }
 
-    /** Ends the process that uses it instead of doing its operation of that number, counted from now; less than 0: none. */
+    /**
+     * Ends the process that uses it instead of doing its operation of that number, counted from now; less than 0: none.
+     */
     public void endAfter(int count) {
         untilEnd = count;
     }

@@ -140,7 +140,10 @@ final class DatabaseHost {
         startOutrider();
     }
 
-    /** HAProxy ends the sessions of a server in maintenance, and in an exclusive service also those of a server that has left it. */
+    /**
+     * HAProxy ends the sessions of a server in maintenance, and in an exclusive service also those of a server that has
+     * left it.
+     */
     void apply(Plan plan) {
         haproxyWaitsUntil = Instant.MIN;
         inHaproxy = List.copyOf(plan.services().values());

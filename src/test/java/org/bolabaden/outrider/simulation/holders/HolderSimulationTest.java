@@ -12,7 +12,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Clients write to a database in a simulated fleet, under restarts, renames, moves, partitions, wrong clocks, long nights and lost state.
+ * Clients write to a database in a simulated fleet, under restarts, renames, moves, partitions, wrong clocks, long
+ * nights and lost state.
  *
  * <p>One seed again: {@code -Doutrider.simulation.seed=N}. More seeds: {@code -Doutrider.simulation.schedules=N}.
  */

@@ -9,10 +9,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.holders.StoredHolders;
-import org.bolabaden.outrider.fleet.gone.GoneNotes;
 import org.bolabaden.outrider.fleet.gone.GoneNote;
+import org.bolabaden.outrider.fleet.gone.GoneNotes;
 import org.bolabaden.outrider.fleet.gone.RouteClaimKey;
+import org.bolabaden.outrider.fleet.holders.StoredHolders;
 import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.support.cause.Cause;
@@ -353,7 +353,7 @@ class HoldersTest {
     }
 
     @Test
-    void anotherProjectOnTheHoldersNodeGetsNoVisitorOfItsSite() {
+    void anotherProjectOnTheHoldersNodeGetsNoClientOfItsSite() {
         Database empty = up(1, "shop2", SINGLE, "5433:5432");
         Database shop = up(1, "shop", SINGLE);
         shop.hasSite = true;
@@ -542,8 +542,7 @@ class HoldersTest {
         DatabaseHost restored = node(1);
         FleetRouteClaims claims = FleetRouteClaims.of(
                 restored.name, Optional.empty(), restored.decided().report().containers());
-        GoneNote awaited = GoneNote.notRestored(
-                RouteClaimKey.of(claims.all().getFirst()), fleet.now);
+        GoneNote awaited = GoneNote.notRestored(RouteClaimKey.of(claims.all().getFirst()), fleet.now);
         fleet.down(shop);
         restored.saved = new SavedRouting(
                 SavedRouting.NONE.routes(),

@@ -32,20 +32,20 @@ import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughObservedState;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
 import org.bolabaden.outrider.fleet.docker.SimulatedDocker;
-import org.bolabaden.outrider.fleet.holders.TurnEligibility;
-import org.bolabaden.outrider.fleet.holders.PeerHolderReports;
-import org.bolabaden.outrider.fleet.holders.HolderReport;
 import org.bolabaden.outrider.fleet.holders.HolderRecord;
+import org.bolabaden.outrider.fleet.holders.HolderReport;
+import org.bolabaden.outrider.fleet.holders.PeerHolderReports;
 import org.bolabaden.outrider.fleet.holders.StoredHolders;
+import org.bolabaden.outrider.fleet.holders.TurnEligibility;
 import org.bolabaden.outrider.fleet.ownership.ClaimedPlace;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.NodeReportJson;
-import org.bolabaden.outrider.fleet.routing.TurnEligibilityEvaluator;
 import org.bolabaden.outrider.fleet.routing.FleetRoutingCalculator;
 import org.bolabaden.outrider.fleet.routing.FleetRoutingInput;
 import org.bolabaden.outrider.fleet.routing.PreviousRoutingState;
 import org.bolabaden.outrider.fleet.routing.RoutingDecision;
 import org.bolabaden.outrider.fleet.routing.SimulatedDecisions;
+import org.bolabaden.outrider.fleet.routing.TurnEligibilityEvaluator;
 import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
 import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
@@ -56,7 +56,10 @@ import org.bolabaden.outrider.plan.Planner;
 import org.bolabaden.outrider.simulation.disk.Disk;
 import org.bolabaden.outrider.support.json.JsonTrees;
 
-/** One run of a node's Outrider, with the product's routing, planner, reports and state files. Each step returns true if it has changed something. */
+/**
+ * One run of a node's Outrider, with the product's routing, planner, reports and state files. Each step returns true if
+ * it has changed something.
+ */
 final class HostOutrider {
     RoutingDecision last;
 
@@ -84,9 +87,7 @@ final class HostOutrider {
             saved = withHolders(saved, withoutRefusals(saved.holders()));
         }
         dead = new TreeMap<>(saved.owners().dead());
-        decide(
-                PreviousRoutingState.of(saved, host.files, new HopSecret("0".repeat(32)), host.now()),
-                Map.of());
+        decide(PreviousRoutingState.of(saved, host.files, new HopSecret("0".repeat(32)), host.now()), Map.of());
         host.lostState = false;
     }
 
@@ -95,20 +96,20 @@ final class HostOutrider {
         return withHolders(saved, StoredHolders.UNSAVED);
     }
 
-    private static StoredHolders withoutRefusals(StoredHolders ledger) {
-        Map<ClaimedPlace, HolderRecord> all = new TreeMap<>(ledger.holders());
+    private static StoredHolders withoutRefusals(StoredHolders stored) {
+        Map<ClaimedPlace, HolderRecord> all = new TreeMap<>(stored.holders());
         all.replaceAll((place, one) -> new HolderRecord(
                 place,
                 one.term(),
                 one.revision() + 1,
                 one.id(),
-                one.copies(),
+                one.copyPolicy(),
                 one.standing(),
                 Set.of(),
                 one.names(),
                 one.turn()));
         return new StoredHolders(
-                ledger.knowledge(), ledger.waits(), all, List.of(), ledger.ranks(), ledger.addresses());
+                stored.knowledge(), stored.waits(), all, List.of(), stored.ranks(), stored.addresses());
     }
 
     static SavedRouting withHolders(SavedRouting saved, StoredHolders holders) {
@@ -129,7 +130,7 @@ final class HostOutrider {
     }
 
     void forget(String service) {
-        decide(last.memory().forgetting(service, host.now()), checked());
+        decide(last.previous().forgetting(service, host.now()), checked());
     }
 
     private boolean readDocker() {
@@ -176,12 +177,12 @@ final class HostOutrider {
                 .orElseThrow()
                 .name();
         List<Object> before = Arrays.asList(heard.get(name), answers.get(name), dead.get(name), host.drains());
-        Optional<NodeReport> answer = peer.outrider
+        Optional<NodeReport> response = peer.outrider
                 .map(other -> other.report)
                 .filter(told -> fleet.reaches(host, peer) && told.node().equals(name));
-        answer.ifPresent(told -> heard.put(name, told));
-        answer.ifPresent(_ -> host.drainsBy.put(peer, peer.ownDrains()));
-        answers.put(name, answer.isPresent());
+        response.ifPresent(told -> heard.put(name, told));
+        response.ifPresent(_ -> host.drainsBy.put(peer, peer.ownDrains()));
+        answers.put(name, response.isPresent());
         dead.compute(
                 name, (_, since) -> fleet.reaches(host, peer) ? null : Objects.requireNonNullElse(since, host.now()));
         return !before.equals(Arrays.asList(heard.get(name), answers.get(name), dead.get(name), host.drains()));
@@ -196,11 +197,11 @@ final class HostOutrider {
         if (!due) {
             return false;
         }
-        decide(last.memory(), checked());
+        decide(last.previous(), checked());
         return true;
     }
 
-    private void decide(PreviousRoutingState memory, Map<TurnEligibility.Of, TurnEligibility> checked) {
+    private void decide(PreviousRoutingState previous, Map<TurnEligibility.Of, TurnEligibility> checked) {
         RoutingDecision before = last;
         last = FleetRoutingCalculator.decide(
                 new FleetRoutingInput(
@@ -215,7 +216,7 @@ final class HostOutrider {
                         host.now(),
                         host.lostState,
                         checked),
-                memory);
+                previous);
         host.saved = last.discovered().orElseThrow().saved();
         due = before == null
                 || !last.report().equals(before.report())
@@ -242,7 +243,7 @@ final class HostOutrider {
         Registry running = last.running().registry();
         Map<ServiceName, Service> all = new LinkedHashMap<>(running.services());
         if (fleet.planted == HolderFault.IGNORES_THE_TURN) {
-            all.replaceAll((_, service) -> service.with(service.copies(), Optional.empty(), service.backends()));
+            all.replaceAll((_, service) -> service.with(service.copyPolicy(), Optional.empty(), service.backends()));
         }
         return running.with(all, "planned");
     }
@@ -257,12 +258,12 @@ final class HostOutrider {
                 .with(new PeerHolderReports(
                                 part(NodeReport::holders), those(Boolean.TRUE::equals), those(Objects::isNull))
                         .overdue(fleet.planted != HolderFault.WAITS_WITHOUT_END
-                                && !fleet.now.isBefore(started.plus(StoredHolders.LONGEST_WAIT))));
+                                && !fleet.now.isBefore(started.plus(StoredHolders.MAX_WAIT))));
     }
 
-    private Set<NodeName> those(Predicate<Boolean> answer) {
+    private Set<NodeName> those(Predicate<Boolean> response) {
         return host.files.registry().nodes().keySet().stream()
-                .filter(node -> answer.test(answers.get(node)))
+                .filter(node -> response.test(answers.get(node)))
                 .collect(Collectors.toSet());
     }
 

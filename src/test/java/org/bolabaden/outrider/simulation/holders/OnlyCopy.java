@@ -9,13 +9,16 @@ import java.util.SplittableRandom;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.support.cause.Cause;
 
-/** One generated history of a database that never has a rival, on one to three nodes. It must have clients 45 s after each change. */
+/**
+ * One generated history of a database that never has a rival, on one to three nodes. It must have clients 45 s after
+ * each change.
+ */
 final class OnlyCopy {
 
     static final String UNSERVED = "the only copy has no clients";
 
     private static final int EPISODES = 6;
-    private static final Duration PATIENCE = Duration.ofSeconds(45);
+    private static final Duration TIMEOUT = Duration.ofSeconds(45);
     private static final List<String> WORDS = List.of("single", "single", "single", "one-at-a-time", "pool");
 
     private final Random random;
@@ -176,7 +179,7 @@ final class OnlyCopy {
         if (only.host.outrider.isEmpty()) {
             only.host.powerOn();
         }
-        fleet.pass(PATIENCE);
+        fleet.pass(TIMEOUT);
         for (DatabaseHost host : fleet.hosts) {
             for (int port : List.of(5432, 9187, Database.SITE)) {
                 if (host.outrider.isPresent()

@@ -19,8 +19,8 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.support.cause.CauseKind;
 
 /**
- * One generated history of the shop's database, while a client on each node writes after every step. The rules know only what the
- * operator has done, and nothing of the product's records.
+ * One generated history of the shop's database, while a client on each node writes after every step. The rules know
+ * only what the operator has done, and nothing of the product's records.
  */
 final class WritingClients {
     static final String OTHER_APPLICATION = "a write reaches another application";
@@ -39,7 +39,10 @@ final class WritingClients {
     private boolean stateWasLost;
     /** The containers that have run beside the database while their node's Outrider looked on. */
     private final Set<Database> refused = new HashSet<>();
-    /** The nodes that may serve their own old copy to their own clients, if they say so: they were replaced, or have lost their state. */
+    /**
+     * The nodes that may serve their own old copy to their own clients, if they say so: they were replaced, or have
+     * lost their state.
+     */
     private final Set<DatabaseHost> misinformed = new HashSet<>();
 
     private enum Disturbance {
@@ -175,7 +178,10 @@ final class WritingClients {
                         .toList();
     }
 
-    /** A node that is cut off cannot know of a standby that is started meanwhile, so one is started only in a whole fleet. */
+    /**
+     * A node that is cut off cannot know of a standby that is started meanwhile, so one is started only in a whole
+     * fleet.
+     */
     private void secondCopy(DatabaseHost host) {
         if (isSingle()) {
             startOnce(host, withData.project);
@@ -255,7 +261,10 @@ final class WritingClients {
         fleet.settle();
     }
 
-    /** An updater on each host removes all containers and starts them again, perhaps with other labels, while Outriders stop and start. */
+    /**
+     * An updater on each host removes all containers and starts them again, perhaps with other labels, while Outriders
+     * stop and start.
+     */
     private void updateAll() {
         prepareRemoval();
         List<Database> all =
@@ -278,7 +287,10 @@ final class WritingClients {
         }
     }
 
-    /** In a whole fleet a container that was never refused must take over by itself. Otherwise the operator may have to do what the cause says. */
+    /**
+     * In a whole fleet a container that was never refused must take over by itself. Otherwise the operator may have to
+     * do what the cause says.
+     */
     private void replace(DatabaseHost host, String project) {
         removeCopies(one -> one.host == host || !one.project.equals(project));
         boolean byItself = isWhole()

@@ -118,9 +118,9 @@ final class PoolProbes implements BusyBackendProber, ReachabilityCheck {
     }
 
     @Override
-    public CompletionStage<Boolean> passesWithin(Backend backend, Duration patience) {
+    public CompletionStage<Boolean> passesWithin(Backend backend, Duration timeout) {
         CompletableFuture<Boolean> passed = new CompletableFuture<>();
-        check(backend, patience, result -> passed.complete(result.passed()));
+        check(backend, timeout, result -> passed.complete(result.passed()));
         return passed;
     }
 

@@ -12,7 +12,10 @@ import org.bolabaden.outrider.plan.ServerPlan.Role;
 import org.bolabaden.outrider.support.observe.ResponseCounts;
 import org.bolabaden.outrider.support.observe.ResponseTimes;
 
-/** Weighted round robin with counters. It has no health check, but redispatches a refused connection at no cost, also to a fallback. */
+/**
+ * Weighted round robin with counters. It has no health check, but redispatches a refused connection at no cost, also to
+ * a fallback.
+ */
 final class PoolProxy {
     static final double TIMEOUT = 5;
 

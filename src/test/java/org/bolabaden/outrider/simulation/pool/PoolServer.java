@@ -4,7 +4,9 @@ import java.util.Collections;
 import java.util.PriorityQueue;
 import org.bolabaden.outrider.config.registry.Backend;
 
-/** An application server with four workers and a queue, in which health checks wait as clients do. Times are seconds. */
+/**
+ * An application server with four workers and a queue, in which health checks wait as clients do. Times are seconds.
+ */
 final class PoolServer {
     static final double USUAL_COST = 0.05;
     private static final int WORKERS = 4;
@@ -41,9 +43,9 @@ final class PoolServer {
     }
 
     /** Returns how long the response takes. A request whose client will have left before its turn costs no work. */
-    double respond(double now, double cost, double patience) {
+    double respond(double now, double cost, double timeout) {
         double begin = Math.max(now, freeAt.element());
-        if (hangs || unreachable || begin > now + patience) {
+        if (hangs || unreachable || begin > now + timeout) {
             return Double.POSITIVE_INFINITY;
         }
         double end = begin + cost * slowdown * Math.max(1, (coldUntil - now) / 2);

@@ -11,8 +11,8 @@ import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServerStateRule;
 
 /**
- * For each rule, a situation in which clients need it. A rule is switched off by its key in watcher.yaml. If it has no key of its own, the
- * proxy gives the servers that it decides the weight that they would have without it.
+ * For each rule, a situation in which clients need it. A rule is switched off by its key in watcher.yaml. If it has no
+ * key of its own, the proxy gives the servers that it decides the weight that they would have without it.
  */
 enum RuleCase {
     DRAIN,

@@ -16,8 +16,8 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Configuration;
-import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.RegistrySection;
+import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.TestBackends;
 import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
@@ -35,7 +35,9 @@ import org.bolabaden.outrider.plan.ServerStateRule;
 import org.bolabaden.outrider.simulation.Time;
 import org.bolabaden.outrider.support.observe.ResponseCounts;
 
-/** One site with its clients. The health tracker, ejection, the controller of weights and the planner are the product's. */
+/**
+ * One site with its clients. The health tracker, ejection, the controller of weights and the planner are the product's.
+ */
 final class SimulatedPool {
     // HAProxy's counters are read at this pace.
     private static final double READING = 0.25;
@@ -130,7 +132,7 @@ final class SimulatedPool {
         }
         proxy.counts.forEach((id, now) -> {
             if (now.answered() > read.getOrDefault(id, ResponseCounts.NONE).answered()) {
-                probes.health.answeredVisitor(id, readAt);
+                probes.health.answeredClient(id, readAt);
             }
         });
         read = new HashMap<>(proxy.counts);

@@ -12,8 +12,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Twelve requests a second leave each server just below its rate limit, and one server is slow for 50 s. Some pages are missing or broken
- * at all servers, which hides the refusals at first. The refusals of one try are unavoidable, but none may follow it.
+ * Twelve requests a second leave each server just below its rate limit, and one server is slow for 50 s. Some pages are
+ * missing or broken at all servers, which hides the refusals at first. The refusals of one try are unavoidable, but
+ * none may follow it.
  */
 class TightRateLimitTest {
     private static final double RATE = 12;

@@ -48,12 +48,12 @@ final class ChosenOwners {
                         .map(backend -> backend.id().toString())
                         .sorted()
                         .toList());
-        // A node that has a passed name serves it itself, whatever the others choose.
-        for (PassthroughService passed : decided.planned().passed()) {
+        // A node that has a passthrough name serves it itself, whatever the others choose.
+        for (PassthroughService passthrough : decided.planned().passed()) {
             List<NodeName> nodes =
-                    passed.service().backends().stream().map(Backend::node).toList();
+                    passthrough.service().backends().stream().map(Backend::node).toList();
             if (!nodes.contains(machine.name)) {
-                owners.put("passed " + passed.copies().name(), nodes);
+                owners.put("passed " + passthrough.copies().name(), nodes);
             }
         }
         return owners;

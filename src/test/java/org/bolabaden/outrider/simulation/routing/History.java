@@ -9,7 +9,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 
-/** What has happened to containers and nodes since the fleet was last at rest. It knows nothing of the product's decisions. */
+/**
+ * What has happened to containers and nodes since the fleet was last at rest. It knows nothing of the product's
+ * decisions.
+ */
 final class History {
 
     final Set<Instance> stopped = new HashSet<>();
@@ -27,7 +30,10 @@ final class History {
     private final Set<NodeName> stoppedEarlier = new HashSet<>();
     private final Set<String> askedForThePort = new HashSet<>();
 
-    /** The place of the container that ran at a rest before any other had asked for the port. No simulated container is ever removed. */
+    /**
+     * The place of the container that ran at a rest before any other had asked for the port. No simulated container is
+     * ever removed.
+     */
     private Optional<String> portHolder = Optional.empty();
 
     void started(Instance container) {
@@ -56,7 +62,10 @@ final class History {
         isLong = false;
     }
 
-    /** Returns the port's holder if it is {@code one-at-a-time} and runs. It "keeps the port, for any time", and a copy only stands in. */
+    /**
+     * Returns the port's holder if it is {@code one-at-a-time} and runs. It "keeps the port, for any time", and a copy
+     * only stands in.
+     */
     Optional<Instance> holderInTurn() {
         return rememberedPortHolder()
                 .flatMap(place -> ran().filter(one -> one.image() == Image.SHOP_DATABASE

@@ -59,10 +59,10 @@ final class NodeFiles {
                 IntStream.rangeClosed(1, schedule.nodes())
                         .mapToObj(node -> "  %s: {address: %s}\n".formatted(name(node), address(node)))
                         .collect(Collectors.joining("", "version: 1\nnodes:\n", "")));
-        ConfigurationDirectory files = new ConfigurationDirectory(root(disk).resolve("etc"), Map.of());
+        ConfigurationDirectory directory = new ConfigurationDirectory(root(disk).resolve("etc"), Map.of());
         try {
-            NodeSettings settings = files.settings();
-            return new Configuration(settings, files.registry(settings), Instant.EPOCH);
+            NodeSettings settings = directory.settings();
+            return new Configuration(settings, directory.registry(settings), Instant.EPOCH);
         } catch (ConfigurationException refused) {
             throw new IllegalStateException(refused);
         }

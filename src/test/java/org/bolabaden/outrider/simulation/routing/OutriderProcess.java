@@ -20,8 +20,8 @@ import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.health.drain.LocalDrains;
 
 /**
- * One run of a node's Outrider. It decides and saves in the order of {@code RoutingDecisionLoop}. Each step returns true if it has changed
- * something.
+ * One run of a node's Outrider. It decides and saves in the order of {@code RoutingDecisionLoop}. Each step returns
+ * true if it has changed something.
  */
 final class OutriderProcess {
 
@@ -41,7 +41,7 @@ final class OutriderProcess {
      * @param seen the containers at the last reading of Traefik
      */
     record Decision(
-            FleetRoutingInput facts, RoutingDecision routing, Map<NodeName, String> heard, List<Instance> seen) {}
+            FleetRoutingInput input, RoutingDecision routing, Map<NodeName, String> heard, List<Instance> seen) {}
 
     /** Starts with the machine's state directory, and makes the first decision from it. */
     OutriderProcess(Machine machine, SimulatedFleet fleet) {
@@ -50,8 +50,7 @@ final class OutriderProcess {
         this.fleet = fleet;
         this.sources = new SimulatedSources(machine, fleet);
         this.outputs = new SimulatedOutputs(machine, fleet);
-        HopSecret mark =
-                new HopSecret("%016x%016x".formatted(machine.state.losses, machine.address.hashCode()));
+        HopSecret mark = new HopSecret("%016x%016x".formatted(machine.state.losses, machine.address.hashCode()));
         this.last = decideFrom(PreviousRoutingState.of(machine.state.routing, machine.files, mark, fleet.now()));
         this.report = reportOf(last.routing().report());
     }
@@ -109,35 +108,35 @@ final class OutriderProcess {
             return false;
         }
         Decision before = last;
-        last = decideFrom(last.routing().memory());
+        last = decideFrom(last.routing().previous());
         due = false;
         if (saveLeases()) {
-            last = decideFrom(last.routing().memory());
+            last = decideFrom(last.routing().previous());
             due = saveLeases();
         }
         if (!last.routing().report().holders().equals(before.routing().report().holders())) {
             save();
             due = true;
         }
-        due |= !outputs.checked(last).equals(last.facts().checked());
+        due |= !outputs.checked(last).equals(last.input().checked());
         report = reportOf(last.routing().report());
         return true;
     }
 
-    private Decision decideFrom(PreviousRoutingState memory) {
-        FleetRoutingInput facts = sources.facts(last == null ? Map.of() : outputs.checked(last));
-        RoutingDecision decided = FleetRoutingCalculator.decide(facts, memory);
+    private Decision decideFrom(PreviousRoutingState previous) {
+        FleetRoutingInput input = sources.input(last == null ? Map.of() : outputs.checked(last));
+        RoutingDecision decided = FleetRoutingCalculator.decide(input, previous);
         if (fleet.checksKeptResults()) {
             RoutingRules.requireSameRouting(
-                    machine, decided, FleetRoutingCalculator.decide(facts, memory.withoutResults()));
+                    machine, decided, FleetRoutingCalculator.decide(input, previous.withoutResults()));
         }
-        return new Decision(facts, decided, sources.heardTexts(), sources.seen());
+        return new Decision(input, decided, sources.heardTexts(), sources.seen());
     }
 
     private boolean saveLeases() {
         PassthroughStateFile.Content before = machine.state.leases;
         machine.state.leases =
-                last.routing().discovered().orElseThrow().passed().toStore();
+                last.routing().discovered().orElseThrow().passthrough().toStore();
         return !machine.state.leases.equals(before);
     }
 

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The containers that had a target's visitors when the fleet was last at rest, and how long the routing must keep it so. Each
- * exception below quotes the rule that it follows.
+ * The containers that had a target's clients when the fleet was last at rest, and how long the routing must keep it so.
+ * Each exception below quotes the rule that it follows.
  */
 record Owners(Target target, List<Instance> containers) {
 
@@ -19,7 +19,7 @@ record Owners(Target target, List<Instance> containers) {
         if (stopped && (since.isLong || image() == Image.LOGIN_AT_PATH)) {
             return false;
         }
-        // A passed name that its node has again, by another router, "competes anew".
+        // A passthrough name that its node has again, by another router, "competes anew".
         if (stopped && label().isPassedThrough() && areYoungerThanARival(since) && isReplacedOnItsNode(since)) {
             return false;
         }
@@ -31,7 +31,7 @@ record Owners(Target target, List<Instance> containers) {
                 .noneMatch(rival -> away || since.mayBeOld(rival) || isOutrankedBy(rival.image()));
     }
 
-    /** Returns true if these containers must have the visitors again when the fleet is at rest. */
+    /** Returns true if these containers must have the clients again when the fleet is at rest. */
     boolean keepTheName(History since) {
         return !haveStopped(since)
                 && !mayHaveLostTheirAge(since)
@@ -49,7 +49,9 @@ record Owners(Target target, List<Instance> containers) {
         return containers.stream().anyMatch(since.stopped::contains);
     }
 
-    /** A node without state gets back only the ranks of running containers, and none after it was dead for ten minutes. */
+    /**
+     * A node without state gets back only the ranks of running containers, and none after it was dead for ten minutes.
+     */
     private boolean mayHaveLostTheirAge(History since) {
         boolean ownLost = containers.stream().anyMatch(one -> since.lostState.contains(one.node()));
         return since.lostState.size() > 1
@@ -58,7 +60,7 @@ record Owners(Target target, List<Instance> containers) {
                 || (((since.isLong && !inheritTheAge()) || !since.lostState.isEmpty()) && areYoungerThanARival(since));
     }
 
-    /** A guarded twin or replacement "counts as older than the containers that had lost". */
+    /** A guarded copy or replacement "counts as older than the containers that had lost". */
     private boolean inheritTheAge() {
         return label() == Image.Label.HTTP_ROUTER && image().guarded;
     }
@@ -77,7 +79,10 @@ record Owners(Target target, List<Instance> containers) {
         return since.newcomers().filter(this::competes);
     }
 
-    /** Returns true if such a container wins whatever its age: "as one Traefik would" choose, or as a written service does. */
+    /**
+     * Returns true if such a container wins whatever its age: "as one Traefik would" choose, or as a written service
+     * does.
+     */
     private boolean isOutrankedBy(Image rival) {
         return switch (label()) {
             case TCP_ROUTER ->

@@ -8,7 +8,10 @@ import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.fleet.traefik.model.FileConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 
-/** Renders the built-in template for Traefik, and reads the text as Traefik would. It keeps the results, since rendering is slow. */
+/**
+ * Renders the built-in template for Traefik, and reads the text as Traefik would. It keeps the results, since rendering
+ * is slow.
+ */
 final class RenderedTraefikFile {
 
     private static final int MAX_KEPT = 1_000;

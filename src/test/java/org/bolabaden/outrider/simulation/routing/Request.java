@@ -16,7 +16,7 @@ import org.bolabaden.outrider.fleet.traefik.model.Rule;
  * A request for {@link Image#HOST}, as one node gets it. Immutable.
  *
  * @param source the address that this node's Traefik takes for the client's
- * @param login true if the visitor knows the password
+ * @param login true if the client knows the password
  * @param certificate true if the connection's client has a certificate
  * @param headers by their names in lower case
  * @param trail the nodes that it has entered, this one last
@@ -29,12 +29,12 @@ record Request(
         Map<String, String> headers,
         List<NodeName> trail) {
 
-    /** Returns the request of a visitor whom every guard refuses. */
+    /** Returns the request of a client whom every guard refuses. */
     static Request ofStranger(String path) {
         return new Request(path, "203.0.113.9", false, false, Map.of(), List.of());
     }
 
-    /** Returns the request of a visitor whom every guard lets in. */
+    /** Returns the request of a client whom every guard lets in. */
     static Request ofStaff(String path) {
         return new Request(path, "198.51.100.7", true, true, Map.of(), List.of());
     }
@@ -44,7 +44,9 @@ record Request(
         return new Request(path, source, login, certificate, headers, longer);
     }
 
-    /** Returns the request as a proxy sends it on, over a connection of its own that seems to come from that address. */
+    /**
+     * Returns the request as a proxy sends it on, over a connection of its own that seems to come from that address.
+     */
     Request sentFrom(String address) {
         return new Request(path, address, login, false, headers, trail);
     }

@@ -49,7 +49,7 @@ final class RoutingRules {
                 routing.planned(),
                 routing.report(),
                 details.saved(),
-                details.passed().toStore());
+                details.passthrough().toStore());
     }
 
     /** Returns the owners that were found when the fleet was last at rest. */
@@ -72,7 +72,7 @@ final class RoutingRules {
         }
     }
 
-    /** Checks where visitors get, after the containers or the network have changed. */
+    /** Checks where clients get, after the containers or the network have changed. */
     void afterEvent() {
         for (Machine entry : fleet.machines) {
             requireNoLoop(entry);
@@ -82,7 +82,10 @@ final class RoutingRules {
         }
     }
 
-    /** Checks the rules that hold when everything is mended and no step changes anything. Notes the owners for the next checks. */
+    /**
+     * Checks the rules that hold when everything is mended and no step changes anything. Notes the owners for the next
+     * checks.
+     */
     void atRest() {
         fleet.machines.forEach(machine -> requireSameOwners(machine, fleet.witness()));
         Optional<Instance> holder = history.holderInTurn();
@@ -145,7 +148,10 @@ final class RoutingRules {
         }
     }
 
-    /** After a loss of state the ranks that a node has stored are facts too, so the nodes are then compared only at rest. */
+    /**
+     * After a loss of state the ranks that a node has stored are facts too, so the nodes are then compared only at
+     * rest.
+     */
     private void requireSameOwnersFromSameReports() {
         List<Machine> decided = fleet.machines.stream()
                 .filter(machine ->
@@ -168,7 +174,7 @@ final class RoutingRules {
         boolean heardAll = reports.size() == machine.files.registry().nodes().size();
         return List.of(
                 heardAll ? reports : machine.name,
-                outrider.last().facts().links().dead());
+                outrider.last().input().links().dead());
     }
 
     private static void requireSameOwners(Machine one, Machine other) {
@@ -177,7 +183,9 @@ final class RoutingRules {
         });
     }
 
-    /** Follows the passing routers whatever containers run, since any container may stop before its Outrider notices. */
+    /**
+     * Follows the passing routers whatever containers run, since any container may stop before its Outrider notices.
+     */
     private void requireNoLoop(Machine entry) {
         List<NodeName> chain = new ArrayList<>();
         Optional<Machine> next = Optional.of(entry);
@@ -208,8 +216,9 @@ final class RoutingRules {
     }
 
     /**
-     * Returns false where the rules let a rival have the visitor. It "still gets the visitors of its own node's Traefik", also those that
-     * were sent there for an owner. And a node that has lost its state knows only the claims that it has heard since.
+     * Returns false where the rules let a rival have the client. It "still gets the visitors of its own node's
+     * Traefik", also those that were sent there for an owner. And a node that has lost its state knows only the claims
+     * that it has heard since.
      */
     private boolean isByWayOfAnotherNode(Target target, Visits.Arrival arrival) {
         boolean atRivalsNode = history.ran()

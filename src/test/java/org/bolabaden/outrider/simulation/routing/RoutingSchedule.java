@@ -19,7 +19,7 @@ record RoutingSchedule(long seed, int nodes, boolean proxyHop, List<RoutingEvent
     // Every number of nodes and of containers divides this one.
     private static final int CHOICES = 60;
 
-    // A schedule starts only a few kinds of container, so that twins and rivals meet often.
+    // A schedule starts only a few kinds of container, so that copies and rivals meet often.
     private static final List<List<Image>> CASTS = List.of(
             List.of(Image.ADDRESS_LIST, Image.LOGIN, Image.OPEN, Image.OPEN),
             List.of(Image.TCP_ADDRESS_LIST, Image.TCP_OPEN, Image.CLIENT_CERTIFICATE),
@@ -34,7 +34,7 @@ record RoutingSchedule(long seed, int nodes, boolean proxyHop, List<RoutingEvent
         int cast = Math.floorMod(seed, CASTS.size() + 1);
         List<Image> images = cast < CASTS.size() ? CASTS.get(cast) : anyImages(random);
         List<RoutingEvent> events = new ArrayList<>();
-        // An owner and a rival come first, each on a node of its own. The owner may then get a twin that is younger
+        // An owner and a rival come first, each on a node of its own. The owner may then get a copy that is younger
         // than the rival.
         Image owner = any(images.subList(0, 2), random);
         Image rival = any(images.stream().filter(image -> image != owner).toList(), random);
@@ -62,7 +62,10 @@ record RoutingSchedule(long seed, int nodes, boolean proxyHop, List<RoutingEvent
         return all.subList(0, 4);
     }
 
-    /** Returns the kinds of event for one episode. Half of the episodes leave the containers alone, so that their owners must stay. */
+    /**
+     * Returns the kinds of event for one episode. Half of the episodes leave the containers alone, so that their owners
+     * must stay.
+     */
     private static List<RoutingEvent.Kind> disturbances(RandomGenerator random) {
         boolean withContainers = random.nextBoolean();
         return Stream.of(RoutingEvent.Kind.values())

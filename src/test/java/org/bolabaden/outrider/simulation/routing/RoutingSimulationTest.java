@@ -12,7 +12,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The routing decision in a simulated fleet. A failing seed is the bug report: it prints the fewest events that break the same rule.
+ * The routing decision in a simulated fleet. A failing seed is the bug report: it prints the fewest events that break
+ * the same rule.
  *
  * <p>One seed again: {@code -Doutrider.simulation.seed=N}. More seeds: {@code -Doutrider.simulation.schedules=N}.
  */
@@ -21,7 +22,7 @@ class RoutingSimulationTest {
 
     private static final int ENOUGH_TO_FIND = 60;
 
-    /** The three usual seeds start HTTP routers, passed names and Outrider's own labels. */
+    /** The three usual seeds start HTTP routers, passthrough names and Outrider's own labels. */
     static LongStream seeds() {
         Long only = Long.getLong("outrider.simulation.seed");
         Long count = Long.getLong("outrider.simulation.schedules");

@@ -12,7 +12,10 @@ import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.drain.Drains;
 
-/** Lets the events of one schedule happen, and runs the nodes' steps between them in an order that the schedule's seeds choose. */
+/**
+ * Lets the events of one schedule happen, and runs the nodes' steps between them in an order that the schedule's seeds
+ * choose.
+ */
 final class RoutingWorld {
 
     private static final Duration STEP = Duration.ofMillis(5);
@@ -225,7 +228,10 @@ final class RoutingWorld {
         fleet.machines.forEach(machine -> machine.outrider.ifPresent(OutriderProcess::tick));
     }
 
-    /** Mends everything, half of the time after the faults have had their full effect, and waits until no step changes anything. */
+    /**
+     * Mends everything, half of the time after the faults have had their full effect, and waits until no step changes
+     * anything.
+     */
     private void rest() {
         if (!story.isEmpty() && random.nextBoolean()) {
             settle();

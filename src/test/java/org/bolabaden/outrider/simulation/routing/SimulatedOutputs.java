@@ -18,9 +18,9 @@ import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.fleet.holders.TurnEligibility;
-import org.bolabaden.outrider.fleet.routing.TurnEligibilityEvaluator;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.fleet.routing.RoutingDecision;
+import org.bolabaden.outrider.fleet.routing.TurnEligibilityEvaluator;
 import org.bolabaden.outrider.fleet.traefik.OutriderOwnedRouterFile;
 import org.bolabaden.outrider.fleet.traefik.OutriderOwnedRouters;
 import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
@@ -34,8 +34,9 @@ import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
- * Checks the backends, plans, and writes the proxies' files in the order of {@code ProxyFileWriter} and {@code OutputUpdateLoop}: a plan's small
- * files first, and its rendered file at a later step. Each step returns true if it has changed something.
+ * Checks the backends, plans, and writes the proxies' files in the order of {@code ProxyFileWriter} and
+ * {@code OutputUpdateLoop}: a plan's small files first, and its rendered file at a later step. Each step returns true
+ * if it has changed something.
  */
 final class SimulatedOutputs {
 
@@ -89,7 +90,7 @@ final class SimulatedOutputs {
         return TurnEligibilityEvaluator.of(
                 decided.routing(),
                 id -> Optional.ofNullable(verdicts.get(id)),
-                decided.facts().drains(),
+                decided.input().drains(),
                 fleet.now());
     }
 
@@ -123,11 +124,11 @@ final class SimulatedOutputs {
         if (!passed.equals(machine.written.passed())) {
             machine.written = machine.written.with(passed);
         }
-        if (decided.facts().own().traefik().isPresent()) {
+        if (decided.input().own().traefik().isPresent()) {
             boolean awaits = planned.awaitsNodes() && fleet.now().isBefore(begun.plus(FOR_NODES_AT_START));
             toRender = Optional.of(new Wanted(
                     decided.routing().running().registry(),
-                    decided.facts().drains(),
+                    decided.input().drains(),
                     verdicts,
                     decided.seen(),
                     awaits));

@@ -28,10 +28,10 @@ import org.bolabaden.outrider.fleet.discovery.passthrough.OrphanedRouterStatus;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughObservedState;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
 import org.bolabaden.outrider.fleet.docker.SimulatedDocker;
-import org.bolabaden.outrider.fleet.holders.TurnEligibility;
 import org.bolabaden.outrider.fleet.holders.ClaimRank;
-import org.bolabaden.outrider.fleet.holders.PeerHolderReports;
 import org.bolabaden.outrider.fleet.holders.HolderReport;
+import org.bolabaden.outrider.fleet.holders.PeerHolderReports;
+import org.bolabaden.outrider.fleet.holders.TurnEligibility;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.NodeReportJson;
 import org.bolabaden.outrider.fleet.routing.FleetRoutingInput;
@@ -43,8 +43,8 @@ import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
- * The sources of one process's {@link FleetRoutingInput}, in the place of {@code FleetRoutingInputSources}. Each step returns true if it has changed
- * something.
+ * The sources of one process's {@link FleetRoutingInput}, in the place of {@code FleetRoutingInputSources}. Each step
+ * returns true if it has changed something.
  */
 final class SimulatedSources {
 
@@ -85,7 +85,7 @@ final class SimulatedSources {
                 machine.state.leases.leases(), machine.written.passesTo().isPresent());
     }
 
-    FleetRoutingInput facts(Map<TurnEligibility.Of, TurnEligibility> checked) {
+    FleetRoutingInput input(Map<TurnEligibility.Of, TurnEligibility> checked) {
         readingWasUsed = true;
         return new FleetRoutingInput(
                 machine.files,
@@ -138,8 +138,7 @@ final class SimulatedSources {
         List<ClaimRank> ended = told.ranks().stream()
                 .map(rank -> new ClaimRank(rank.claim(), Integer.MAX_VALUE, Instant.EPOCH, true))
                 .toList();
-        return new HolderReport(
-                told.holders(), ended, told.addresses(), told.states(), told.notes(), told.unsure());
+        return new HolderReport(told.holders(), ended, told.addresses(), told.states(), told.notes(), told.unsure());
     }
 
     /** Returns the containers that ran at the last reading of Traefik. */
@@ -208,7 +207,7 @@ final class SimulatedSources {
         return !docker.equals(before);
     }
 
-    /** Asks a peer for its report. The answer arrives at a later step, and may be out of date by then. */
+    /** Asks a peer for its report. The response arrives at a later step, and may be out of date by then. */
     boolean ask(Machine peer) {
         if (!fleet.reaches(machine, peer) || peer.outrider.isEmpty() || underWay.containsKey(peer.name)) {
             return false;
@@ -232,7 +231,10 @@ final class SimulatedSources {
         return true;
     }
 
-    /** Connects to each peer's Traefik: this finds the dead nodes, and tests the hops and the ports for passed names. */
+    /**
+     * Connects to each peer's Traefik: this finds the dead nodes, and tests the hops and the ports for passthrough
+     * names.
+     */
     boolean testLinks() {
         List<Object> before = List.of(answering, dead, ports, machine.state.hops);
         answering = fleet.peersOf(machine).stream()

@@ -27,12 +27,12 @@ import org.bolabaden.outrider.report.frontdoor.SimulatedWays;
 import org.bolabaden.outrider.report.overview.DiagnosedCauses;
 import org.bolabaden.outrider.report.overview.LocalProxyObservations;
 import org.bolabaden.outrider.report.overview.NodeState;
-import org.bolabaden.outrider.report.overview.PathObservation;
 import org.bolabaden.outrider.report.overview.Overview;
 import org.bolabaden.outrider.report.overview.OverviewInput;
+import org.bolabaden.outrider.report.overview.PathObservation;
 import org.bolabaden.outrider.support.cause.Condition;
 
-/** Makes a node's verdict without any finder of causes, and compares it with what the node's visitors get. */
+/** Makes a node's verdict without any finder of causes, and compares it with what the node's clients get. */
 final class SimulatedVerdict {
     private final Machine machine;
     private final SimulatedFleet fleet;
@@ -46,7 +46,7 @@ final class SimulatedVerdict {
     }
 
     void requireTrue(RoutingDecision routing, Plan ofServices, Map<BackendId, BackendVerdict> checks, Drains drains) {
-        Plan plan = new Plan(0, ofServices.services(), ofServices.forwarding(), routing.planned());
+        Plan plan = new Plan(0, ofServices.services(), ofServices.hopConfig(), routing.planned());
         NodeState state = state(routing.running(), plan, checks, drains);
         Map<String, Condition> conditions = Overview.of(state, Set.of()).services();
         Stream.concat(
@@ -79,7 +79,10 @@ final class SimulatedVerdict {
                         || !visits.of(machine, Request.ofStaff(path)).isEmpty();
     }
 
-    /** The state says nothing of peers or of HAProxy's servers, so that only checks, routers and requests can speak against a name. */
+    /**
+     * The state says nothing of peers or of HAProxy's servers, so that only checks, routers and requests can speak
+     * against a name.
+     */
     private NodeState state(Configuration running, Plan plan, Map<BackendId, BackendVerdict> checks, Drains drains) {
         Instant now = fleet.now();
         PlanToApply update = new PlanToApply(plan, running, false, false, now, 0);

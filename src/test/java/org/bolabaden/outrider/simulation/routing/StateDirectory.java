@@ -13,8 +13,8 @@ import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.simulation.disk.Disk;
 
 /**
- * What an Outrider has saved. The values go through the product's files when the next process starts, since only that process reads
- * them.
+ * What an Outrider has saved. The values go through the product's files when the next process starts, since only that
+ * process reads them.
  */
 final class StateDirectory {
 

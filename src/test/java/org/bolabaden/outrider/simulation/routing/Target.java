@@ -2,23 +2,23 @@ package org.bolabaden.outrider.simulation.routing;
 
 import java.util.List;
 
-/** What a visitor asks for. */
+/** What a client asks for. */
 enum Target {
     FRONT_PAGE,
     ADMIN_PAGE,
     DATABASE;
 
-    /** Returns the containers that a visitor whom every guard lets in may reach from that node. */
+    /** Returns the containers that a client whom every guard lets in may reach from that node. */
     List<Visits.Arrival> ofStaff(Visits visits, Machine entry) {
         return this == DATABASE ? visits.ofPort(entry) : visits.of(entry, Request.ofStaff(path()));
     }
 
-    /** Returns the containers that a visitor whom every guard refuses may reach from that node. */
+    /** Returns the containers that a client whom every guard refuses may reach from that node. */
     List<Visits.Arrival> ofStranger(Visits visits, Machine entry) {
         return this == DATABASE ? visits.ofPort(entry) : visits.of(entry, Request.ofStranger(path()));
     }
 
-    /** Returns true if that container asks for these visitors, whether or not it gets them. */
+    /** Returns true if that container asks for these clients, whether or not it gets them. */
     boolean isWantedBy(Image image) {
         return switch (this) {
             case FRONT_PAGE -> image.label != Image.Label.OUTRIDER_TCP && image != Image.LOGIN_AT_PATH;

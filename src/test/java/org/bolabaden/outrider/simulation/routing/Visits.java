@@ -22,8 +22,8 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikService;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
- * Follows a request through the configurations that the proxies have loaded. Where a proxy may choose, among servers or among routers of
- * one priority, every choice is followed.
+ * Follows a request through the configurations that the proxies have loaded. Where a proxy may choose, among servers or
+ * among routers of one priority, every choice is followed.
  */
 final class Visits {
 
@@ -54,7 +54,10 @@ final class Visits {
                 .toList();
     }
 
-    /** Traefik gives a connection to the HTTP routers if one names its host, and else to the TCP routers if one takes it. */
+    /**
+     * Traefik gives a connection to the HTTP routers if one names its host, and else to the TCP routers if one takes
+     * it.
+     */
     private Stream<Arrival> connect(Machine from, Machine at, Request sent) {
         if (!at.on || !fleet.reaches(from, at)) {
             return Stream.empty();
@@ -167,8 +170,7 @@ final class Visits {
     /** HAProxy sends the request to the named pool while that has a server, and else to the named node. */
     private Stream<Arrival> byProxyHop(Machine from, Request request) {
         HopModel hop = from.inHaproxy().rendered().hop();
-        String[] named =
-                request.header(HopBackendNames.HEADER).orElseThrow().split("/", -1);
+        String[] named = request.header(HopBackendNames.HEADER).orElseThrow().split("/", -1);
         List<Machine> pool = reachable(from, hop.pools(), named[2].endsWith(":") ? named[2] + Image.HOST : named[2]);
         Request sent = request.sentFrom(request.source())
                 .with(HopBackendNames.HEADER, "")

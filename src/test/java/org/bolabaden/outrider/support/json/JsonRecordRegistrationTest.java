@@ -96,7 +96,9 @@ class JsonRecordRegistrationTest {
         }
     }
 
-    /** Follows Quarkus: an annotation registers its targets, or else its own class, and then the classes nested in them. */
+    /**
+     * Follows Quarkus: an annotation registers its targets, or else its own class, and then the classes nested in them.
+     */
     private static Set<Class<?>> registered() {
         Set<Class<?>> found = new HashSet<>();
         for (JavaClass type : PRODUCT) {

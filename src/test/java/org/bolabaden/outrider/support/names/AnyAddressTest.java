@@ -34,7 +34,7 @@ class AnyAddressTest {
     private static final String LIVE = "127.0.0.1";
     private static final String SILENT = "127.0.0.2";
     private static final String REFUSING = "127.0.0.3";
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final Vertx vertx = Vertx.vertx();
     private final HttpClient client = vertx.createHttpClient();
@@ -85,12 +85,12 @@ class AnyAddressTest {
     private static <T> T result(Future<T> future) {
         return future.toCompletionStage()
                 .toCompletableFuture()
-                .orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS)
+                .orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS)
                 .join();
     }
 
-    private int status(HostResolver names, RequestOptions request) {
-        return result(names.request(client, request).compose(HttpClientRequest::send))
+    private int status(HostResolver resolver, RequestOptions request) {
+        return result(resolver.request(client, request).compose(HttpClientRequest::send))
                 .statusCode();
     }
 
@@ -129,14 +129,14 @@ class AnyAddressTest {
 
     @Test
     void aClientThatTakesOneAddressGetsOneThatAnswers() {
-        assertThat(result(resolving(SILENT, REFUSING, LIVE).answering(vertx, new Endpoint("mail", port), PATIENCE)))
+        assertThat(result(resolving(SILENT, REFUSING, LIVE).answering(vertx, new Endpoint("mail", port), TIMEOUT)))
                 .isEqualTo(InetAddress.ofLiteral(LIVE));
     }
 
     @Test
     void aBlockingSocketPassesDeadAddresses() throws IOException {
         try (Socket socket = BlockingHappyEyeballs.connect(
-                addresses(SILENT, REFUSING, "::1", LIVE), port, Deadline.after(PATIENCE))) {
+                addresses(SILENT, REFUSING, "::1", LIVE), port, Deadline.after(TIMEOUT))) {
             assertThat(socket.getInetAddress()).isEqualTo(InetAddress.ofLiteral(LIVE));
         }
     }
@@ -144,7 +144,7 @@ class AnyAddressTest {
     @Test
     void aBlockingSocketTellsRefusalFromSilence() {
         assertThatThrownBy(() ->
-                        BlockingHappyEyeballs.connect(addresses(REFUSING, "127.0.0.4"), port, Deadline.after(PATIENCE)))
+                        BlockingHappyEyeballs.connect(addresses(REFUSING, "127.0.0.4"), port, Deadline.after(TIMEOUT)))
                 .isInstanceOf(ConnectException.class);
         assertThatThrownBy(() -> BlockingHappyEyeballs.connect(
                         addresses(REFUSING, SILENT), port, Deadline.after(Duration.ofMillis(200))))

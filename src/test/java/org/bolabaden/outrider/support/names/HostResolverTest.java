@@ -109,7 +109,7 @@ class HostResolverTest {
 
         zone.put("node1", "10.8.0.9");
 
-        // A question that is still under way has the old answer: time goes on until the next one.
+        // A request that is still under way has the old answer: time goes on until the next one.
         Awaitility.await().atMost(Duration.ofSeconds(5)).until(() -> {
             now.set(now.get().plusSeconds(60));
             return canonical(NAMED).equals(NAMED);
@@ -122,7 +122,7 @@ class HostResolverTest {
         now.set(now.get().minus(Duration.ofDays(1)));
         zone.put("node1", "10.8.0.9");
 
-        // Within the minute that an answer lasts, by a clock that goes on from there.
+        // Within the minute that a response lasts, by a clock that goes on from there.
         Awaitility.await()
                 .atMost(Duration.ofSeconds(5))
                 .until(() -> canonical(NAMED).equals(NAMED));

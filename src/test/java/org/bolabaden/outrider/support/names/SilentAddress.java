@@ -9,7 +9,7 @@ import java.net.SocketTimeoutException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A port on loopback at which an attempt to connect gets no answer, because the listener's queue is full. */
+/** A port on loopback at which an attempt to connect gets no response, because the listener's queue is full. */
 public final class SilentAddress implements AutoCloseable {
     private final ServerSocket listener;
     private final List<Socket> queued = new ArrayList<>();

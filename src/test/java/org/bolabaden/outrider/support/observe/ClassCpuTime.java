@@ -10,8 +10,8 @@ import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * Prints the processor time of each test class, for {@code ./verify}'s file of times. It counts this JVM and the programs that have ended.
- * It misses a program whose parent was killed first, so the figure is a lower bound.
+ * Prints the processor time of each test class, for {@code ./verify}'s file of times. It counts this JVM and the
+ * programs that have ended. It misses a program whose parent was killed first, so the figure is a lower bound.
  */
 public final class ClassCpuTime implements BeforeAllCallback, AfterAllCallback {
     private static final Path STAT = Path.of("/proc/self/stat");

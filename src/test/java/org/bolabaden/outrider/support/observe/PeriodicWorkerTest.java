@@ -17,8 +17,8 @@ class PeriodicWorkerTest {
     private final AtomicInteger turns = new AtomicInteger();
     private final List<Throwable> faults = new CopyOnWriteArrayList<>();
 
-    private PeriodicWorker worker(Duration patience, PeriodicWorker.Turn turn) {
-        PeriodicWorker worker = new PeriodicWorker("worker", LONG, SHORT, patience, turn, faults::add);
+    private PeriodicWorker worker(Duration timeout, PeriodicWorker.Turn turn) {
+        PeriodicWorker worker = new PeriodicWorker("worker", LONG, SHORT, timeout, turn, faults::add);
         worker.start();
         return worker;
     }

@@ -77,6 +77,6 @@ class RestingWorkerTest {
                 .allSatisfy(unchanged ->
                         assertThat(IdleBackoff.after(unchanged)).isLessThanOrEqualTo(unchanged.dividedBy(10)));
         assertThat(IdleBackoff.after(Duration.ofSeconds(19))).isZero();
-        assertThat(IdleBackoff.after(HOUR)).isEqualTo(IdleBackoff.LONGEST);
+        assertThat(IdleBackoff.after(HOUR)).isEqualTo(IdleBackoff.MAX);
     }
 }

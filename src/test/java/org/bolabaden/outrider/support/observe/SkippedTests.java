@@ -14,8 +14,9 @@ import org.junit.jupiter.api.extension.TestWatcher;
 import org.opentest4j.TestAbortedException;
 
 /**
- * Appends each skipped test and its reason to the file that {@code OUTRIDER_SKIPPED} names, for the summary of {@code ./verify}.
- * Surefire only counts skipped tests, and says nothing at all of a class whose {@code @BeforeAll} gave up.
+ * Appends each skipped test and its reason to the file that {@code OUTRIDER_SKIPPED} names, for the summary of
+ * {@code ./verify}. Surefire only counts skipped tests, and says nothing at all of a class whose {@code @BeforeAll}
+ * gave up.
  */
 public final class SkippedTests implements TestWatcher, AfterAllCallback, AfterClassTemplateInvocationCallback {
     @Override

@@ -23,15 +23,15 @@ class ProcessRunnerTest {
     @TempDir
     Path directory;
 
-    private final ProcessRunner commands = new ProcessRunner();
+    private final ProcessRunner runner = new ProcessRunner();
 
     @AfterEach
     void stop() {
-        commands.close();
+        runner.close();
     }
 
     private CompletableFuture<Result> begin(String script) {
-        return CompletableFuture.supplyAsync(() -> commands.run(List.of("sh", "-c", script), Map.of(), LIMIT));
+        return CompletableFuture.supplyAsync(() -> runner.run(List.of("sh", "-c", script), Map.of(), LIMIT));
     }
 
     @Test
@@ -40,7 +40,7 @@ class ProcessRunnerTest {
         CompletableFuture<Result> deaf = begin("trap '' TERM; sleep 300 & echo $$ $! > " + pids + "; wait; wait");
         await().until(() -> Files.exists(pids) && Files.size(pids) > 0);
 
-        commands.close();
+        runner.close();
 
         assertThat(deaf.get(5, TimeUnit.SECONDS)).isEqualTo(new Result.Stopped());
         for (String pid : Files.readString(pids).strip().split(" ", -1)) {
@@ -56,7 +56,7 @@ class ProcessRunnerTest {
                 begin("trap 'echo x > " + tidied + "; exit 1' TERM; sleep 300 & echo x > " + ready + "; wait");
         await().until(() -> Files.exists(ready));
 
-        commands.close();
+        runner.close();
 
         assertThat(tidy.get(30, TimeUnit.SECONDS)).isEqualTo(new Result.Stopped());
         assertThat(tidied).exists();
@@ -69,7 +69,7 @@ class ProcessRunnerTest {
         String java = ProcessHandle.current().info().command().orElseThrow();
         String classPath = System.getProperty("java.class.path");
         try {
-            Result program = commands.run(
+            Result program = runner.run(
                     List.of(java, StopsDuringAStart.class.getName(), "sleep", seconds),
                     Map.of("CLASSPATH", classPath),
                     LIMIT);
@@ -96,23 +96,23 @@ class ProcessRunnerTest {
         private StopsDuringAStart() {}
 
         static void main(String[] command) {
-            ProcessRunner commands = new ProcessRunner();
+            ProcessRunner runner = new ProcessRunner();
             // The first close is slow, because it loads classes.
             new ProcessRunner().close();
-            Thread.ofPlatform().start(() -> commands.run(List.of(command), Map.of(), LIMIT));
+            Thread.ofPlatform().start(() -> runner.run(List.of(command), Map.of(), LIMIT));
             while (ProcessHandle.current().children().findAny().isEmpty()) {
                 Thread.onSpinWait();
             }
-            commands.close();
+            runner.close();
             Runtime.getRuntime().halt(0);
         }
     }
 
     @Test
     void afterwardsNothingIsBegun() {
-        commands.close();
+        runner.close();
 
-        assertThat(commands.run(List.of("touch", directory.resolve("a").toString()), Map.of(), LIMIT))
+        assertThat(runner.run(List.of("touch", directory.resolve("a").toString()), Map.of(), LIMIT))
                 .isEqualTo(new Result.Stopped());
         assertThat(directory).isEmptyDirectory();
     }

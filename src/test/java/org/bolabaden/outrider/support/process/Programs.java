@@ -6,7 +6,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 
-/** Where the tests find programs. Under {@code ./verify} that is one directory, which has only those of {@code .ci/programs}. */
+/**
+ * Where the tests find programs. Under {@code ./verify} that is one directory, which has only those of
+ * {@code .ci/programs}.
+ */
 public final class Programs {
     /** The PATH of a Debian system, for a root file system that has programs of its own. */
     public static final String DEBIAN_PATH = "/usr/sbin:/usr/bin:/sbin:/bin";
@@ -35,7 +38,10 @@ public final class Programs {
                 .findFirst();
     }
 
-    /** Returns the executable. Without it the test fails under {@code ./verify} or {@code CI=true}, and is skipped otherwise. */
+    /**
+     * Returns the executable. Without it the test fails under {@code ./verify} or {@code CI=true}, and is skipped
+     * otherwise.
+     */
     public static Path need(String program, String debianPackage) {
         return find(program).orElseGet(() -> {
             if (listed().isPresent() || "true".equals(System.getenv("CI"))) {

@@ -43,7 +43,7 @@ class RedisConnectionTest {
         vertx.close().toCompletionStage().toCompletableFuture().join();
     }
 
-    /** Answers the client's greeting, and says this to the first question. */
+    /** Answers the client's greeting, and says this to the first request. */
     private static ServerSocket saying(String words) throws IOException {
         return answering("+PONG\r\n", words);
     }
@@ -84,7 +84,7 @@ class RedisConnectionTest {
         SocketAddress there = SocketAddress.inetSocketAddress(
                 server.getLocalPort(), server.getInetAddress().getHostAddress());
         return on(() -> RedisConnection.open(vertx, there, new NetClientOptions(), 10_000)
-                .onSuccess(open -> open.listen(
+                .onSuccess(connection -> connection.listen(
                         message -> heard.add(String.join(" ", message)), end -> ends.add(end.getMessage()))));
     }
 
@@ -92,16 +92,16 @@ class RedisConnectionTest {
     void answersComeInTheOrderOfTheQuestions() throws Exception {
         try (ServerSocket server = saying("+one\r\n-ERR two\r\n")) {
             RedisConnection connection = open(server);
-            List<Future<Reply>> answers = new CopyOnWriteArrayList<>();
+            List<Future<Reply>> responses = new CopyOnWriteArrayList<>();
             on(() -> {
-                answers.add(connection.ask("PING"));
-                answers.add(connection.ask("ROLE"));
-                return answers.getFirst();
+                responses.add(connection.ask("PING"));
+                responses.add(connection.ask("ROLE"));
+                return responses.getFirst();
             });
 
-            await().until(() -> answers.getLast().isComplete());
-            assertThat(answers.getFirst().result()).isEqualTo(new Reply.Text("one"));
-            assertThat(answers.getLast().cause())
+            await().until(() -> responses.getLast().isComplete());
+            assertThat(responses.getFirst().result()).isEqualTo(new Reply.Text("one"));
+            assertThat(responses.getLast().cause())
                     .isInstanceOf(RedisErrorReplyException.class)
                     .hasMessage("ERR two");
             assertThat(ends).isEmpty();
@@ -186,9 +186,9 @@ class RedisConnectionTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"*2147483647\r\n", "*1\r\n*2147483647\r\n", "$500000000\r\n"})
-    void anAnnouncedSizeNeverReachesTheClientsParser(String answer) throws Exception {
-        try (ServerSocket atOnce = answering(answer);
-                ServerSocket later = saying(answer)) {
+    void anAnnouncedSizeNeverReachesTheClientsParser(String response) throws Exception {
+        try (ServerSocket atOnce = answering(response);
+                ServerSocket later = saying(response)) {
             RedisConnection connection = open(later);
 
             assertThatThrownBy(() -> open(atOnce)).hasMessage("its answer exceeds Outrider's size limit");

@@ -24,13 +24,13 @@ class ReplySizeLimitFilterTest {
             channel.writeInbound(Unpooled.copiedBuffer(bytes, at, Math.min(piece, bytes.length - at)));
         }
         return channel.inboundMessages().stream()
-                .map(answer -> ((ByteBuf) answer).toString(StandardCharsets.UTF_8))
+                .map(response -> ((ByteBuf) response).toString(StandardCharsets.UTF_8))
                 .toList();
     }
 
     @Test
     void wholeAnswersPassUnchangedInWhateverPiecesTheyCome() {
-        List<String> answers = List.of(
+        List<String> responses = List.of(
                 "+PONG\r\n",
                 "*3\r\n$6\r\nmaster\r\n:-42\r\n*2\r\n$-1\r\n$4\r\nä\r\n\r\n",
                 "-NOAUTH first\r\n",
@@ -39,9 +39,9 @@ class ReplySizeLimitFilterTest {
                 "*-1\r\n");
 
         for (int piece : List.of(1, 2, 3, 7, 1_000)) {
-            assertThat(passed(String.join("", answers) + "*2\r\n+unfinished\r\n", piece))
+            assertThat(passed(String.join("", responses) + "*2\r\n+unfinished\r\n", piece))
                     .as("pieces of %d", piece)
-                    .isEqualTo(answers);
+                    .isEqualTo(responses);
             assertThat(ends).isEmpty();
         }
     }

@@ -66,8 +66,7 @@ class PathWritableByOtherUsersTest {
             Files.setPosixFilePermissions(inner, PosixFilePermissions.fromString(way));
             Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
 
-            assertThat(PathWritableByOtherUsers.isForEverybody(
-                            FileOwnership.of(socket), FileOwnership.above(socket)))
+            assertThat(PathWritableByOtherUsers.isForEverybody(FileOwnership.of(socket), FileOwnership.above(socket)))
                     .isEqualTo(way.endsWith("x"));
         }
         Files.setPosixFilePermissions(inner, PosixFilePermissions.fromString("rwxr-xr-x"));

@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * A datagram socket as systemd listens on: each message one line, its assignments parted by a bar. A Python of its own, because
- * Java has no such sockets.
+ * A datagram socket as systemd listens on: each message one line, its assignments parted by a bar. A Python of its own,
+ * because Java has no such sockets.
  */
 public final class NotifySocket implements AutoCloseable {
     // The socket is bound beside its name and renamed: what is there is bound. A descriptor that is sent along

@@ -12,8 +12,8 @@ import org.bolabaden.outrider.support.time.Backoff;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**
- * This node's account at one CA. An account with an external binding is registered before any certificate is due, because Google's
- * binding keys lapse after seven days. Only the ordering thread uses this class.
+ * This node's account at one CA. An account with an external binding is registered before any certificate is due,
+ * because Google's binding keys lapse after seven days. Only the ordering thread uses this class.
  */
 final class AcmeAccount {
     // Let's Encrypt allows an address ten new accounts in three hours.
@@ -60,7 +60,7 @@ final class AcmeAccount {
         return AcmeKeyPairs.thumbprint(client.account());
     }
 
-    /** Returns the client for questions that need no account. */
+    /** Returns the client for requests that need no account. */
     AcmeClient client() {
         return client;
     }

@@ -37,19 +37,19 @@ import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
 /**
  * Orders the fleet's certificates while watcher.yaml has {@code certificates.email}; without it the stage is idle.
  *
- * <p>It has two threads. One orders, and waits for the authority and the DNS provider. The other follows the peers meanwhile, so that this node
- * answers their challenges and tells them what it wants.
+ * <p>It has two threads. One orders, and waits for the CA and the DNS provider. The other follows the peers meanwhile,
+ * so that this node answers their challenges and tells them what it wants.
  */
 public final class CertificateOrderingStage implements Stage, CertificateOrderService {
     private static final Duration AT_REST = Duration.ofMinutes(1);
     private static final Duration CLOSING = Duration.ofSeconds(1);
-    private static final Duration LONGEST_ROUND = Duration.ofMinutes(20);
+    private static final Duration MAX_ROUND = Duration.ofMinutes(20);
 
     private final FleetCertificateRepository fleet;
     private final PeerAcmeAccountVerifier proofs;
     private final Supplier<PlannedRouting> routing;
     private final Supplier<Optional<TraefikConfig>> traefik;
-    private final MemoizedResult<List<RequiredCertificate>> wanted = new MemoizedResult<>();
+    private final MemoizedResult<List<RequiredCertificate>> desired = new MemoizedResult<>();
     private final AcmeServerClock clock;
     private final OrderStateFiles files;
     private final OrderEvents outcomes;
@@ -115,8 +115,7 @@ public final class CertificateOrderingStage implements Stage, CertificateOrderSe
         this.challengeRoute = new Http01ChallengeRoute(publicVertx, routers, events);
         Consumer<Throwable> fault =
                 bug -> events.emit(Event.error("certificate_order_fault").reason(bug.toString()));
-        this.orderer =
-                new PeriodicWorker("certificate-orders", LONGEST_ROUND, AT_REST, Duration.ZERO, this::order, fault);
+        this.orderer = new PeriodicWorker("certificate-orders", MAX_ROUND, AT_REST, Duration.ZERO, this::order, fault);
         this.follower = new PeriodicWorker(
                 "certificate-challenges", AT_REST.multipliedBy(2), AT_REST, Duration.ZERO, this::follow, fault);
     }
@@ -176,7 +175,7 @@ public final class CertificateOrderingStage implements Stage, CertificateOrderSe
         Configuration now = running.orElseThrow();
         RequestedNames names = routing.get().names();
         TraefikConfig config = traefik.get().orElse(TraefikConfig.EMPTY);
-        return wanted.of(
+        return desired.of(
                 List.of(now, names, config, settings),
                 () -> RequiredCertificates.of(
                         HostNamesNeedingCertificates.of(now, names, config),
@@ -200,12 +199,12 @@ public final class CertificateOrderingStage implements Stage, CertificateOrderSe
                 now,
                 path(now),
                 open.map(OrderCoordinator::book)
-                        .map(book -> PendingHttp01Challenges.of(
-                                book.report(), book.input().peers()))
+                        .map(planner -> PendingHttp01Challenges.of(
+                                planner.report(), planner.input().peers()))
                         .orElseGet(TreeMap::new),
                 open.map(OrderCoordinator::book)
-                        .filter(book -> PendingHttp01Challenges.needPort(
-                                book.report(), book.input().peers()))
+                        .filter(planner -> PendingHttp01Challenges.needPort(
+                                planner.report(), planner.input().peers()))
                         .isPresent());
         return AT_REST;
     }

@@ -13,7 +13,7 @@ import org.bolabaden.outrider.support.time.Backoff;
 /**
  * Decides when it is this node's turn to order a certificate that is due.
  *
- * <p>The node that ordered the present certificate goes first, since only its account renews free of the authority's
+ * <p>The node that ordered the present certificate goes first, since only its account renews free of the CA's
  * limits. The others follow by a hash of names and node, each a step later. A node that is down, cannot meet the
  * challenge or has just failed has no place in the queue. So the first node that can order does it at once, and a node
  * that misses its turn delays the fleet by one step.
@@ -50,7 +50,7 @@ final class CertificateRequestScheduler {
                 .orLater(OrderRateLimits.earliest(names, own, input.heldFor(names), OrderRateLimits.Occasion.DUE));
         if (input.peerHasBetter(names, now)) {
             from = new EarliestOrderTime(
-                    from.at().plus(OrderInProgressAnnouncement.PATIENCE),
+                    from.at().plus(OrderInProgressAnnouncement.TIMEOUT),
                     "this node is fetching the certificate from a peer");
         }
         List<NodeCertificateOrderStatus> ahead = ahead();
@@ -69,8 +69,8 @@ final class CertificateRequestScheduler {
     }
 
     /** Returns when this node may repeat the self-test of a refused order, which it wants to do at the given time. */
-    Instant retestAt(Instant wanted) {
-        EarliestOrderTime mine = new EarliestOrderTime(wanted, "")
+    Instant retestAt(Instant desired) {
+        EarliestOrderTime mine = new EarliestOrderTime(desired, "")
                 .orLater(OrderRateLimits.earliest(names, own, input.heldFor(names), OrderRateLimits.Occasion.CHANGED));
         return afterRivals(ownRetry().map(mine::orLater).orElse(mine)).at();
     }

@@ -13,28 +13,28 @@ import org.bolabaden.outrider.support.http.VertxHttpClient;
 /**
  * The means for HTTP-01 and DNS-01.
  *
- * @param web the client for a DNS provider's API
+ * @param http the client for a DNS provider's API
  * @param environment the variables, which may hold that provider's token
  */
 record ChallengeSolverDependencies(
         Http01TokenFetcher fetcher,
         TxtPropagationWait propagation,
-        VertxHttpClient web,
+        VertxHttpClient http,
         Map<String, String> environment) {
     private static final Duration DEADLINE = Duration.ofSeconds(15);
-    private static final int LONGEST_ANSWER = 1024 * 1024;
+    private static final int MAX_RESPONSE = 1024 * 1024;
 
     static ChallengeSolverDependencies ofTheMachine(Vertx vertx) {
         return new ChallengeSolverDependencies(
                 Http01TokenFetcher.ofTheMachine(vertx),
                 TxtPropagationWait.PUBLIC,
-                new VertxHttpClient(vertx, DEADLINE, LONGEST_ANSWER),
+                new VertxHttpClient(vertx, DEADLINE, MAX_RESPONSE),
                 System.getenv());
     }
 
     /** Returns the TXT records at the provider of {@code dns:}, or empty without one. */
     Optional<ChallengeTxtRecords> texts(NodeSettings settings, OrderStateFiles files) {
-        return settings.dns().map(dns -> new ChallengeTxtRecords(TxtRecordClient.of(dns, environment, web), files));
+        return settings.dns().map(dns -> new ChallengeTxtRecords(TxtRecordClient.of(dns, environment, http), files));
     }
 
     @Override

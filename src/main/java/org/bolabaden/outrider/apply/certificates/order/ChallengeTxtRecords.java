@@ -5,8 +5,8 @@ import org.bolabaden.outrider.apply.dns.update.TxtRecordClient;
 import org.bolabaden.outrider.apply.dns.update.ZoneException;
 
 /**
- * Adds and removes the TXT records of DNS-01. Each is noted on disk until it is removed, so that it is also removed after a crash, or when
- * the provider is back.
+ * Adds and removes the TXT records of DNS-01. Each is noted on disk until it is removed, so that it is also removed
+ * after a crash, or when the provider is back.
  */
 record ChallengeTxtRecords(TxtRecordClient zone, OrderStateFiles files) {
     // A provider that refuses every change would otherwise make the list grow with each attempt.

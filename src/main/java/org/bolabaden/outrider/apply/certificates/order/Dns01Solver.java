@@ -13,7 +13,9 @@ import org.bolabaden.outrider.apply.dns.update.TxtRecordClient;
 import org.bolabaden.outrider.apply.dns.update.ZoneException;
 import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 
-/** Answers DNS-01 with TXT records, each added and removed by its value: another node's record of the same name stays. */
+/**
+ * Answers DNS-01 with TXT records, each added and removed by its value: another node's record of the same name stays.
+ */
 final class Dns01Solver implements ChallengeSolver {
     private static final String PREFIX = "_acme-challenge.";
 
@@ -27,13 +29,13 @@ final class Dns01Solver implements ChallengeSolver {
     /**
      * How the records are awaited at the public name servers.
      *
-     * @param hurried whether a site is without a certificate meanwhile, and the authority has not yet missed such a record
+     * @param hurried whether a site is without a certificate meanwhile, and the CA has not yet missed such a record
      * @param refusals how many orders in a row may have failed for a missing record
      */
     record Waiting(TxtPropagationWait propagation, boolean hurried, int refusals) {}
 
     /**
-     * Prepares the answers without calling the provider.
+     * Prepares the responses without calling the provider.
      *
      * @param test the self-test of HTTP-01, if DNS-01 stands in for that
      */

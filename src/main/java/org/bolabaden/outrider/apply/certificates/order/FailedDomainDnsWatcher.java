@@ -10,7 +10,10 @@ import org.bolabaden.outrider.apply.certificates.order.acme.Http01TokenFetcher;
 import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 import org.bolabaden.outrider.support.time.Deadline;
 
-/** Looks up the names whose orders were refused, so that a new or corrected record in DNS leads to an order soon. Only one thread may use it. */
+/**
+ * Looks up the names whose orders were refused, so that a new or corrected record in DNS leads to an order soon. Only
+ * one thread may use it.
+ */
 final class FailedDomainDnsWatcher {
     /** The time between two lookups of a name. */
     static final Duration INTERVAL = Duration.ofSeconds(10);
@@ -26,25 +29,25 @@ final class FailedDomainDnsWatcher {
     }
 
     /** Starts the lookups in the background if they are due, and returns whether any name is watched. */
-    boolean follow(OrderPlanner book) {
-        Map<CertificateNames, Http01SelfTestResult.Digest> tests = book.failedTests();
+    boolean follow(OrderPlanner planner) {
+        Map<CertificateNames, Http01SelfTestResult.Digest> tests = planner.failedTests();
         if (!tests.isEmpty()
                 && next.hasPassed()
                 && looking.filter(Thread::isAlive).isEmpty()) {
             next = Deadline.after(INTERVAL);
             looking = Optional.of(
-                    Thread.ofPlatform().name("certificate-lookups").daemon().start(() -> look(tests, book)));
+                    Thread.ofPlatform().name("certificate-lookups").daemon().start(() -> look(tests, planner)));
         }
         return !tests.isEmpty();
     }
 
-    private void look(Map<CertificateNames, Http01SelfTestResult.Digest> tests, OrderPlanner book) {
+    private void look(Map<CertificateNames, Http01SelfTestResult.Digest> tests, OrderPlanner planner) {
         try {
             for (Map.Entry<CertificateNames, Http01SelfTestResult.Digest> test : tests.entrySet()) {
                 List<InetAddress> now = fetcher.addresses(test.getKey().names().getFirst());
                 if (!now.isEmpty()
                         && Http01SelfTestResult.hash(now) != test.getValue().addresses()) {
-                    book.moved(test.getKey());
+                    planner.moved(test.getKey());
                     wake.run();
                 }
             }

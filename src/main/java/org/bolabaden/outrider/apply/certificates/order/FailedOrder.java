@@ -14,9 +14,9 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
  * The last of a run of failed orders.
  *
  * @param count the number of failures in a row
- * @param retryAfter the earliest retry that the authority allows; equal to {@code at} if it gave none
+ * @param retryAfter the earliest retry that the CA allows; equal to {@code at} if it gave none
  * @param challenge empty if no challenge failed, or if an earlier release tells of the failure
- * @param forgivenAt when the authority will have forgiven every failure of the run
+ * @param forgivenAt when the CA will have forgiven every failure of the run
  */
 record FailedOrder(
         NodeName node,
@@ -33,10 +33,10 @@ record FailedOrder(
             .thenComparing(failure -> failure.challenge().isPresent());
 
     // Retry-After is capped at a week, the length of Let's Encrypt's longest limits.
-    private static final Duration LONGEST_RETRY_AFTER = Duration.ofDays(7);
+    private static final Duration MAX_RETRY_AFTER = Duration.ofDays(7);
 
     FailedOrder {
-        retryAfter = TimeMinMax.least(retryAfter, at.plus(LONGEST_RETRY_AFTER));
+        retryAfter = TimeMinMax.least(retryAfter, at.plus(MAX_RETRY_AFTER));
         forgivenAt = challenge.isPresent()
                 ? TimeMinMax.least(forgivenAt, OrderRetryPolicy.allForgiven(at))
                 : OrderRetryPolicy.likelyForgiven(at, count);

@@ -21,13 +21,13 @@ import org.bolabaden.outrider.support.http.VertxHttpClient;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
- * Answers challenges of HTTP-01 for whichever node orders. The answer is the token and the thumbprint of that node's
+ * Answers challenges of HTTP-01 for whichever node orders. The response is the token and the thumbprint of that node's
  * account, so no node has to know the token, or to ask another one. It proves nothing for any other account.
  *
- * <p>Any client can reach it through the proxy, so it is a separate listener that serves nothing else. While it has the connections
- * of an entry point that redirects every request ({@link AcmeChallengeReachability}), it sends that redirection for all other requests.
- * While it has those of an entry point that serves visitors, it has each visitor ask again after a pause. It never passes a request on,
- * because Traefik would judge it by Outrider's address.
+ * <p>Any client can reach it through the proxy, so it is a separate listener that serves nothing else. While it has the
+ * connections of an entry point that redirects every request ({@link AcmeChallengeReachability}), it sends that
+ * redirection for all other requests. While it has those of an entry point that serves clients, it has each client ask
+ * again after a pause. It never passes a request on, because Traefik would judge it by Outrider's address.
  */
 final class Http01ChallengeServer implements AutoCloseable {
     private static final Pattern CHALLENGE =
@@ -47,14 +47,17 @@ final class Http01ChallengeServer implements AutoCloseable {
     private record Open(Endpoint at, HttpServer server) {}
 
     /** Creates the listener without opening a port. */
-    Http01ChallengeServer(Vertx visitors) {
-        this.vertx = visitors;
+    Http01ChallengeServer(Vertx clients) {
+        this.vertx = clients;
     }
 
-    /** Sets the names whose challenges are answered, each with the thumbprint of the ordering account, and the path by which other requests may come. */
+    /**
+     * Sets the names whose challenges are answered, each with the thumbprint of the ordering account, and the path by
+     * which other requests may come.
+     */
     void answerFor(Map<String, String> thumbprintsByName, AcmeChallengeReachability path) {
         redirect = path.redirectOfAll();
-        // Traefik goes on sending visitors for a moment after the order.
+        // Traefik goes on sending clients for a moment after the order.
         defers = path.barrier() != AcmeChallengeReachability.Barrier.NONE;
         thumbprints = Map.copyOf(thumbprintsByName);
     }
@@ -90,7 +93,10 @@ final class Http01ChallengeServer implements AutoCloseable {
         }
     }
 
-    /** Answers as Traefik does, and ends the connection, so that the visitor's next request is Traefik's again after the order. */
+    /**
+     * Answers as Traefik does, and ends the connection, so that the client's next request is Traefik's again after the
+     * order.
+     */
     private static void redirect(HttpServerRequest request, String host, AcmeChallengeReachability.Redirect to) {
         boolean get = HttpMethod.GET.equals(request.method());
         int permanent = get ? 301 : 308;
@@ -102,7 +108,7 @@ final class Http01ChallengeServer implements AutoCloseable {
                 .end();
     }
 
-    /** Has the visitor repeat the request on a new connection, which Traefik serves once the authority has decided. */
+    /** Has the client repeat the request on a new connection, which Traefik serves once the CA has decided. */
     private static void askAgain(HttpServerRequest request) {
         String target = target(request);
         // A client would read a path that begins with two slashes as another host.

@@ -13,7 +13,10 @@ import org.bolabaden.outrider.apply.certificates.order.acme.Http01TokenFetcher;
 import org.bolabaden.outrider.apply.certificates.order.required.RequiredCertificate;
 import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 
-/** Runs the self-tests of the announced certificates side by side, so that no name waits for the test of another. One thread starts and reads them, and any thread may drop them. */
+/**
+ * Runs the self-tests of the announced certificates side by side, so that no name waits for the test of another. One
+ * thread starts and reads them, and any thread may drop them.
+ */
 final class Http01SelfTestRunner {
     private final Http01TokenFetcher fetcher;
     private final Runnable ended;
@@ -31,14 +34,14 @@ final class Http01SelfTestRunner {
 
     /** Starts the missing tests of these certificates, and drops all others. */
     void follow(List<RequiredCertificate> claimed, NodeCertificateOrderStatus own) {
-        Set<CertificateNames> wanted = claimed.stream()
+        Set<CertificateNames> desired = claimed.stream()
                 .filter(set -> !set.byDns())
                 .map(RequiredCertificate::names)
                 .collect(Collectors.toSet());
         Set.copyOf(tests.keySet()).stream()
-                .filter(names -> !wanted.contains(names))
+                .filter(names -> !desired.contains(names))
                 .forEach(this::drop);
-        for (CertificateNames names : wanted) {
+        for (CertificateNames names : desired) {
             if (!tests.containsKey(names)) {
                 boolean retry = own.historyOf(names).refusal().isPresent();
                 Http01SelfTest test = new Http01SelfTest(fetcher, names.names().getFirst(), own.thumbprint(), retry);
@@ -48,7 +51,10 @@ final class Http01SelfTestRunner {
         }
     }
 
-    /** Returns true if a new name's test has only just begun. An order that is likely to fail, and to take long, waits for that. */
+    /**
+     * Returns true if a new name's test has only just begun. An order that is likely to fail, and to take long, waits
+     * for that.
+     */
     boolean expectsPass() {
         return tests.values().stream().anyMatch(Http01SelfTest::mayPassSoon);
     }

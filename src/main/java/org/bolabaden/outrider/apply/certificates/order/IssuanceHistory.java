@@ -9,13 +9,13 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * What the authority has done for one set of names, as far as a node has heard. Merging is a union, so all nodes reach
+ * What the CA has done for one set of names, as far as a node has heard. Merging is a union, so all nodes reach
  * the same history in whatever order they hear each other.
  *
  * @param lastIssued when the last certificate was issued, or may have been
- * @param counted the issue times that count against the authority's limits, in ascending order
+ * @param counted the issue times that count against the CA's limits, in ascending order
  * @param first when a certificate was issued that was not a renewal
- * @param refusal the last failure that the authority may have counted, unless a certificate was issued later
+ * @param refusal the last failure that the CA may have counted, unless a certificate was issued later
  */
 record IssuanceHistory(
         Optional<Instant> lastIssued, List<Instant> counted, Optional<Instant> first, Optional<FailedOrder> refusal) {

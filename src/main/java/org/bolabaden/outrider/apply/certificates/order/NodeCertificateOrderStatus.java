@@ -12,10 +12,10 @@ import org.bolabaden.outrider.support.files.Sha256;
 
 /**
  * A node's report on its certificate orders, which it sends to its peers and saves on disk. All instants are by the
- * ACME authority's clock.
+ * CA's clock.
  *
  * @param node the node's own name
- * @param authority the ACME directory that the history refers to
+ * @param ca the ACME directory that the history refers to
  * @param thumbprint the thumbprint of the node's account, with which every node can answer that account's challenges of
  *     HTTP-01
  * @param able the certificates that the node wants and whose ACME challenges it can answer
@@ -24,7 +24,7 @@ import org.bolabaden.outrider.support.files.Sha256;
  */
 public record NodeCertificateOrderStatus(
         NodeName node,
-        String authority,
+        String ca,
         String thumbprint,
         Set<CertificateNames> able,
         Optional<OrderInProgressAnnouncement> claim,
@@ -36,19 +36,18 @@ public record NodeCertificateOrderStatus(
         history = Map.copyOf(history);
     }
 
-    static NodeCertificateOrderStatus empty(NodeName node, String authority, String thumbprint) {
-        return new NodeCertificateOrderStatus(
-                node, authority, thumbprint, Set.of(), Optional.empty(), Map.of(), Map.of());
+    static NodeCertificateOrderStatus empty(NodeName node, String ca, String thumbprint) {
+        return new NodeCertificateOrderStatus(node, ca, thumbprint, Set.of(), Optional.empty(), Map.of(), Map.of());
     }
 
     /** Returns this node's report with only the parts that must survive a restart. */
     NodeCertificateOrderStatus remembering(
             Optional<OrderInProgressAnnouncement> atWork, Map<CertificateNames, IssuanceHistory> known) {
-        return new NodeCertificateOrderStatus(node, authority, thumbprint, Set.of(), atWork, Map.of(), known);
+        return new NodeCertificateOrderStatus(node, ca, thumbprint, Set.of(), atWork, Map.of(), known);
     }
 
     NodeCertificateOrderStatus withAccount(String otherThumbprint) {
-        return new NodeCertificateOrderStatus(node, authority, otherThumbprint, able, claim, stuck, history);
+        return new NodeCertificateOrderStatus(node, ca, otherThumbprint, able, claim, stuck, history);
     }
 
     IssuanceHistory historyOf(CertificateNames names) {

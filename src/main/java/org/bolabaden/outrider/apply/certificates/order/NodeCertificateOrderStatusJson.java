@@ -24,8 +24,8 @@ import org.bolabaden.outrider.support.json.JsonTrees;
 import org.bolabaden.outrider.support.observe.PrintableText;
 
 /**
- * Encodes a {@link NodeCertificateOrderStatus} for peers and for the disk. Instants are seconds since 1970; a set is its names with
- * commas between them.
+ * Encodes a {@link NodeCertificateOrderStatus} for peers and for the disk. Instants are seconds since 1970; a set is
+ * its names with commas between them.
  */
 @RegisterForReflection(ignoreNested = false)
 record NodeCertificateOrderStatusJson(
@@ -38,7 +38,7 @@ record NodeCertificateOrderStatusJson(
         Map<String, History> history)
         implements JsonRecord {
     private static final Pattern THUMBPRINT = Pattern.compile("[A-Za-z0-9_-]{43}");
-    private static final int LONGEST_TEXT = 500;
+    private static final int MAX_TEXT = 500;
     private static final int MAX_CLAIMED = 100;
     private static final long LAST_SECOND = 100_000_000_000L;
     // Limits the certificates listed in the report to peers, to keep it small. Peers do not wait for this node to order
@@ -67,7 +67,7 @@ record NodeCertificateOrderStatusJson(
             sets.stream()
                     .limit(MAX_CLAIMED)
                     .forEach(one -> one.finding()
-                            .ifPresent(text -> findings.put(set(one.names()), PrintableText.line(text, LONGEST_TEXT))));
+                            .ifPresent(text -> findings.put(set(one.names()), PrintableText.line(text, MAX_TEXT))));
             return new OrderInProgressAnnouncement(
                     instant(since),
                     begun,
@@ -127,9 +127,9 @@ record NodeCertificateOrderStatusJson(
                     instant(at),
                     Math.clamp(count, 1, Short.MAX_VALUE),
                     instant(retryAfter),
-                    PrintableText.line(reason.orElse("the certificate request failed"), LONGEST_TEXT),
+                    PrintableText.line(reason.orElse("the certificate request failed"), MAX_TEXT),
                     PrintableText.line(
-                            remedy.orElse("run 'outrider events'" + " on the node whose request failed"), LONGEST_TEXT),
+                            remedy.orElse("run 'outrider events'" + " on the node whose request failed"), MAX_TEXT),
                     challenge.map(Challenged::toChallenge),
                     instant(challenge.map(Challenged::forgivenAt).orElse(at)));
         }
@@ -143,7 +143,7 @@ record NodeCertificateOrderStatusJson(
                     failed.promising(),
                     forgivenAt.getEpochSecond(),
                     failed.test().map(Http01SelfTestResult.Digest::addresses),
-                    failed.test().map(Http01SelfTestResult.Digest::answers));
+                    failed.test().map(Http01SelfTestResult.Digest::responses));
         }
 
         FailedChallenge toChallenge() {
@@ -171,7 +171,7 @@ record NodeCertificateOrderStatusJson(
         new TreeMap<>(report.history()).forEach((set, known) -> history.put(text(set), History.of(known, latest)));
         return new NodeCertificateOrderStatusJson(
                 report.node().value(),
-                report.authority(),
+                report.ca(),
                 report.thumbprint(),
                 report.able().stream()
                         .sorted()

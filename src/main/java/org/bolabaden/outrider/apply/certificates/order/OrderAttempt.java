@@ -18,32 +18,34 @@ import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 import org.bolabaden.outrider.fleet.certificates.CertificateOrigin;
 
 /**
- * One attempt to get a certificate: it chooses the kind of challenge, asks the authority, and records the result.
+ * One attempt to get a certificate: it chooses the kind of challenge, asks the CA, and records the result.
  *
- * <p>A wildcard is proven by DNS-01. A single name is proven by HTTP-01, unless its self-test or its last order failed and the provider of
- * {@code dns:} has its zone. After each refusal the other kind is tried.
+ * <p>A wildcard is proven by DNS-01. A single name is proven by HTTP-01, unless its self-test or its last order failed
+ * and the provider of {@code dns:} has its zone. After each refusal the other kind is tried.
  */
 record OrderAttempt(
-        CertificateNames names, OrderCoordinator desk, FleetCertificateRepository fleet, OrderEvents events) {
+        CertificateNames names, OrderCoordinator coordinator, FleetCertificateRepository fleet, OrderEvents events) {
 
     /**
-     * Places the order, and returns its validation, which has not started. Returns empty if the attempt has already failed.
+     * Places the order, and returns its validation, which has not started. Returns empty if the attempt has already
+     * failed.
      *
-     * @param http the answers to HTTP-01; empty for a wildcard
+     * @param http the responses to HTTP-01; empty for a wildcard
      * @param texts the TXT records at the provider; empty without {@code dns:}
      */
     Optional<PendingCaValidation> begin(
             Optional<Http01Solver> http, Optional<ChallengeTxtRecords> texts, TxtPropagationWait propagation)
             throws InterruptedException {
-        Optional<FailedOrder> refusal = desk.book().report().historyOf(names).refusal();
+        Optional<FailedOrder> refusal =
+                coordinator.book().report().historyOf(names).refusal();
         boolean refusedByDns = refusal.filter(FailedOrder::isByDns).isPresent();
-        boolean dnsFirst = http.map(answers ->
-                        !refusedByDns && (refusal.isPresent() || !answers.test().passed()))
+        boolean dnsFirst = http.map(responses -> !refusedByDns
+                        && (refusal.isPresent() || !responses.test().passed()))
                 .orElse(true);
         List<ChallengeSolver> kinds = new ArrayList<>();
         if (dnsFirst && texts.isPresent()) {
             boolean missing = held().filter(
-                            one -> !one.facts().isExpired(desk.watch().now()))
+                            one -> !one.facts().isExpired(coordinator.watch().now()))
                     .isEmpty();
             int refusals = refusal.map(last -> refusedByDns ? last.count() : last.count() - 1)
                     .orElse(0);
@@ -54,7 +56,7 @@ record OrderAttempt(
         return tryInTurn(kinds);
     }
 
-    /** Goes on to the next kind only after a failure that the authority has not counted. */
+    /** Goes on to the next kind only after a failure that the CA has not counted. */
     private Optional<PendingCaValidation> tryInTurn(List<ChallengeSolver> kinds) throws InterruptedException {
         OrderException last = OrderException.local(
                 "'dns:' was removed from watcher.yaml during the certificate request", AcmeErrorTranslator.TRIED_AGAIN);
@@ -72,49 +74,50 @@ record OrderAttempt(
         return Optional.empty();
     }
 
-    private PendingCaValidation place(ChallengeSolver answers) throws OrderException, InterruptedException {
+    private PendingCaValidation place(ChallengeSolver solver) throws OrderException, InterruptedException {
         boolean placed = false;
         try {
-            answers.prepare();
-            desk.book().placing(names, desk.watch().now());
-            AcmeOrder order = desk.account()
+            solver.prepare();
+            coordinator.book().placing(names, coordinator.watch().now());
+            AcmeOrder order = coordinator
+                    .account()
                     .registered()
-                    .order(names, answers, replaced(), desk.unfinished().of(names));
+                    .order(names, solver, replaced(), coordinator.unfinished().of(names));
             placed = true;
-            return new PendingCaValidation(order, answers);
+            return new PendingCaValidation(order, solver);
         } finally {
             if (!placed) {
-                answers.close();
+                solver.close();
             }
         }
     }
 
     /** Has the certificate issued if the validation has passed, and records the result. */
     void finish(PendingCaValidation ended) throws InterruptedException {
-        try (ChallengeSolver answers = ended.answers()) {
+        try (ChallengeSolver solver = ended.answers()) {
             try {
                 issue(ended);
             } catch (OrderException failure) {
                 if (AcmeErrorTranslator.isUndecided(failure)) {
                     keep(ended);
                 } else {
-                    desk.unfinished().drop(names);
+                    coordinator.unfinished().drop(names);
                 }
-                end(explained(failure, answers));
+                end(explained(failure, solver));
             }
         }
     }
 
-    private static OrderException explained(OrderException failure, ChallengeSolver answers)
+    private static OrderException explained(OrderException failure, ChallengeSolver solver)
             throws InterruptedException {
         if (Thread.interrupted()) {
             throw new InterruptedException();
         }
-        return answers.explain(failure);
+        return solver.explain(failure);
     }
 
     private void end(OrderException failure) {
-        if (AcmeErrorTranslator.isAccountClosed(failure) && desk.replaceAccount()) {
+        if (AcmeErrorTranslator.isAccountClosed(failure) && coordinator.replaceAccount()) {
             events.accountReplaced(failure);
         } else {
             failed(failure);
@@ -124,40 +127,47 @@ record OrderAttempt(
     private void issue(PendingCaValidation ended) throws OrderException, InterruptedException {
         ended.requirePassed();
         keep(ended);
-        desk.book().asking(names);
-        desk.refresh();
-        take(ended.order().finish(desk.book().report().node()), ended.answers().type(), ended.age());
+        coordinator.book().asking(names);
+        coordinator.refresh();
+        take(
+                ended.order().finish(coordinator.book().report().node()),
+                ended.answers().type(),
+                ended.age());
     }
 
     private void keep(PendingCaValidation ended) {
-        desk.unfinished()
+        coordinator
+                .unfinished()
                 .keep(new UnfinishedOrder(
                         ended.order().handle(),
-                        desk.account().id(),
+                        coordinator.account().id(),
                         ended.answers().type(),
                         held().map(one -> one.facts().fingerprint()).orElse(""),
-                        desk.watch().now()));
+                        coordinator.watch().now()));
     }
 
-    /** Asks once whether the authority has completed an order of an earlier attempt, and records the result if there is one. */
+    /**
+     * Asks once whether the CA has completed an order of an earlier attempt, and records the result if there is one.
+     */
     void collect(UnfinishedOrder order) {
         try {
-            Optional<AcmeOrder.Issued> issued = desk.account()
+            Optional<AcmeOrder.Issued> issued = coordinator
+                    .account()
                     .registered()
-                    .collect(order.handle(), desk.book().report().node());
+                    .collect(order.handle(), coordinator.book().report().node());
             if (issued.isPresent()) {
                 take(
                         issued.get(),
                         order.challenge(),
-                        Duration.between(order.since(), desk.watch().now()));
+                        Duration.between(order.since(), coordinator.watch().now()));
             } else {
-                desk.unfinished().polled(names, Duration.ZERO);
+                coordinator.unfinished().polled(names, Duration.ZERO);
             }
         } catch (OrderException failure) {
             if (AcmeErrorTranslator.isTemporary(failure)) {
-                desk.unfinished().polled(names, failure.retryAfter());
+                coordinator.unfinished().polled(names, failure.retryAfter());
             } else {
-                desk.unfinished().drop(names);
+                coordinator.unfinished().drop(names);
                 failed(failure);
             }
         }
@@ -169,25 +179,28 @@ record OrderAttempt(
             throw OrderException.lost(
                     "the issued certificate was discarded, because it is not newer than the fleet's current one");
         }
-        desk.unfinished().drop(names);
-        desk.book()
+        coordinator.unfinished().drop(names);
+        coordinator
+                .book()
                 .issued(
                         names,
                         before.map(CertificateWithKey::facts),
                         issued.replaces(),
-                        desk.watch().now());
+                        coordinator.watch().now());
         events.issued(issued.certificate().facts(), challenge, took);
     }
 
     /** Records that the attempt has failed. */
     void failed(OrderException failure) {
-        desk.book().failed(names, failure, desk.watch().now());
+        coordinator.book().failed(names, failure, coordinator.watch().now());
         events.failed(names, failure);
     }
 
-    /** Returns the id of the certificate to replace. The authority lets only the account that ordered a certificate replace it. */
+    /**
+     * Returns the id of the certificate to replace. The CA lets only the account that ordered a certificate replace it.
+     */
     private Optional<String> replaced() {
-        NodeName self = desk.book().report().node();
+        NodeName self = coordinator.book().report().node();
         return held().filter(held -> held.facts().origin().equals(CertificateOrigin.orderedBy(self)))
                 .flatMap(held -> RenewalInfoCertificateId.of(held.chain().getFirst()));
     }

@@ -18,17 +18,17 @@ import org.bolabaden.outrider.fleet.certificates.NodeCertificateInventory;
 import org.bolabaden.outrider.fleet.certificates.PeerCertificateStatus;
 
 /**
- * Does the I/O for the {@link OrderPlanner}, which decides on certificate orders at one ACME authority: feeds it the
+ * Does the I/O for the {@link OrderPlanner}, which decides on certificate orders at one CA: feeds it the
  * fleet's state, saves its own state, and publishes that to the peers. The class is thread-safe.
  */
 final class OrderCoordinator {
     private final CertificateSettings settings;
     private final RenewalInfoPoller watch;
-    private final OrderPlanner book;
+    private final OrderPlanner planner;
     private final OrderStateFiles files;
     private final FleetCertificateRepository fleet;
     private final PeerAcmeAccountVerifier proofs;
-    private final Supplier<List<RequiredCertificate>> wanted;
+    private final Supplier<List<RequiredCertificate>> desired;
     private Map<String, Optional<NodeCertificateOrderStatus>> parsed = Map.of();
     private String published = "";
     // Only the ordering thread uses the next two fields.
@@ -42,17 +42,17 @@ final class OrderCoordinator {
             OrderStateFiles files,
             FleetCertificateRepository fleet,
             PeerAcmeAccountVerifier proofs,
-            Supplier<List<RequiredCertificate>> wanted,
+            Supplier<List<RequiredCertificate>> desired,
             AcmeServerClock clock) {
         this.settings = settings;
         this.files = files;
         this.fleet = fleet;
         this.proofs = proofs;
-        this.wanted = wanted;
+        this.desired = desired;
         this.account = new AcmeAccount(settings, files);
         this.unfinished = new UnfinishedOrders(files);
         this.watch = new RenewalInfoPoller(account.client(), clock);
-        this.book = new OrderPlanner(files.read(
+        this.planner = new OrderPlanner(files.read(
                 NodeCertificateOrderStatus.empty(node, settings.directory().toString(), account.thumbprint())));
     }
 
@@ -68,11 +68,11 @@ final class OrderCoordinator {
         return unfinished;
     }
 
-    /** Replaces the account that the authority has closed. Returns false if the last replacement was too recent. */
+    /** Replaces the account that the CA has closed. Returns false if the last replacement was too recent. */
     boolean replaceAccount() {
         boolean replaced = account.replace();
         if (replaced) {
-            book.useAccount(account.thumbprint());
+            planner.useAccount(account.thumbprint());
         }
         return replaced;
     }
@@ -86,7 +86,7 @@ final class OrderCoordinator {
     }
 
     OrderPlanner book() {
-        return book;
+        return planner;
     }
 
     /**
@@ -98,9 +98,9 @@ final class OrderCoordinator {
                 .filter(peer -> peer.contact() == PeerCertificateStatus.Contact.UP)
                 .flatMap(peer -> peer.report().stream())
                 .toList();
-        book.see(
+        planner.see(
                 new OrderPlannerInput(
-                        wanted.get(),
+                        desired.get(),
                         fleet.held().stream()
                                 .map(CertificateWithKey::facts)
                                 .collect(Collectors.toMap(CertificateMetadata::names, facts -> facts)),
@@ -111,8 +111,8 @@ final class OrderCoordinator {
                         reports(peerReports),
                         watch.windows()),
                 watch.now());
-        files.save(book.toKeep());
-        String text = proofs.added(NodeCertificateOrderStatusJson.write(book.report()));
+        files.save(planner.toKeep());
+        String text = proofs.added(NodeCertificateOrderStatusJson.write(planner.report()));
         if (!text.equals(published)) {
             published = text;
             fleet.publish(text);

@@ -44,7 +44,7 @@ final class OrderHistory {
     }
 
     /**
-     * Drops old history. Call it only with a time that the authority has just confirmed, because a wrong clock would
+     * Drops old history. Call it only with a time that the CA has just confirmed, because a wrong clock would
      * drop everything.
      */
     void forgetOld(Instant now) {
@@ -60,7 +60,7 @@ final class OrderHistory {
      * Records a successful order.
      *
      * @param first whether the fleet had no certificate for these names
-     * @param exempt whether the authority counts it against no limit
+     * @param exempt whether the CA counts it against no limit
      */
     void issued(CertificateNames names, boolean first, boolean exempt, Instant now) {
         // A success cancels a refusal only if it is later, so it is dated at least one second after it.

@@ -25,7 +25,7 @@ record OrderInProgressAnnouncement(
         Map<CertificateNames, String> findings,
         boolean needsPort) {
     /** How long the other nodes wait for a node that orders. */
-    static final Duration PATIENCE = Duration.ofMinutes(10);
+    static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     OrderInProgressAnnouncement {
         sets = List.copyOf(sets);
@@ -33,7 +33,7 @@ record OrderInProgressAnnouncement(
     }
 
     Instant end() {
-        return since.plus(PATIENCE);
+        return since.plus(TIMEOUT);
     }
 
     OrderInProgressAnnouncement begin() {

@@ -19,17 +19,18 @@ import org.bolabaden.outrider.apply.certificates.order.acme.Http01SelfTestResult
 import org.bolabaden.outrider.apply.certificates.order.acme.OrderException;
 import org.bolabaden.outrider.apply.certificates.order.acme.TimeMinMax;
 import org.bolabaden.outrider.apply.certificates.order.required.RequiredCertificate;
-import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
+import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 
 /**
  * One node's state and decisions in ordering certificates. It does no I/O: the time and all facts come in as arguments.
  * The class is thread-safe.
  *
  * <p>A node first {@linkplain #claim announces} the certificates that it will order, and waits until its peers can have
- * heard that. It then tests and orders {@linkplain #claimed those that are left}, skipping those for which a peer's announcement takes
- * precedence. Each order begins with {@link #placing}, and ends with {@link #issued} or {@link #failed}. Many orders may be under way, but their
- * certificates are issued one by one, and an order is given up if the limits no longer allow its certificate.
+ * heard that. It then tests and orders {@linkplain #claimed those that are left}, skipping those for which a peer's
+ * announcement takes precedence. Each order begins with {@link #placing}, and ends with {@link #issued} or
+ * {@link #failed}. Many orders may be under way, but their certificates are issued one by one, and an order is given up
+ * if the limits no longer allow its certificate.
  */
 final class OrderPlanner {
     // The self-tests of this many certificates run side by side.
@@ -40,7 +41,7 @@ final class OrderPlanner {
     private static final int MAX_ASKED = 5;
     // An order must start within this time after it was announced to the peers, so that it ends before they stop
     // waiting.
-    private static final Duration LATEST_BEGIN = OrderInProgressAnnouncement.PATIENCE.minus(AcmeClient.LONGEST_ORDER);
+    private static final Duration LATEST_BEGIN = OrderInProgressAnnouncement.TIMEOUT.minus(AcmeClient.MAX_ORDER);
     // Orders are paced, because Let's Encrypt allows an account 300 in three hours.
     private static final Duration PER_ORDER = Duration.ofSeconds(40);
     private static final int BURST = 200;
@@ -62,7 +63,7 @@ final class OrderPlanner {
 
     /**
      * Continues from the state that an earlier process saved. A certificate that it was still ordering counts as
-     * issued, because the authority may have issued it.
+     * issued, because the CA may have issued it.
      */
     OrderPlanner(NodeCertificateOrderStatus saved) {
         identity = saved;
@@ -78,7 +79,7 @@ final class OrderPlanner {
         Map<CertificateNames, CertificateMetadata> before = input.held();
         input = latest;
         latest.peers().stream()
-                .filter(peer -> peer.authority().equals(identity.authority()))
+                .filter(peer -> peer.ca().equals(identity.ca()))
                 .forEach(peer -> memory.hear(peer.history(), now));
         needed = latest.needed(memory::failsByDns, now);
         Set<CertificateNames> names = able(needed.stream());
@@ -96,18 +97,18 @@ final class OrderPlanner {
                 .isPresent();
     }
 
-    /** Drops outdated history, now that the authority has just confirmed the time. */
+    /** Drops outdated history, now that the CA has just confirmed the time. */
     synchronized void confirmed(Instant now) {
         memory.forgetOld(now);
         memory.stuck()
                 .values()
-                .removeIf(failure -> failure.at().isAfter(now.plus(OrderInProgressAnnouncement.PATIENCE)));
+                .removeIf(failure -> failure.at().isAfter(now.plus(OrderInProgressAnnouncement.TIMEOUT)));
     }
 
     synchronized NodeCertificateOrderStatus report() {
         return new NodeCertificateOrderStatus(
                 identity.node(),
-                identity.authority(),
+                identity.ca(),
                 identity.thumbprint(),
                 able(needed.stream()),
                 claim,
@@ -115,7 +116,9 @@ final class OrderPlanner {
                 memory.history());
     }
 
-    /** Returns the state that must survive a restart: the history, and the order whose certificate the authority is issuing. */
+    /**
+     * Returns the state that must survive a restart: the history, and the order whose certificate the CA is issuing.
+     */
     synchronized NodeCertificateOrderStatus toKeep() {
         return identity.remembering(
                 asking.flatMap(names -> claim.flatMap(held -> held.keeping(names::equals))), memory.history());
@@ -187,7 +190,10 @@ final class OrderPlanner {
         return times;
     }
 
-    /** Returns the refusal of a due certificate whose self-test failed at this node. Another node may see DNS and the nodes otherwise. */
+    /**
+     * Returns the refusal of a due certificate whose self-test failed at this node. Another node may see DNS and the
+     * nodes otherwise.
+     */
     private Optional<FailedOrder> retested(CertificateNames names) {
         return noticed.containsKey(names)
                 ? memory.refusal(names)
@@ -209,7 +215,9 @@ final class OrderPlanner {
         retested(names).ifPresent(refusal -> retests.hasten(names, refusal));
     }
 
-    /** Returns the certificates for which this node has work now: retries last, and otherwise the longest-waiting first. */
+    /**
+     * Returns the certificates for which this node has work now: retries last, and otherwise the longest-waiting first.
+     */
     synchronized List<RequiredCertificate> ready(Instant now) {
         return work(now).entrySet().stream()
                 .filter(work -> !work.getValue().isAfter(now))
@@ -250,7 +258,10 @@ final class OrderPlanner {
                 : Optional.empty();
     }
 
-    /** Reserves the certificates for which this node has work now, so that its peers wait. Returns whether there are any. */
+    /**
+     * Reserves the certificates for which this node has work now, so that its peers wait. Returns whether there are
+     * any.
+     */
     synchronized boolean claim(Instant now) {
         List<RequiredCertificate> sets = Stream.concat(
                         setsUnderWay(),
@@ -268,7 +279,10 @@ final class OrderPlanner {
         return claim.isPresent();
     }
 
-    /** Returns the announced certificates that are still this node's to order. Call it once the peers can have heard of them. */
+    /**
+     * Returns the announced certificates that are still this node's to order. Call it once the peers can have heard of
+     * them.
+     */
     synchronized List<RequiredCertificate> claimed(Instant now) {
         NodeCertificateOrderStatus own = report();
         claim = validClaim(now).flatMap(held -> held.begin().keeping(names -> isStillOurs(names, own, now)));
@@ -276,7 +290,10 @@ final class OrderPlanner {
         return claim.map(OrderInProgressAnnouncement::sets).orElse(List.of());
     }
 
-    /** Adds to the announcement what the self-tests have found, and whether a validation needs port 80. Returns true if that is news. */
+    /**
+     * Adds to the announcement what the self-tests have found, and whether a validation needs port 80. Returns true if
+     * that is news.
+     */
     synchronized boolean found(Map<CertificateNames, String> findings, boolean needsPort) {
         Optional<OrderInProgressAnnouncement> before = claim;
         claim = claim.map(held -> held.with(findings, needsPort));
@@ -305,8 +322,8 @@ final class OrderPlanner {
     }
 
     /**
-     * Takes the result of a self-test, and returns whether the authority is to be asked. It always is, unless the test was only repeated
-     * and saw nothing new.
+     * Takes the result of a self-test, and returns whether the CA is to be asked. It always is, unless the test was
+     * only repeated and saw nothing new.
      */
     synchronized boolean tested(CertificateNames names, Http01SelfTestResult.Digest seen, Instant now) {
         Optional<FailedOrder> same =
@@ -319,13 +336,13 @@ final class OrderPlanner {
         return false;
     }
 
-    /** Records that an order is about to be sent to the authority. */
+    /** Records that an order is about to be sent to the CA. */
     synchronized void placing(CertificateNames names, Instant now) {
         underWay.add(names);
         ordersPaidAt = TimeMinMax.greatest(ordersPaidAt, now).plus(PER_ORDER);
     }
 
-    /** Records that the authority is about to be asked to issue the certificate. */
+    /** Records that the CA is about to be asked to issue the certificate. */
     synchronized void asking(CertificateNames names) {
         asking = Optional.of(names);
         askedSinceClaim++;
@@ -335,7 +352,7 @@ final class OrderPlanner {
      * Records a successful order.
      *
      * @param before the certificate that this node had for these names
-     * @param replaces whether the authority accepted the new certificate as its successor, which is exempt from rate
+     * @param replaces whether the CA accepted the new certificate as its successor, which is exempt from rate
      *     limits inside the renewal window
      */
     synchronized void issued(

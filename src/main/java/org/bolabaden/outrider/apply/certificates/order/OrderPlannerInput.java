@@ -9,20 +9,20 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.certificates.CertificateRanking;
 import org.bolabaden.outrider.apply.certificates.order.acme.RenewalWindow;
 import org.bolabaden.outrider.apply.certificates.order.required.RequiredCertificate;
-import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
+import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 
 /**
  * What a node knows when it decides which certificates to order, besides its own {@link NodeCertificateOrderStatus}.
  *
- * @param wanted the certificates that this node's registry and discovery need
+ * @param desired the certificates that this node's registry and discovery need
  * @param held the certificates that this node holds
  * @param heldByPeers the certificates of the peers that answer
  * @param peers the reports of those peers that also order
  * @param windows the renewal windows, by the certificate's fingerprint
  */
 public record OrderPlannerInput(
-        List<RequiredCertificate> wanted,
+        List<RequiredCertificate> desired,
         Map<CertificateNames, CertificateMetadata> held,
         List<CertificateMetadata> heldByPeers,
         List<NodeCertificateOrderStatus> peers,
@@ -39,7 +39,7 @@ public record OrderPlannerInput(
      * @param failing tells whether DNS-01 has failed for a wildcard, so that its names need certificates of their own
      */
     public List<RequiredCertificate> needed(Predicate<CertificateNames> failing, Instant now) {
-        List<CertificateNames> wildcards = wanted.stream()
+        List<CertificateNames> wildcards = desired.stream()
                 .filter(set -> set.byDns() && set.canBeProven() && !failing.test(set.names()))
                 .map(RequiredCertificate::names)
                 .toList();
@@ -48,7 +48,7 @@ public record OrderPlannerInput(
                 .map(CertificateMetadata::names)
                 .distinct()
                 .toList();
-        return wanted.stream()
+        return desired.stream()
                 .filter(set -> !set.names().names().stream()
                         .allMatch(name ->
                                 others.stream().anyMatch(other -> !other.equals(set.names()) && other.covers(name))))

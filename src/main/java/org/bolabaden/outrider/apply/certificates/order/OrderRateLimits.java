@@ -9,17 +9,17 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.bolabaden.outrider.apply.certificates.order.acme.TimeMinMax;
 import org.bolabaden.outrider.apply.certificates.order.required.RequiredCertificate;
-import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
+import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 
 /**
- * How long the whole fleet has to wait with an order, so that it hits no rate limit of the authority.
+ * How long the whole fleet has to wait with an order, so that it hits no rate limit of the CA.
  *
  * <table>
  *   <caption>Let's Encrypt's limits, and the fleet's own stricter ones</caption>
  *   <tr><td>5 certificates for a set, then one in 34 hours<td>4, which leaves one for a node that was cut off, or for
  *   an emergency
- *   <tr><td>50 new certificates a week for a domain<td>40; and 100 for all domains, at any authority; five more for wildcards
+ *   <tr><td>50 new certificates a week for a domain<td>40; and 100 for all domains, at any CA; five more for wildcards
  *   <tr><td>5 failed validations an hour for a name<td>as {@link OrderRetryPolicy} says
  * </table>
  */
@@ -38,14 +38,17 @@ final class OrderRateLimits {
         DUE,
         /** It is due, and the self-test sees something else than at the last refusal. */
         CHANGED,
-        /** An operator has asked for it, which skips the waits after failures, and the limits that only guard against a bug. */
+        /**
+         * An operator has asked for it, which skips the waits after failures, and the limits that only guard against a
+         * bug.
+         */
         FORCED
     }
 
     private OrderRateLimits() {}
 
-    static boolean isLetsEncrypt(String authority) {
-        return authority.matches("https://[^/]*\\.letsencrypt\\.org(:443)?/.*");
+    static boolean isLetsEncrypt(String ca) {
+        return ca.matches("https://[^/]*\\.letsencrypt\\.org(:443)?/.*");
     }
 
     /**
@@ -63,7 +66,7 @@ final class OrderRateLimits {
         // names.
         int beyond = RequiredCertificate.hasWildcard(names) ? MORE_FOR_WILDCARDS : 0;
         IssuanceHistory history = own.historyOf(names);
-        boolean strict = isLetsEncrypt(own.authority());
+        boolean strict = isLetsEncrypt(own.ca());
         List<EarliestOrderTime> limits = new ArrayList<>();
         history.refusal().map(failure -> backoff(failure, held, occasion)).ifPresent(limits::add);
         if (!forced) {
@@ -124,7 +127,7 @@ final class OrderRateLimits {
     }
 
     /**
-     * Keeps the last certificate that the authority allows in reserve, for a forced order or a certificate that is
+     * Keeps the last certificate that the CA allows in reserve, for a forced order or a certificate that is
      * about to expire.
      */
     private static EarliestOrderTime perSet(
@@ -138,7 +141,7 @@ final class OrderRateLimits {
     }
 
     /**
-     * Follows the authority's token bucket: each certificate takes a token, and one is added every 34 hours. Orders
+     * Follows the CA's token bucket: each certificate takes a token, and one is added every 34 hours. Orders
      * older than the history cannot accumulate, because no more are allowed within the history's span than the bucket
      * gains.
      */
@@ -154,19 +157,15 @@ final class OrderRateLimits {
     }
 
     private static Optional<EarliestOrderTime> newNames(
-            NodeCertificateOrderStatus own,
-            Predicate<CertificateNames> counted,
-            int most,
-            String whose,
-            String remedy) {
+            NodeCertificateOrderStatus own, Predicate<CertificateNames> counted, int max, String whose, String remedy) {
         return own.history().entrySet().stream()
                 .filter(entry -> entry.getValue().first().isPresent() && counted.test(entry.getKey()))
                 .flatMap(entry -> entry.getValue().first().stream())
                 .sorted(Comparator.reverseOrder())
-                .skip(most - 1L)
+                .skip(max - 1L)
                 .findFirst()
                 .map(oldest -> new EarliestOrderTime(
-                        oldest.plus(WEEK), whose + " has had " + most + " new certificates in a week; " + remedy));
+                        oldest.plus(WEEK), whose + " has had " + max + " new certificates in a week; " + remedy));
     }
 
     // Returns the last two labels. Without the public suffix list, all of co.uk counts as one domain, which errs on the

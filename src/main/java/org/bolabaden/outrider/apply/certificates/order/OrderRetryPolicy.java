@@ -10,11 +10,11 @@ import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
 import org.bolabaden.outrider.support.time.Backoff;
 
 /**
- * Decides when the fleet asks the authority again after a refusal. Pure.
+ * Decides when the fleet asks the CA again after a refusal. Pure.
  *
- * <p>Let's Encrypt allows five failed validations of a name at once, and forgives one every twelve minutes. The fleet's own retries use
- * four of them. The fifth is kept for the moment at which the user has mended something. A name that fails about a thousand times in a
- * row is blocked, so every schedule ends at a few attempts a day.
+ * <p>Let's Encrypt allows five failed validations of a name at once, and forgives one every twelve minutes. The fleet's
+ * own retries use four of them. The fifth is kept for the moment at which the user has mended something. A name that
+ * fails about a thousand times in a row is blocked, so every schedule ends at a few attempts a day.
  */
 final class OrderRetryPolicy {
     static final Duration FORGIVENESS = Duration.ofMinutes(12);
@@ -49,8 +49,8 @@ final class OrderRetryPolicy {
     }
 
     /** Returns the time from which one more failure leaves at most this many unforgiven. */
-    private static Instant allowed(FailedOrder failure, int most) {
-        return failure.forgivenAt().minus(FORGIVENESS.multipliedBy(most - 1L));
+    private static Instant allowed(FailedOrder failure, int max) {
+        return failure.forgivenAt().minus(FORGIVENESS.multipliedBy(max - 1L));
     }
 
     /** Returns a day, but less around a certificate's expiry, when a site is about to go down or just has. */
@@ -60,7 +60,7 @@ final class OrderRetryPolicy {
                 .orElse(DAY);
     }
 
-    /** Returns the time by which the authority has forgiven any number of failures up to this one. */
+    /** Returns the time by which the CA has forgiven any number of failures up to this one. */
     static Instant allForgiven(Instant last) {
         return last.plus(FORGIVENESS.multipliedBy(AT_ONCE));
     }

@@ -22,12 +22,13 @@ import org.bolabaden.outrider.fleet.traefik.AcmeChallengeReachability;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**
- * Does the slow work of ordering certificates: queries the ACME authority, announces to the peers which certificates
- * this node will order, has them tested, and orders them. A round places or finishes one order at most. The self-tests and the
- * validations run side by side meanwhile, so that no name waits for those of another. It blocks the single thread that uses it.
+ * Does the slow work of ordering certificates: queries the CA, announces to the peers which certificates
+ * this node will order, has them tested, and orders them. A round places or finishes one order at most. The self-tests
+ * and the validations run side by side meanwhile, so that no name waits for those of another. It blocks the single
+ * thread that uses it.
  */
 final class OrderRunner {
-    private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
+    private static final Duration MAX_PAUSE = Duration.ofMinutes(1);
     private static final Duration SECOND = Duration.ofSeconds(1);
     // At the start, wait this many peer intervals for peers that seem down: nodes that start together take each other
     // for down at first.
@@ -76,55 +77,61 @@ final class OrderRunner {
      *
      * @param path how a challenge gets through this node's Traefik
      */
-    Duration round(OrderCoordinator desk, NodeSettings settings, AcmeChallengeReachability path)
+    Duration round(OrderCoordinator coordinator, NodeSettings settings, AcmeChallengeReachability path)
             throws InterruptedException {
         if (awaitsPeers(settings.peers().interval())) {
             return SECOND;
         }
-        desk.refresh();
-        removeLeftovers(desk, settings);
-        collectOne(desk);
-        boolean watching = addresses.follow(desk.book());
+        coordinator.refresh();
+        removeLeftovers(coordinator, settings);
+        collectOne(coordinator);
+        boolean watching = addresses.follow(coordinator.book());
         try {
-            List<RequiredCertificate> claimed = claim(desk, settings);
-            tests.follow(claimed, desk.book().report());
-            validations.keepOnly(desk.book().underWay());
-            if (desk.book().found(tests.findings(), validations.needPort())) {
-                publishClaims(desk);
+            List<RequiredCertificate> claimed = claim(coordinator, settings);
+            tests.follow(claimed, coordinator.book().report());
+            validations.keepOnly(coordinator.book().underWay());
+            if (coordinator.book().found(tests.findings(), validations.needPort())) {
+                publishClaims(coordinator);
             }
             if (!claimed.isEmpty()) {
-                return finishOne(desk) || placeOne(claimed, desk, settings, path) ? Duration.ZERO : SECOND;
+                return finishOne(coordinator) || placeOne(claimed, coordinator, settings, path)
+                        ? Duration.ZERO
+                        : SECOND;
             }
         } catch (RuntimeException bug) {
-            desk.book().release();
+            coordinator.book().release();
             dropAll();
             throw bug;
         }
-        return desk.watch().askOneWindow(ordered(desk))
+        return coordinator.watch().askOneWindow(ordered(coordinator))
                 ? Duration.ZERO
-                : desk.unfinished()
+                : coordinator
+                        .unfinished()
                         .pause(
-                                collectable(desk),
-                                pause(desk, watching ? FailedDomainDnsWatcher.INTERVAL : LONGEST_PAUSE));
+                                collectable(coordinator),
+                                pause(coordinator, watching ? FailedDomainDnsWatcher.INTERVAL : MAX_PAUSE));
     }
 
-    private void collectOne(OrderCoordinator desk) {
-        desk.unfinished()
+    private void collectOne(OrderCoordinator coordinator) {
+        coordinator
+                .unfinished()
                 .dropOutdated(
-                        desk.account(), desk.book().input().held(), desk.watch().now());
-        desk.unfinished().due(collectable(desk)).ifPresent(order -> {
-            attempt(order.handle().names(), desk).collect(order);
-            publishClaims(desk);
+                        coordinator.account(),
+                        coordinator.book().input().held(),
+                        coordinator.watch().now());
+        coordinator.unfinished().due(collectable(coordinator)).ifPresent(order -> {
+            attempt(order.handle().names(), coordinator).collect(order);
+            publishClaims(coordinator);
         });
     }
 
     /** Returns the names that are still wanted, and that no attempt works on. */
-    private static Set<CertificateNames> collectable(OrderCoordinator desk) {
-        if (desk.unfinished().isEmpty()) {
+    private static Set<CertificateNames> collectable(OrderCoordinator coordinator) {
+        if (coordinator.unfinished().isEmpty()) {
             return Set.of();
         }
-        Set<CertificateNames> names = new HashSet<>(desk.book().report().able());
-        names.removeAll(desk.book().underWay());
+        Set<CertificateNames> names = new HashSet<>(coordinator.book().report().able());
+        names.removeAll(coordinator.book().underWay());
         return names;
     }
 
@@ -140,13 +147,13 @@ final class OrderRunner {
         validations.cancelAll();
     }
 
-    private void removeLeftovers(OrderCoordinator desk, NodeSettings settings) throws InterruptedException {
+    private void removeLeftovers(OrderCoordinator coordinator, NodeSettings settings) throws InterruptedException {
         // The records of the orders that are under way are noted too.
         if (nextCleaning.hasPassed()
                 && validations.isEmpty()
-                && !desk.files().texts().isEmpty()) {
-            nextCleaning = Deadline.after(LONGEST_PAUSE);
-            Optional<ChallengeTxtRecords> texts = challengeTypes.texts(settings, desk.files());
+                && !coordinator.files().texts().isEmpty()) {
+            nextCleaning = Deadline.after(MAX_PAUSE);
+            Optional<ChallengeTxtRecords> texts = challengeTypes.texts(settings, coordinator.files());
             if (texts.isPresent()) {
                 texts.get().removeLeftovers();
             }
@@ -165,40 +172,46 @@ final class OrderRunner {
     }
 
     /**
-     * Fetches the authority's time. Returns false if the authority does not answer, which fails the orders that are
+     * Fetches the CA's time. Returns false if the CA does not answer, which fails the orders that are
      * due.
      */
-    private boolean confirmTime(OrderCoordinator desk) {
+    private boolean confirmTime(OrderCoordinator coordinator) {
         try {
-            desk.watch().askTime();
-            desk.book().confirmed(desk.watch().now());
+            coordinator.watch().askTime();
+            coordinator.book().confirmed(coordinator.watch().now());
             return true;
         } catch (OrderException unreachable) {
-            desk.book()
-                    .ready(desk.watch().now())
-                    .forEach(set -> attempt(set.names(), desk).failed(unreachable));
+            coordinator
+                    .book()
+                    .ready(coordinator.watch().now())
+                    .forEach(set -> attempt(set.names(), coordinator).failed(unreachable));
             return false;
         } finally {
-            desk.refresh();
+            coordinator.refresh();
         }
     }
 
-    /** Announces the work that is due, if that is needed, and returns the announced certificates that are this node's to order. */
-    private List<RequiredCertificate> claim(OrderCoordinator desk, NodeSettings settings) throws InterruptedException {
-        OrderPlanner book = desk.book();
-        Optional<OrderInProgressAnnouncement> before = book.report().claim();
-        if ((book.needsClaim(desk.watch().now()) || desk.watch().isTimeOld())
-                && confirmTime(desk)
-                && book.claim(desk.watch().now())) {
-            publishClaims(desk);
+    /**
+     * Announces the work that is due, if that is needed, and returns the announced certificates that are this node's to
+     * order.
+     */
+    private List<RequiredCertificate> claim(OrderCoordinator coordinator, NodeSettings settings)
+            throws InterruptedException {
+        OrderPlanner planner = coordinator.book();
+        Optional<OrderInProgressAnnouncement> before = planner.report().claim();
+        if ((planner.needsClaim(coordinator.watch().now())
+                        || coordinator.watch().isTimeOld())
+                && confirmTime(coordinator)
+                && planner.claim(coordinator.watch().now())) {
+            publishClaims(coordinator);
             // Wait until each peer can have heard which certificates this node is about to order, and any earlier
             // such announcement of a peer can have arrived here.
             Thread.sleep(hearing(settings));
-            desk.refresh();
+            coordinator.refresh();
         }
-        List<RequiredCertificate> claimed = book.claimed(desk.watch().now());
-        if (!book.report().claim().equals(before)) {
-            publishClaims(desk);
+        List<RequiredCertificate> claimed = planner.claimed(coordinator.watch().now());
+        if (!planner.report().claim().equals(before)) {
+            publishClaims(coordinator);
         }
         return claimed;
     }
@@ -210,32 +223,33 @@ final class OrderRunner {
                 : settings.peers().interval().multipliedBy(2).plusMillis(500);
     }
 
-    private void publishClaims(OrderCoordinator desk) {
-        desk.refresh();
+    private void publishClaims(OrderCoordinator coordinator) {
+        coordinator.refresh();
         claimsChanged.run();
     }
 
     /** Finishes one order whose validation has ended. Returns false if there is none. */
-    private boolean finishOne(OrderCoordinator desk) throws InterruptedException {
+    private boolean finishOne(OrderCoordinator coordinator) throws InterruptedException {
         Optional<Map.Entry<CertificateNames, PendingCaValidation>> ended = validations.takeEnded();
         if (ended.isPresent()) {
-            attempt(ended.get().getKey(), desk).finish(ended.get().getValue());
-            afterStep(ended.get().getKey(), desk);
+            attempt(ended.get().getKey(), coordinator).finish(ended.get().getValue());
+            afterStep(ended.get().getKey(), coordinator);
         }
         return ended.isPresent();
     }
 
     /**
-     * Places the order of one certificate that is ready for it. Returns false if none is ready. A name that has passed its self-test goes
-     * first, because it needs no DNS provider, which may be slow to fail. One that has failed its test goes last.
+     * Places the order of one certificate that is ready for it. Returns false if none is ready. A name that has passed
+     * its self-test goes first, because it needs no DNS provider, which may be slow to fail. One that has failed its
+     * test goes last.
      */
     private boolean placeOne(
             List<RequiredCertificate> claimed,
-            OrderCoordinator desk,
+            OrderCoordinator coordinator,
             NodeSettings settings,
             AcmeChallengeReachability path)
             throws InterruptedException {
-        Set<CertificateNames> underWay = desk.book().underWay();
+        Set<CertificateNames> underWay = coordinator.book().underWay();
         Optional<RequiredCertificate> next = claimed.stream()
                 .filter(set -> !underWay.contains(set.names()))
                 .filter(set -> set.byDns() || tests.result(set.names()).isPresent())
@@ -247,16 +261,19 @@ final class OrderRunner {
         CertificateNames names = next.get().names();
         Optional<Http01SelfTestResult> test = tests.result(names);
         if (test.isEmpty()
-                || desk.book().tested(names, test.get().digest(), desk.watch().now())) {
-            boolean refused = desk.book().report().historyOf(names).refusal().isPresent();
-            attempt(names, desk)
+                || coordinator
+                        .book()
+                        .tested(names, test.get().digest(), coordinator.watch().now())) {
+            boolean refused =
+                    coordinator.book().report().historyOf(names).refusal().isPresent();
+            attempt(names, coordinator)
                     .begin(
                             test.map(result -> httpAnswers(result, refused, settings, path)),
-                            challengeTypes.texts(settings, desk.files()),
+                            challengeTypes.texts(settings, coordinator.files()),
                             challengeTypes.propagation())
                     .ifPresent(validation -> validations.start(names, validation));
         }
-        afterStep(names, desk);
+        afterStep(names, coordinator);
         return true;
     }
 
@@ -268,36 +285,36 @@ final class OrderRunner {
         return new Http01Solver(test, path.obstacle(), takeover);
     }
 
-    private void afterStep(CertificateNames names, OrderCoordinator desk) {
-        if (desk.book().report().claim().isEmpty()) {
+    private void afterStep(CertificateNames names, OrderCoordinator coordinator) {
+        if (coordinator.book().report().claim().isEmpty()) {
             dropAll();
-        } else if (!desk.book().underWay().contains(names)) {
+        } else if (!coordinator.book().underWay().contains(names)) {
             tests.drop(names);
         }
-        desk.book().found(tests.findings(), validations.needPort());
-        publishClaims(desk);
+        coordinator.book().found(tests.findings(), validations.needPort());
+        publishClaims(coordinator);
     }
 
     private boolean hasFailedItsTest(RequiredCertificate set) {
         return tests.result(set.names()).flatMap(Http01SelfTestResult::failure).isPresent();
     }
 
-    private OrderAttempt attempt(CertificateNames names, OrderCoordinator desk) {
-        return new OrderAttempt(names, desk, fleet, events);
+    private OrderAttempt attempt(CertificateNames names, OrderCoordinator coordinator) {
+        return new OrderAttempt(names, coordinator, fleet, events);
     }
 
-    private List<CertificateWithKey> ordered(OrderCoordinator desk) {
-        Set<CertificateNames> able = desk.book().report().able();
+    private List<CertificateWithKey> ordered(OrderCoordinator coordinator) {
+        Set<CertificateNames> able = coordinator.book().report().able();
         return fleet.held().stream()
                 .filter(one -> one.facts().origin().method() == CertificateOrigin.Method.ORDERED)
                 .filter(one -> able.contains(one.facts().names()))
                 .toList();
     }
 
-    private static Duration pause(OrderCoordinator desk, Duration longest) {
-        Instant now = desk.watch().now();
-        return desk.book().work(now).values().stream()
+    private static Duration pause(OrderCoordinator coordinator, Duration max) {
+        Instant now = coordinator.watch().now();
+        return coordinator.book().work(now).values().stream()
                 .map(at -> TimeMinMax.greatest(SECOND, Duration.between(now, at)))
-                .reduce(longest, TimeMinMax::least);
+                .reduce(max, TimeMinMax::least);
     }
 }

@@ -21,7 +21,10 @@ import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.jspecify.annotations.Nullable;
 
-/** The files for ordering in the state directory: this node's ACME account, its {@link NodeCertificateOrderStatus}, its unfinished orders, and its TXT records. */
+/**
+ * The files for ordering in the state directory: this node's ACME account, its {@link NodeCertificateOrderStatus}, its
+ * unfinished orders, and its TXT records.
+ */
 final class OrderStateFiles {
     private static final StateFile<NodeCertificateOrderStatusJson> ORDERS =
             StateFile.of(NodeCertificateOrderStatusJson.class, "orders");
@@ -110,11 +113,11 @@ final class OrderStateFiles {
         });
     }
 
-    /** Reads the order state that an earlier process saved for the same authority. */
+    /** Reads the order state that an earlier process saved for the same CA. */
     NodeCertificateOrderStatus read(NodeCertificateOrderStatus empty) {
         try {
             return ORDERS.read(orders, NodeCertificateOrderStatusJson::toReport)
-                    .filter(report -> report.authority().equals(empty.authority()))
+                    .filter(report -> report.ca().equals(empty.ca()))
                     .map(report -> empty.remembering(report.claim(), report.history()))
                     .orElse(empty);
         } catch (IOException damaged) {

@@ -21,18 +21,18 @@ record OrderStatusList(NodeCertificateOrderStatus own, OrderPlannerInput input, 
             "a wildcard needs DNS-01: put its zone under 'dns:' in watcher.yaml, or a certificate into"
                     + " certificates.import_dir";
 
-    static List<Order> of(OrderPlanner book, Instant now) {
-        OrderStatusList list = new OrderStatusList(book.report(), book.input(), now);
-        Map<RequiredCertificate, EarliestOrderTime> turns = book.turns(now);
+    static List<Order> of(OrderPlanner planner, Instant now) {
+        OrderStatusList list = new OrderStatusList(planner.report(), planner.input(), now);
+        Map<RequiredCertificate, EarliestOrderTime> turns = planner.turns(now);
         return Stream.concat(
-                        book.needed().stream().map(set -> list.ofThisNode(set, Optional.ofNullable(turns.get(set)))),
+                        planner.needed().stream().map(set -> list.ofThisNode(set, Optional.ofNullable(turns.get(set)))),
                         list.ofPeers())
                 .toList();
     }
 
     /** Returns the sets that this node needs and whose last order failed. */
-    static Set<CertificateNames> failing(OrderPlanner book, Instant now) {
-        OrderStatusList list = new OrderStatusList(book.report(), book.input(), now);
+    static Set<CertificateNames> failing(OrderPlanner planner, Instant now) {
+        OrderStatusList list = new OrderStatusList(planner.report(), planner.input(), now);
         return list.own().able().stream()
                 .filter(names -> list.lastFailure(names).isPresent())
                 .collect(Collectors.toSet());
@@ -64,7 +64,7 @@ record OrderStatusList(NodeCertificateOrderStatus own, OrderPlannerInput input, 
                 && input.heldFor(wildcard.names())
                         .filter(held -> !held.isExpired(now))
                         .isEmpty()
-                && input.wanted().stream()
+                && input.desired().stream()
                         .filter(set -> !set.byDns())
                         .map(set -> set.names().names().getFirst())
                         .allMatch(host -> !wildcard.names().covers(host) || input.isCovered(host, now));
@@ -73,7 +73,7 @@ record OrderStatusList(NodeCertificateOrderStatus own, OrderPlannerInput input, 
     /** A peer's wildcard is left out, because only that peer knows whether a name needs it. */
     private Stream<Order> ofPeers() {
         Set<CertificateNames> listed =
-                input.wanted().stream().map(RequiredCertificate::names).collect(Collectors.toCollection(HashSet::new));
+                input.desired().stream().map(RequiredCertificate::names).collect(Collectors.toCollection(HashSet::new));
         List<Order> orders = new ArrayList<>();
         for (NodeCertificateOrderStatus peer : input.peers()) {
             for (CertificateNames names : new TreeSet<>(peer.able())) {

@@ -9,18 +9,18 @@ import org.bolabaden.outrider.apply.certificates.order.acme.ChallengeSolver;
 import org.bolabaden.outrider.apply.certificates.order.acme.OrderException;
 
 /**
- * The two waits of a placed order, on a thread of their own: until the answers are visible, and until the authority has decided. They take
- * minutes for a name that fails. The thread changes nothing in DNS or in this node's state.
+ * The two waits of a placed order, on a thread of their own: until the responses are visible, and until the CA has
+ * decided. They take minutes for a name that fails. The thread changes nothing in DNS or in this node's state.
  */
 final class PendingCaValidation {
     private final AcmeOrder order;
-    private final ChallengeSolver answers;
+    private final ChallengeSolver solver;
     private final long began = System.nanoTime();
     private final FutureTask<Optional<OrderException>> task = new FutureTask<>(this::validate);
 
-    PendingCaValidation(AcmeOrder order, ChallengeSolver answers) {
+    PendingCaValidation(AcmeOrder order, ChallengeSolver solver) {
         this.order = order;
-        this.answers = answers;
+        this.solver = solver;
     }
 
     void start(Runnable ended) {
@@ -33,7 +33,7 @@ final class PendingCaValidation {
 
     private Optional<OrderException> validate() throws InterruptedException {
         try {
-            answers.awaitVisible();
+            solver.awaitVisible();
             order.validate();
             return Optional.empty();
         } catch (OrderException refusal) {
@@ -61,7 +61,7 @@ final class PendingCaValidation {
     }
 
     ChallengeSolver answers() {
-        return answers;
+        return solver;
     }
 
     Duration age() {

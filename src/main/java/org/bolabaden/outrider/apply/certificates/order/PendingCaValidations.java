@@ -6,7 +6,10 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 
-/** Runs the validations of the placed orders side by side. One thread uses it, and any thread may {@linkplain #cancelAll cancel} them. */
+/**
+ * Runs the validations of the placed orders side by side. One thread uses it, and any thread may {@linkplain #cancelAll
+ * cancel} them.
+ */
 final class PendingCaValidations {
     private final Runnable ended;
     private final Map<CertificateNames, PendingCaValidation> running = new ConcurrentHashMap<>();
@@ -35,7 +38,7 @@ final class PendingCaValidations {
                 .anyMatch(one -> !one.hasEnded() && one.answers().needsPort());
     }
 
-    /** Removes a validation that has ended, and returns it. The caller must close its answers. */
+    /** Removes a validation that has ended, and returns it. The caller must close its responses. */
     Optional<Map.Entry<CertificateNames, PendingCaValidation>> takeEnded() {
         Optional<Map.Entry<CertificateNames, PendingCaValidation>> one = running.entrySet().stream()
                 .filter(entry -> entry.getValue().hasEnded())
@@ -44,7 +47,7 @@ final class PendingCaValidations {
         return one;
     }
 
-    /** Gives up the orders of all other certificates, and takes their answers away. */
+    /** Gives up the orders of all other certificates, and takes their responses away. */
     void keepOnly(Set<CertificateNames> kept) {
         Map.copyOf(running).forEach((names, validation) -> {
             if (!kept.contains(names)) {
@@ -55,7 +58,10 @@ final class PendingCaValidations {
         });
     }
 
-    /** Ends all waits without calling the DNS provider. The TXT records are noted on disk, and the next start removes them. */
+    /**
+     * Ends all waits without calling the DNS provider. The TXT records are noted on disk, and the next start removes
+     * them.
+     */
     void cancelAll() {
         Map<CertificateNames, PendingCaValidation> all = Map.copyOf(running);
         running.clear();

@@ -18,7 +18,7 @@ final class RenewalTime {
     private RenewalTime() {}
 
     /**
-     * Returns the renewal time, which lies in the authority's window. Without a window it is at two thirds of the
+     * Returns the renewal time, which lies in the CA's window. Without a window it is at two thirds of the
      * certificate's life, or at half of a short life. The fingerprint picks a place in the first half of the window,
      * which leaves the second half to the nodes whose turn comes later.
      */

@@ -9,8 +9,8 @@ import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 import org.bolabaden.outrider.support.time.Backoff;
 
 /**
- * Remembers when this node repeats the self-test of a name that the authority has refused. The test costs no limit, and the authority is
- * asked before its time only if the test sees something new. It does no I/O and is not thread-safe.
+ * Remembers when this node repeats the self-test of a name that the CA has refused. The test costs no limit, and the CA
+ * is asked before its time only if the test sees something new. It does no I/O and is not thread-safe.
  */
 final class SelfTestRetrySchedule {
     private static final Backoff PAUSES = new Backoff(Duration.ofSeconds(15), Duration.ofMinutes(10));

@@ -10,14 +10,14 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.bolabaden.outrider.apply.certificates.order.acme.OrderHandle;
 import org.bolabaden.outrider.apply.certificates.order.acme.TimeMinMax;
-import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
+import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 import org.bolabaden.outrider.support.time.Backoff;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**
- * Keeps the orders that the CA may still complete on disk, and says when to ask for each. ZeroSSL can take hours, and a new order would
- * only queue behind the first. Only the ordering thread uses this class.
+ * Keeps the orders that the CA may still complete on disk, and says when to ask for each. ZeroSSL can take hours, and a
+ * new order would only queue behind the first. Only the ordering thread uses this class.
  */
 final class UnfinishedOrders {
     private static final Duration KEPT = Duration.ofDays(1);
@@ -38,7 +38,10 @@ final class UnfinishedOrders {
         return Optional.ofNullable(orders.get(names)).map(UnfinishedOrder::handle);
     }
 
-    /** An order that was taken up again keeps its age. Its key tells, because a CA may give a new order the URL of a pending one. */
+    /**
+     * An order that was taken up again keeps its age. Its key tells, because a CA may give a new order the URL of a
+     * pending one.
+     */
     void keep(UnfinishedOrder order) {
         CertificateNames names = order.handle().names();
         if (of(names)
@@ -55,7 +58,10 @@ final class UnfinishedOrders {
         dropIf(order -> order.handle().names().equals(names));
     }
 
-    /** Drops the orders that are too old, those of another account, and those whose names have got a certificate meanwhile. */
+    /**
+     * Drops the orders that are too old, those of another account, and those whose names have got a certificate
+     * meanwhile.
+     */
     void dropOutdated(AcmeAccount account, Map<CertificateNames, CertificateMetadata> held, Instant now) {
         dropIf(order -> now.isAfter(order.since().plus(KEPT))
                 || !order.account().equals(account.id())

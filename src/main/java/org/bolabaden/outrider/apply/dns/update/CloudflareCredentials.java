@@ -22,7 +22,7 @@ record CloudflareCredentials(String token, Optional<String> zone) {
     static final String TOKEN = "CF_API_TOKEN";
     static final String ZONE = "CF_ZONE_ID";
 
-    private static final int LONGEST = 65_536;
+    private static final int MAX = 65_536;
     private static final Pattern PLAIN_TOKEN = Pattern.compile("[\\x21-\\x7e]{1,1024}");
     private static final Pattern PLAIN_ID = Pattern.compile("[A-Za-z0-9_-]{1,64}");
 
@@ -32,7 +32,7 @@ record CloudflareCredentials(String token, Optional<String> zone) {
      * @throws IOException with a message that names the place but not its content
      */
     static CloudflareCredentials read(Cloudflare settings, Map<String, String> environment) throws IOException {
-        EnvironmentFile file = EnvironmentFile.read(settings.secrets(), LONGEST);
+        EnvironmentFile file = EnvironmentFile.read(settings.secrets(), MAX);
         Optional<Value> zone = value(ZONE, environment, file);
         if (zone.isPresent() && !PLAIN_ID.matcher(zone.get().text()).matches()) {
             throw new IOException(
@@ -59,7 +59,7 @@ record CloudflareCredentials(String token, Optional<String> zone) {
     }
 
     private static Value inFile(Path file) throws IOException {
-        return new Value(file.toString(), SecretFile.line(file, LONGEST).strip());
+        return new Value(file.toString(), SecretFile.line(file, MAX).strip());
     }
 
     /** Returns the text with the token removed. */

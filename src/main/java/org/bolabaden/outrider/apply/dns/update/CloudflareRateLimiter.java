@@ -14,12 +14,12 @@ final class CloudflareRateLimiter {
 
     private static final int FLEET_MAX = 600;
 
-    private final int most;
+    private final int max;
     private final long window;
     private final Deque<Long> spent = new ArrayDeque<>();
 
-    CloudflareRateLimiter(int most, Duration window) {
-        this.most = most;
+    CloudflareRateLimiter(int max, Duration window) {
+        this.max = max;
         this.window = window.toNanos();
     }
 
@@ -43,7 +43,7 @@ final class CloudflareRateLimiter {
         while (!spent.isEmpty() && now - spent.peekFirst() >= window) {
             spent.removeFirst();
         }
-        if (spent.size() < most) {
+        if (spent.size() < max) {
             spent.addLast(now);
             return 0;
         }

@@ -22,8 +22,8 @@ import org.bolabaden.outrider.support.observe.ProgramOutputRedactor;
 final class CloudflareResponseParser {
     private static final int NOT_FOUND = 404;
     private static final int TOO_MANY = 429;
-    private static final int LONGEST_TOLD = 300;
-    private static final long LONGEST_PAUSE_SECONDS = 3_600;
+    private static final int MAX_TOLD = 300;
+    private static final long MAX_PAUSE_SECONDS = 3_600;
     /** Cloudflare's error code for a record that does not exist, or no longer does. */
     private static final int GONE = 81044;
     /** Cloudflare's two error codes for a record that already exists with the same name, type and address. */
@@ -56,7 +56,7 @@ final class CloudflareResponseParser {
     }
 
     /** Returns the response's JSON if it reports success, and throws otherwise. */
-    static JsonNode judge(VertxHttpClient.Answer reply, CloudflareCredentials secrets) throws ZoneException {
+    static JsonNode judge(VertxHttpClient.Answer reply, CloudflareCredentials credentials) throws ZoneException {
         JsonNode answer = json(reply.body());
         if (reply.status() >= 200
                 && reply.status() < 300
@@ -68,8 +68,9 @@ final class CloudflareResponseParser {
         // Remove the token before the text is shortened, or part of it could remain at the cut.
         String message = PrintableText.line(
                 ProgramOutputRedactor.ofAny()
-                        .shown(secrets.without("Cloudflare: HTTP " + reply.status() + errorText(answer, reply.body()))),
-                LONGEST_TOLD);
+                        .shown(credentials.without(
+                                "Cloudflare: HTTP " + reply.status() + errorText(answer, reply.body()))),
+                MAX_TOLD);
         if (reply.status() == TOO_MANY) {
             throw ZoneException.limited(
                     message + "; if it lasts, raise dns.interval, or see who else uses the account", pause(reply));
@@ -119,6 +120,6 @@ final class CloudflareResponseParser {
     private static Optional<Duration> pause(VertxHttpClient.Answer reply) {
         return reply.retryAfter()
                 .filter(text -> text.strip().matches("[0-9]{1,9}"))
-                .map(text -> Duration.ofSeconds(Math.min(Long.parseLong(text.strip()), LONGEST_PAUSE_SECONDS)));
+                .map(text -> Duration.ofSeconds(Math.min(Long.parseLong(text.strip()), MAX_PAUSE_SECONDS)));
     }
 }

@@ -12,8 +12,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Adds and removes TXT records at Cloudflare, in any zone that the token may change. Its standard name servers go on answering from a
- * wildcard for a name that only has records below it, so no {@link WildcardPreservingCnames} are added here.
+ * Adds and removes TXT records at Cloudflare, in any zone that the token may change. Its standard name servers go on
+ * answering from a wildcard for a name that only has records below it, so no {@link WildcardPreservingCnames} are added
+ * here.
  */
 final class CloudflareTxtRecords implements TxtRecordClient {
     // The lowest TTL that all of Cloudflare's plans allow.

@@ -37,27 +37,27 @@ final class CloudflareZone implements DnsZoneClient {
 
     private final Cloudflare settings;
     private final Map<String, String> environment;
-    private final VertxHttpClient web;
+    private final VertxHttpClient http;
     private final CloudflareRateLimiter budget;
     private final Set<String> aliases = new HashSet<>();
     private Optional<String> found = Optional.empty();
 
     CloudflareZone(
-            Cloudflare settings, Map<String, String> environment, VertxHttpClient web, CloudflareRateLimiter budget) {
+            Cloudflare settings, Map<String, String> environment, VertxHttpClient http, CloudflareRateLimiter budget) {
         this.settings = settings;
         this.environment = environment;
-        this.web = web;
+        this.http = http;
         this.budget = budget;
     }
 
     @Override
     public List<ZoneRecord> records(List<String> names) throws ZoneException, InterruptedException {
-        CloudflareCredentials secrets = secrets();
-        String zone = zone(secrets, names);
+        CloudflareCredentials credentials = secrets();
+        String zone = zone(credentials, names);
         List<ZoneRecord> records = new ArrayList<>();
         aliases.clear();
         for (String name : names) {
-            for (JsonNode record : pages(secrets, "/zones/" + zone + "/dns_records?name=" + encoded(name))) {
+            for (JsonNode record : pages(credentials, "/zones/" + zone + "/dns_records?name=" + encoded(name))) {
                 if (record.path("type").asText().equals("CNAME")
                         && record.path("name").asText().equalsIgnoreCase(name)) {
                     aliases.add(name);
@@ -80,11 +80,11 @@ final class CloudflareZone implements DnsZoneClient {
         return CloudflareRateLimiter.shared((long) nodes * names * Math.ceilDiv(nodes, PER_PAGE));
     }
 
-    private List<JsonNode> pages(CloudflareCredentials secrets, String path)
+    private List<JsonNode> pages(CloudflareCredentials credentials, String path)
             throws ZoneException, InterruptedException {
         List<JsonNode> all = new ArrayList<>();
         for (int page = 1; page <= MAX_PAGES; page++) {
-            JsonNode answer = call(secrets, HttpMethod.GET, path + "&per_page=" + PER_PAGE + "&page=" + page, "");
+            JsonNode answer = call(credentials, HttpMethod.GET, path + "&per_page=" + PER_PAGE + "&page=" + page, "");
             answer.path("result").forEach(all::add);
             if (page >= answer.path("result_info").path("total_pages").asInt(1)) {
                 return all;
@@ -96,19 +96,20 @@ final class CloudflareZone implements DnsZoneClient {
 
     @Override
     public void apply(ZoneChange change) throws ZoneException, InterruptedException {
-        CloudflareCredentials secrets = secrets();
-        String records = "/zones/" + zone(secrets, List.of(change.record().key().name())) + "/dns_records";
+        CloudflareCredentials credentials = secrets();
+        String records =
+                "/zones/" + zone(credentials, List.of(change.record().key().name())) + "/dns_records";
         switch (change) {
-            case ZoneChange.Create create -> create(secrets, records, create.record());
+            case ZoneChange.Create create -> create(credentials, records, create.record());
             case ZoneChange.Update update ->
                 call(
-                        secrets,
+                        credentials,
                         HttpMethod.PATCH,
                         records + "/" + encoded(update.before().id()),
                         body(update.record()));
             case ZoneChange.Delete delete ->
                 call(
-                        secrets,
+                        credentials,
                         HttpMethod.DELETE,
                         records + "/" + encoded(delete.record().id()),
                         "");
@@ -119,13 +120,14 @@ final class CloudflareZone implements DnsZoneClient {
      * Creates a record, and deletes it again if it got another name. The wrong zone appends its own name, and would
      * keep that record forever.
      */
-    private void create(CloudflareCredentials secrets, String records, ZoneRecord record)
+    private void create(CloudflareCredentials credentials, String records, ZoneRecord record)
             throws ZoneException, InterruptedException {
-        JsonNode made = call(secrets, HttpMethod.POST, records, body(record)).path("result");
+        JsonNode made =
+                call(credentials, HttpMethod.POST, records, body(record)).path("result");
         String name = made.path("name").asText();
         if (!name.equalsIgnoreCase(record.key().name())) {
             call(
-                    secrets,
+                    credentials,
                     HttpMethod.DELETE,
                     records + "/" + encoded(made.path("id").asText()),
                     "");
@@ -138,13 +140,12 @@ final class CloudflareZone implements DnsZoneClient {
 
     private static String body(ZoneRecord record) throws ZoneException {
         String comment = record.mark().text();
-        if (comment.length() > RecordOwnerComment.LONGEST
-                && record.mark().note().isEmpty()) {
-            int longest = RecordOwnerComment.LONGEST
+        if (comment.length() > RecordOwnerComment.MAX && record.mark().note().isEmpty()) {
+            int max = RecordOwnerComment.MAX
                     - (record.mark().preserve() ? "outrider node= leaving preserve" : "outrider node= leaving")
                             .length();
             throw ZoneException.because(
-                    "this node's name is too long for the comment of a record, expected one of at most " + longest
+                    "this node's name is too long for the comment of a record, expected one of at most " + max
                             + " characters");
         }
         ObjectNode body = JsonTrees.object();
@@ -166,14 +167,15 @@ final class CloudflareZone implements DnsZoneClient {
     }
 
     /** Returns the zone's id: the configured one, or else the id of the zone that has the names. */
-    private String zone(CloudflareCredentials secrets, List<String> names) throws ZoneException, InterruptedException {
-        Optional<String> known = secrets.zone().or(() -> found);
+    private String zone(CloudflareCredentials credentials, List<String> names)
+            throws ZoneException, InterruptedException {
+        Optional<String> known = credentials.zone().or(() -> found);
         if (known.isPresent()) {
             return known.get();
         }
         List<String> candidates = settings.zone().map(List::of).orElseGet(() -> above(names.getFirst()));
         for (String name : candidates) {
-            JsonNode zones = call(secrets, HttpMethod.GET, "/zones?name=" + encoded(name), "")
+            JsonNode zones = call(credentials, HttpMethod.GET, "/zones?name=" + encoded(name), "")
                     .path("result");
             if (!zones.isEmpty()) {
                 String id = zones.get(0).path("id").asText();
@@ -207,17 +209,17 @@ final class CloudflareZone implements DnsZoneClient {
         return call(secrets(), method, path, body);
     }
 
-    private JsonNode call(CloudflareCredentials secrets, HttpMethod method, String path, String body)
+    private JsonNode call(CloudflareCredentials credentials, HttpMethod method, String path, String body)
             throws ZoneException, InterruptedException {
         budget.take();
         URI url = URI.create(settings.api().toString().replaceFirst("/$", "") + path);
         RequestOptions request = VertxHttpClient.request(method, url)
-                .putHeader("Authorization", "Bearer " + secrets.token())
+                .putHeader("Authorization", "Bearer " + credentials.token())
                 .putHeader("Content-Type", "application/json");
         try {
-            return CloudflareResponseParser.judge(web.call(request, body), secrets);
+            return CloudflareResponseParser.judge(http.call(request, body), credentials);
         } catch (IOException silent) {
-            throw ZoneException.because(secrets.without(settings.api().getHost() + ": " + silent.getMessage()));
+            throw ZoneException.because(credentials.without(settings.api().getHost() + ": " + silent.getMessage()));
         }
     }
 

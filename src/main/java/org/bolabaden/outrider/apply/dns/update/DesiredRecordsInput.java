@@ -19,7 +19,8 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
  *
  * @param drained whether this node is drained
  * @param edge why this node's proxies count as dead; empty if they do not
- * @param unserved for each affected record name, why this node cannot serve it: it has no usable certificate, or was removed
+ * @param unserved for each affected record name, why this node cannot serve it: it has no usable certificate, or was
+ *     removed
  * @param dead the peers whose records may be deleted
  */
 record DesiredRecordsInput(boolean drained, Optional<String> edge, Map<String, String> unserved, Set<String> dead) {

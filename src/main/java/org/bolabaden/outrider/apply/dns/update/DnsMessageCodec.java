@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Builds DNS queries and updates (RFC 2136), and parses the answers. */
+/** Builds DNS queries and updates (RFC 2136), and parses the responses. */
 final class DnsMessageCodec {
     private static final int UPDATE = 5 << 11;
     private static final int AUTHORITATIVE = 1 << 10;
@@ -41,11 +41,11 @@ final class DnsMessageCodec {
     }
 
     /**
-     * A name server's answer.
+     * A name server's response.
      *
      * @param rcode the response code; 0 means success
      * @param authoritative whether the server has the zone of the name; false for a referral
-     * @param answers the records of the answer section
+     * @param answers the records of the response section
      * @param tsig the signature; empty if there is none
      * @param unsigned the message without its signature, as it was signed
      */
@@ -57,7 +57,7 @@ final class DnsMessageCodec {
             List<DnsResourceRecord> tsig,
             ImmutableByteArray unsigned) {}
 
-    /** Parses a name server's answer. */
+    /** Parses a name server's response. */
     static Answer read(byte[] message) throws IOException {
         try {
             ByteBuffer in = ByteBuffer.wrap(message);

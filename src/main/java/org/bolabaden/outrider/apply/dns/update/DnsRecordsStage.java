@@ -30,7 +30,7 @@ public final class DnsRecordsStage implements Stage {
     // The deadline of an API call. Waiting longer for a hung API gains nothing, because the call is retried.
     private static final Duration DEADLINE = Duration.ofSeconds(10);
     // The limit on a response's size. A page of 100 records is 60 kB.
-    private static final int LONGEST_ANSWER = 1_000_000;
+    private static final int MAX_ANSWER = 1_000_000;
 
     private final Seams seams;
     private final Fitness fitness;
@@ -56,11 +56,11 @@ public final class DnsRecordsStage implements Stage {
             String node, BooleanSupplier drained, Supplier<Map<NodeName, Instant>> deadSince, IntSupplier nodes) {}
 
     /**
-     * What says whether this node is fit for visitors.
+     * What says whether this node is fit for clients.
      *
      * @param belonging whether the fleet has removed this node
      * @param unserved the names for which this node lacks a certificate
-     * @param deadEdge why the proxy at which visitors arrive is dead
+     * @param deadEdge why the proxy at which clients arrive is dead
      */
     public record Fitness(
             Supplier<Belonging> belonging, MissingCertificateCheck unserved, Supplier<Optional<String>> deadEdge) {}
@@ -93,7 +93,7 @@ public final class DnsRecordsStage implements Stage {
     }
 
     static VertxHttpClient caller(Vertx vertx) {
-        return new VertxHttpClient(vertx, DEADLINE, LONGEST_ANSWER);
+        return new VertxHttpClient(vertx, DEADLINE, MAX_ANSWER);
     }
 
     @Override
@@ -116,14 +116,14 @@ public final class DnsRecordsStage implements Stage {
             return;
         }
         counts.begin();
-        VertxHttpClient web = caller(vertx);
+        VertxHttpClient http = caller(vertx);
         updater = new DnsUpdateWorker(
                 settings.get(),
                 seams,
                 new DnsUpdateWorker.Tools(
-                        DnsZoneClient.of(settings.get(), environment, web),
+                        DnsZoneClient.of(settings.get(), environment, http),
                         namesakes,
-                        new PublicIpFinder(web),
+                        new PublicIpFinder(http),
                         settings.get()
                                 .withdrawal()
                                 .edge()

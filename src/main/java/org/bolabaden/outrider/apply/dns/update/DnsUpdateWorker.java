@@ -37,7 +37,7 @@ final class DnsUpdateWorker implements ZoneReconciler.Witness, AutoCloseable {
     private static final Duration AFTER_A_BUG = Duration.ofMinutes(1);
     // The thread counts as stuck if one round takes longer. A round reads the zone up to ten times, each time with
     // several calls of up to ten seconds.
-    private static final Duration LONGEST_TURN = Duration.ofMinutes(15);
+    private static final Duration MAX_TURN = Duration.ofMinutes(15);
     // Echo services belong to other people, so they are asked only every fifth interval, or sooner while they disagree.
     private static final int INTERVALS_AN_ADDRESS_HOLDS = 5;
     // Another node is assumed to need at least this long between readings of the zone. With a short interval, the
@@ -78,7 +78,7 @@ final class DnsUpdateWorker implements ZoneReconciler.Witness, AutoCloseable {
         this.tools = tools;
         this.reports = new DnsEvents(tools.events());
         this.status = DnsStatus.starting(tools.zone().toString());
-        this.worker = new PeriodicWorker("dns", LONGEST_TURN, AFTER_A_BUG, TICK, this::turn, this::failed);
+        this.worker = new PeriodicWorker("dns", MAX_TURN, AFTER_A_BUG, TICK, this::turn, this::failed);
         worker.start();
     }
 
@@ -163,8 +163,8 @@ final class DnsUpdateWorker implements ZoneReconciler.Witness, AutoCloseable {
                             tools.zone(),
                             settings.names(),
                             () -> currentInput().wanted(seams.node(), settings, addresses),
-                            (wanted, observed) -> tools.namesakes()
-                                    .plan(wanted, observed, tools.clock().instant(), timeToAnswer()),
+                            (desired, observed) -> tools.namesakes()
+                                    .plan(desired, observed, tools.clock().instant(), timeToAnswer()),
                             this)
                     .run());
         } catch (ZoneException failed) {

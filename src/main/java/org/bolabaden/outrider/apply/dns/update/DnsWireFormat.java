@@ -12,7 +12,7 @@ import java.util.Locale;
  * <p>dnsjava is not used, because its mere presence on the class path replaces the resolver of the whole process.
  */
 final class DnsWireFormat {
-    private static final int LONGEST_NAME = 255;
+    private static final int MAX_NAME = 255;
     private static final int POINTER = 0xc0;
 
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -77,7 +77,7 @@ final class DnsWireFormat {
             byte[] label = new byte[length];
             at.get(label);
             name.append(name.isEmpty() ? "" : ".").append(new String(label, StandardCharsets.ISO_8859_1));
-            if (name.length() > LONGEST_NAME) {
+            if (name.length() > MAX_NAME) {
                 throw new IOException("the DNS response is malformed: a name in it is too long");
             }
         }

@@ -14,13 +14,13 @@ import org.bolabaden.outrider.support.http.VertxHttpClient;
  */
 public interface DnsZoneClient {
     /** Returns the zone that the settings describe, without contacting the provider. */
-    static DnsZoneClient of(DnsSettings settings, Map<String, String> environment, VertxHttpClient web) {
+    static DnsZoneClient of(DnsSettings settings, Map<String, String> environment, VertxHttpClient http) {
         return switch (settings.provider()) {
             case DnsSettings.Cloudflare cloudflare ->
                 new CloudflareZone(
                         cloudflare,
                         environment,
-                        web,
+                        http,
                         new CloudflareRateLimiter(
                                 CloudflareRateLimiter.CLOUDFLARE_MAX, CloudflareRateLimiter.CLOUDFLARE_WINDOW));
             case DnsSettings.Rfc2136 server ->

@@ -4,7 +4,10 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
-/** One zone at its primary, with the key that signs every message. The key also selects the view, if the server has several. */
+/**
+ * One zone at its primary, with the key that signs every message. The key also selects the view, if the server has
+ * several.
+ */
 record DynamicUpdateClient(NameServerClient server, String zone, Optional<TsigKey> key) {
 
     /** Returns the records of that type with which the server answers for the name, also from a wildcard. */
@@ -14,7 +17,7 @@ record DynamicUpdateClient(NameServerClient server, String zone, Optional<TsigKe
                 .toList();
     }
 
-    /** Returns all records of the answer, among which may be aliases. */
+    /** Returns all records of the response, among which may be aliases. */
     List<DnsResourceRecord> answers(String name, int type) throws IOException {
         return server.query(name, type, key).answers();
     }

@@ -21,19 +21,19 @@ import org.bolabaden.outrider.support.observe.PeriodicWorker;
 import org.bolabaden.outrider.support.observe.TrackedFault;
 
 /**
- * Checks this node's own proxies the way a client reaches them, or else follows the sidecar's verdict on them. It has its own thread, so that a slow DNS provider
- * cannot delay it.
+ * Checks this node's own proxies the way a client reaches them, or else follows the sidecar's verdict on them. It has
+ * its own thread, so that a slow DNS provider cannot delay it.
  */
 final class LocalProxyHealthCheck implements AutoCloseable {
     private static final Duration INTERVAL = Duration.ofSeconds(5);
     private static final Duration DEADLINE = Duration.ofSeconds(3);
-    private static final Duration LONGEST_TURN = Duration.ofMinutes(1);
+    private static final Duration MAX_TURN = Duration.ofMinutes(1);
     // At least this many checks run within the configured failure time, so that a short time is honoured too.
     private static final int LOOKS_TO_DEATH = 4;
 
     private final EdgeCheck check;
     private final Supplier<Optional<String>> verdict;
-    private final VertxHttpClient web;
+    private final VertxHttpClient http;
     private final Duration pause;
     private final TrackedFault fault;
     private final PeriodicWorker worker;
@@ -42,12 +42,12 @@ final class LocalProxyHealthCheck implements AutoCloseable {
     LocalProxyHealthCheck(EdgeCheck check, Supplier<Optional<String>> verdict, Vertx vertx, EventSink events) {
         this.verdict = verdict;
         this.check = check;
-        this.web = web(vertx);
+        this.http = web(vertx);
         this.pause = Collections.min(List.of(INTERVAL, check.after().dividedBy(LOOKS_TO_DEATH)));
         this.fault = new TrackedFault(events);
         this.worker = new PeriodicWorker(
                 "dns-proxy-check",
-                LONGEST_TURN,
+                MAX_TURN,
                 INTERVAL,
                 Duration.ZERO,
                 this::look,
@@ -65,7 +65,7 @@ final class LocalProxyHealthCheck implements AutoCloseable {
     }
 
     private Duration look() throws InterruptedException {
-        LocalProxyHealth now = health.next(fault(check, verdict, web), System.nanoTime(), check.after());
+        LocalProxyHealth now = health.next(fault(check, verdict, http), System.nanoTime(), check.after());
         health = now;
         String asked = check.url().map(url -> " " + url).orElse("");
         now.dead()
@@ -78,16 +78,17 @@ final class LocalProxyHealthCheck implements AutoCloseable {
     }
 
     /** Returns what is wrong with the proxies now: by the check's URL, or by the sidecar's verdict if it has none. */
-    static Optional<String> fault(EdgeCheck check, Supplier<Optional<String>> verdict, VertxHttpClient web)
+    static Optional<String> fault(EdgeCheck check, Supplier<Optional<String>> verdict, VertxHttpClient http)
             throws InterruptedException {
-        return check.url().isPresent() ? request(check.url().get(), check, web) : verdict.get();
+        return check.url().isPresent() ? request(check.url().get(), check, http) : verdict.get();
     }
 
     /**
      * Makes one request and returns what is wrong with the response, or empty if it is good. The certificate is not
      * verified.
      */
-    private static Optional<String> request(URI url, EdgeCheck check, VertxHttpClient web) throws InterruptedException {
+    private static Optional<String> request(URI url, EdgeCheck check, VertxHttpClient http)
+            throws InterruptedException {
         try {
             RequestOptions request = VertxHttpClient.request(HttpMethod.GET, url);
             // The name goes into the Host header and the TLS handshake, while the connection goes to the URL's host.
@@ -97,7 +98,7 @@ final class LocalProxyHealthCheck implements AutoCloseable {
                             .setHost(name));
             HttpClientOptions trustAll =
                     new HttpClientOptions().setTrustAll(true).setVerifyHost(false);
-            int status = VertxHttpClient.await(web.send(request, "", trustAll), DEADLINE)
+            int status = VertxHttpClient.await(http.send(request, "", trustAll), DEADLINE)
                     .status();
             return check.status().filter(good -> !good.contains(status)).map(bad -> "HTTP " + status);
         } catch (IOException silent) {

@@ -18,8 +18,8 @@ import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**
- * A client for one name server. It uses TCP, because updates and their answers do not always fit into a datagram, and
- * because an answer is harder to forge.
+ * A client for one name server. It uses TCP, because updates and their responses do not always fit into a datagram, and
+ * because a response is harder to forge.
  */
 record NameServerClient(Endpoint endpoint) {
     private static final Duration DEADLINE = Duration.ofSeconds(5);

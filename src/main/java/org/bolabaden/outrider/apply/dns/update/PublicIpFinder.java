@@ -24,9 +24,9 @@ import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.observe.PrintableText;
 
 /** Finds this node's public addresses. */
-record PublicIpFinder(VertxHttpClient web) {
-    private static final int LONGEST_ANSWER = 64;
-    private static final int LONGEST_TOLD = 40;
+record PublicIpFinder(VertxHttpClient http) {
+    private static final int MAX_ANSWER = 64;
+    private static final int MAX_TOLD = 40;
 
     /**
      * Finds an address for each of the record types. An address that is not certain is reported as unknown.
@@ -96,12 +96,12 @@ record PublicIpFinder(VertxHttpClient web) {
     }
 
     private InetAddress ask(URI service) throws IOException, InterruptedException {
-        VertxHttpClient.Answer reply = web.call(VertxHttpClient.request(HttpMethod.GET, service), "");
+        VertxHttpClient.Answer reply = http.call(VertxHttpClient.request(HttpMethod.GET, service), "");
         String text = reply.body().strip();
         if (reply.status() != 200) {
             throw new IOException("HTTP " + reply.status());
         }
-        if (text.length() > LONGEST_ANSWER || !HostName.isAddress(text)) {
+        if (text.length() > MAX_ANSWER || !HostName.isAddress(text)) {
             throw new IOException("'" + brief(text) + "' is not an IP address");
         }
         InetAddress address = InetAddress.ofLiteral(text);
@@ -112,6 +112,6 @@ record PublicIpFinder(VertxHttpClient web) {
     }
 
     private static String brief(String text) {
-        return PrintableText.escaped(text, LONGEST_TOLD);
+        return PrintableText.escaped(text, MAX_TOLD);
     }
 }

@@ -15,7 +15,10 @@ import org.bolabaden.outrider.apply.dns.ZoneRecord;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings;
 import org.bolabaden.outrider.support.http.VertxHttpClient;
 
-/** Withdraws the records of another node that leaves the fleet and cannot withdraw them itself. The last record of a name stays. */
+/**
+ * Withdraws the records of another node that leaves the fleet and cannot withdraw them itself. The last record of a
+ * name stays.
+ */
 public record RemovedNodeCleanup(String name, Consumer<ZoneChange> made) implements ZoneReconciler.Witness {
     private static final Set<ZoneChange.Purpose> OF_PEER =
             Set.of(ZoneChange.Purpose.ANNOUNCE_PEER, ZoneChange.Purpose.WITHDRAW_PEER);
@@ -29,13 +32,13 @@ public record RemovedNodeCleanup(String name, Consumer<ZoneChange> made) impleme
      */
     public List<ZoneRecord> withdraw(DnsSettings settings, String own, Map<String, String> environment, Vertx vertx)
             throws ZoneException, InterruptedException {
-        VertxHttpClient web = DnsRecordsStage.caller(vertx);
-        DesiredRecords wanted = new DesiredRecordsInput(false, Optional.empty(), Map.of(), Set.of(name))
-                .wanted(own, settings, new PublicIpFinder(web).find(settings.address(), settings.types()));
+        VertxHttpClient http = DnsRecordsStage.caller(vertx);
+        DesiredRecords desired = new DesiredRecordsInput(false, Optional.empty(), Map.of(), Set.of(name))
+                .wanted(own, settings, new PublicIpFinder(http).find(settings.address(), settings.types()));
         return new ZoneReconciler(
-                        DnsZoneClient.of(settings, environment, web),
+                        DnsZoneClient.of(settings, environment, http),
                         settings.names(),
-                        () -> wanted,
+                        () -> desired,
                         RemovedNodeCleanup::plan,
                         this)
                 .run().stream()
@@ -45,8 +48,8 @@ public record RemovedNodeCleanup(String name, Consumer<ZoneChange> made) impleme
     }
 
     /** Plans only the changes to the removed node's DNS records. This node's own records are left to its sidecar. */
-    private static List<RecordSetPlan> plan(DesiredRecords wanted, List<ZoneRecord> observed) {
-        return ZonePlanner.plan(wanted, observed).stream()
+    private static List<RecordSetPlan> plan(DesiredRecords desired, List<ZoneRecord> observed) {
+        return ZonePlanner.plan(desired, observed).stream()
                 .map(plan -> new RecordSetPlan(
                         plan.key(),
                         plan.standing(),

@@ -26,7 +26,7 @@ import org.bolabaden.outrider.config.registry.settings.DnsSettings.Rfc2136;
  */
 final class Rfc2136Zone implements DnsZoneClient {
     private static final String MARKS = "_outrider.";
-    private static final int LONGEST_TEXT = 255;
+    private static final int MAX_TEXT = 255;
     private static final int NXDOMAIN = 3;
     private static final int NXRRSET = 8;
     /** The response codes that mean that a prerequisite of an update was not met. */
@@ -227,7 +227,7 @@ final class Rfc2136Zone implements DnsZoneClient {
 
     private static String text(ZoneRecord record) throws ZoneException {
         String text = record.mark().text() + " " + record.address().getHostAddress();
-        if (text.length() > LONGEST_TEXT) {
+        if (text.length() > MAX_TEXT) {
             throw ZoneException.because(
                     "this node's name is too long for the tag of a DNS record, expected one of at most 190 characters");
         }

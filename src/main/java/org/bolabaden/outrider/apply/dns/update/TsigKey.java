@@ -35,7 +35,7 @@ record TsigKey(String name, String algorithm, ImmutableByteArray secret) {
             17, "the server does not know the key (BADKEY)",
             18, "the clocks of this node and the server differ too much (BADTIME)",
             22, "the server wants a longer signature (BADTRUNC)");
-    private static final int LONGEST = 65_536;
+    private static final int MAX = 65_536;
     private static final Pattern LINE =
             Pattern.compile("(?:(hmac-[A-Za-z0-9-]+):)?([A-Za-z0-9._-]+):([A-Za-z0-9+/=]+)");
     private static final Pattern CLAUSE = Pattern.compile("key\\s+\"?([A-Za-z0-9._-]+)\"?\\s*\\{([^}]*)\\}");
@@ -48,7 +48,7 @@ record TsigKey(String name, String algorithm, ImmutableByteArray secret) {
      * @throws IOException with a message that names the file but not its content
      */
     static TsigKey read(Path file) throws IOException {
-        String text = SecretFile.readAscii(file, LONGEST).strip();
+        String text = SecretFile.readAscii(file, MAX).strip();
         Matcher line = LINE.matcher(text);
         if (line.matches()) {
             return of(file, line.group(2), Optional.ofNullable(line.group(1)), line.group(3));
@@ -88,7 +88,7 @@ record TsigKey(String name, String algorithm, ImmutableByteArray secret) {
      * A signed DNS message.
      *
      * @param bytes the whole message, including the signature
-     * @param mac the signature, which is also an input to the answer's signature
+     * @param mac the signature, which is also an input to the response's signature
      */
     record Signed(ImmutableByteArray bytes, ImmutableByteArray mac) {}
 
@@ -115,7 +115,7 @@ record TsigKey(String name, String algorithm, ImmutableByteArray secret) {
         return new Signed(ImmutableByteArray.of(whole), ImmutableByteArray.of(mac));
     }
 
-    /** Verifies that the answer is signed with this key, and so comes from the server. */
+    /** Verifies that the response is signed with this key, and so comes from the server. */
     void verify(DnsMessageCodec.Answer answer, ImmutableByteArray requestMac, long seconds) throws IOException {
         if (answer.tsig().size() != 1) {
             throw new IOException("the DNS response is not signed with a TSIG key, so it is not trusted");

@@ -10,18 +10,19 @@ import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**
- * Waits until the public name servers of a zone have new TXT records. They are queried directly, so that no resolver caches that a record
- * was missing. What they answer is advice only, since this node may be shown an inner view of the zone.
+ * Waits until the public name servers of a zone have new TXT records. They are queried directly, so that no resolver
+ * caches that a record was missing. What they answer is advice only, since this node may be shown an inner view of the
+ * zone.
  *
- * <p>One address may stand for many servers, and the authority asks from other places than this node. No query shows whether those
- * servers lag, so they get a margin of time.
+ * <p>One address may stand for many servers, and the authority asks from other places than this node. No query shows
+ * whether those servers lag, so they get a margin of time.
  *
  * @param port the port at which they answer
- * @param longest how long a server may lag behind
+ * @param max how long a server may lag behind
  * @param blind how long to wait in a hurry if no server shows the records to this node
  * @param margins how long to wait after the records were seen: at first, after one refusal, and so on
  */
-public record TxtPropagationWait(int port, Duration longest, Duration blind, List<Duration> margins) {
+public record TxtPropagationWait(int port, Duration max, Duration blind, List<Duration> margins) {
     public static final TxtPropagationWait PUBLIC = new TxtPropagationWait(
             53,
             Duration.ofMinutes(2),
@@ -40,14 +41,14 @@ public record TxtPropagationWait(int port, Duration longest, Duration blind, Lis
      */
     public List<String> await(TxtRecordClient zone, List<TxtRecordClient.Text> texts, boolean hurried, int refusals)
             throws InterruptedException {
-        Deadline end = Deadline.after(longest);
-        Deadline endIfUnseen = hurried ? Deadline.after(blind) : end;
+        Deadline deadline = Deadline.after(max);
+        Deadline endIfUnseen = hurried ? Deadline.after(blind) : deadline;
         List<String> lacking = new ArrayList<>(zone.nameServers(texts.getFirst().name()).stream()
                 .filter(HostName::isValid)
                 .limit(MAX_SERVERS)
                 .toList());
         boolean seen = dropThoseThatHave(texts, lacking);
-        while (seen ? !lacking.isEmpty() && !end.hasPassed() : !endIfUnseen.hasPassed()) {
+        while (seen ? !lacking.isEmpty() && !deadline.hasPassed() : !endIfUnseen.hasPassed()) {
             Thread.sleep(PAUSE);
             seen |= dropThoseThatHave(texts, lacking);
         }

@@ -7,12 +7,13 @@ import java.util.List;
 /**
  * Keeps the names that a wildcard answers in DNS while a TXT record lies below them.
  *
- * <p>A record at {@code _acme-challenge.shop} makes {@code shop} exist, and {@code *} then no longer answers for it or for any name below
- * it (RFC 4592). So {@code shop} and {@code *.shop} first become aliases of a name that {@code *} still answers. An alias gives all types
- * of records and follows every change of the wildcard, so that it also does no harm if it is left behind.
+ * <p>A record at {@code _acme-challenge.shop} makes {@code shop} exist, and {@code *} then no longer answers for it or
+ * for any name below it (RFC 4592). So {@code shop} and {@code *.shop} first become aliases of a name that {@code *}
+ * still answers. An alias gives all types of records and follows every change of the wildcard, so that it also does no
+ * harm if it is left behind.
  *
- * <p>Several orders may need the same aliases. Each adds a mark with its own value, and the order that removes the last mark removes the
- * aliases in the same update.
+ * <p>Several orders may need the same aliases. Each adds a mark with its own value, and the order that removes the last
+ * mark removes the aliases in the same update.
  */
 record WildcardPreservingCnames(DynamicUpdateClient zone) {
     private static final String MARKS = "_outrider-order.";

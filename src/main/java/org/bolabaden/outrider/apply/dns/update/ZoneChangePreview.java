@@ -35,9 +35,9 @@ public final class ZoneChangePreview {
             Map<String, String> environment,
             Vertx vertx)
             throws ZoneException, InterruptedException {
-        VertxHttpClient web = DnsRecordsStage.caller(vertx);
-        DnsZoneClient zone = DnsZoneClient.of(settings, environment, web);
-        Map<RecordType, DesiredRecord> addresses = new PublicIpFinder(web).find(settings.address(), settings.types());
+        VertxHttpClient http = DnsRecordsStage.caller(vertx);
+        DnsZoneClient zone = DnsZoneClient.of(settings, environment, http);
+        Map<RecordType, DesiredRecord> addresses = new PublicIpFinder(http).find(settings.address(), settings.types());
         Optional<String> edge = settings.withdrawal().edge().isPresent()
                 ? LocalProxyHealthCheck.fault(
                         settings.withdrawal().edge().get(), deadEdge, LocalProxyHealthCheck.web(vertx))
@@ -47,8 +47,8 @@ public final class ZoneChangePreview {
                 zone,
                 settings.names(),
                 situation.wanted(node, settings, addresses),
-                (wanted, observed) ->
-                        new DuplicateNodeNameResolver().plan(wanted, observed, Instant.now(), settings.interval()));
+                (desired, observed) ->
+                        new DuplicateNodeNameResolver().plan(desired, observed, Instant.now(), settings.interval()));
         return new DnsStatus(
                 zone.toString(), sets, Optional.of(Instant.now()), Optional.empty(), Optional.empty(), edge);
     }

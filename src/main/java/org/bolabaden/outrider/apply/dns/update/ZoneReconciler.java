@@ -15,14 +15,14 @@ import org.bolabaden.outrider.apply.dns.ZoneRecord;
 
 /** Reads the zone, changes it, and reads it again, until there is nothing to change. */
 record ZoneReconciler(
-        DnsZoneClient zone, List<String> names, Supplier<DesiredRecords> wanted, Planning planning, Witness witness) {
+        DnsZoneClient zone, List<String> names, Supplier<DesiredRecords> desired, Planning planning, Witness witness) {
     // Limits how often one update reads the zone. A withdrawal needs three readings: before marking the record as
     // leaving, before deleting it, and to confirm. The rest allows for concurrent changes by other nodes.
     private static final int MAX_READINGS = 10;
 
     /** Computes the changes from the desired and the observed records. */
     interface Planning {
-        List<RecordSetPlan> plan(DesiredRecords wanted, List<ZoneRecord> observed);
+        List<RecordSetPlan> plan(DesiredRecords desired, List<ZoneRecord> observed);
     }
 
     /** A listener that is told of each step of a zone update as it happens. */
@@ -46,7 +46,7 @@ record ZoneReconciler(
             if (Thread.interrupted()) {
                 throw new InterruptedException("these records are no longer managed");
             }
-            List<DnsStatus.OfSet> sets = look(zone, names, wanted.get(), planning);
+            List<DnsStatus.OfSet> sets = look(zone, names, desired.get(), planning);
             witness.read(sets);
             List<ZoneChange> changes =
                     sets.stream().flatMap(set -> set.plan().changes().stream()).toList();
@@ -60,17 +60,17 @@ record ZoneReconciler(
     }
 
     /** Reads the zone and plans its changes, without making them. */
-    static List<DnsStatus.OfSet> look(DnsZoneClient zone, List<String> names, DesiredRecords wanted, Planning planning)
+    static List<DnsStatus.OfSet> look(DnsZoneClient zone, List<String> names, DesiredRecords desired, Planning planning)
             throws ZoneException, InterruptedException {
         List<ZoneRecord> observed = zone.records(names);
-        return planning.plan(wanted, observed).stream()
+        return planning.plan(desired, observed).stream()
                 .map(plan -> plan.beside(zone.aliases()))
-                .map(plan -> new DnsStatus.OfSet(plan, address(wanted, plan), of(plan, observed)))
+                .map(plan -> new DnsStatus.OfSet(plan, address(desired, plan), of(plan, observed)))
                 .toList();
     }
 
-    private static Optional<InetAddress> address(DesiredRecords wanted, RecordSetPlan plan) {
-        return wanted.wishes().get(plan.key()) instanceof DesiredRecord.Present present
+    private static Optional<InetAddress> address(DesiredRecords desired, RecordSetPlan plan) {
+        return desired.wishes().get(plan.key()) instanceof DesiredRecord.Present present
                 ? Optional.of(present.address())
                 : Optional.empty();
     }

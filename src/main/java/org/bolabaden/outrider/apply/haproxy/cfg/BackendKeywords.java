@@ -5,10 +5,12 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Classes the keywords of a backend and of its servers, for HAProxy 2.6 to 3.4, by what they mean for a removal or a new weight. Pure.
+ * Classes the keywords of a backend and of its servers, for HAProxy 2.6 to 3.4, by what they mean for a removal or a
+ * new weight. Pure.
  *
- * <p>A keyword of two words is written with a slash. A server's keyword ends in {@code =} if a value follows it. {@code BackendKeywordsTest}
- * holds this table against {@code haproxy -dKcfg}, which omits the oldest keywords; those are from HAProxy's manual.
+ * <p>A keyword of two words is written with a slash. A server's keyword ends in {@code =} if a value follows it.
+ * {@code BackendKeywordsTest} holds this table against {@code haproxy -dKcfg}, which omits the oldest keywords; those
+ * are from HAProxy's manual.
  */
 public final class BackendKeywords {
     /** What a keyword means for Outrider's actions. */
@@ -105,7 +107,10 @@ public final class BackendKeywords {
     /** A keyword as the file spells it, without values, which may be secrets. */
     public record Keyword(String text, Effect effect) {}
 
-    /** Classes a line of a backend or of its defaults. The options of a server are {@linkplain #ofServer classed one by one}. */
+    /**
+     * Classes a line of a backend or of its defaults. The options of a server are {@linkplain #ofServer classed one by
+     * one}.
+     */
     static Keyword ofLine(ProxySection.Line line) {
         String first = line.word(0);
         String second = line.word(1);

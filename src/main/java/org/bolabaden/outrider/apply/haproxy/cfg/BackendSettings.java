@@ -14,7 +14,8 @@ import org.bolabaden.outrider.apply.haproxy.cfg.BackendKeywords.Keyword;
 import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection.Line;
 
 /**
- * What haproxy.cfg says of one backend that bears on Outrider's actions. The lines of all branches of an {@code .if} count. Pure.
+ * What haproxy.cfg says of one backend that bears on Outrider's actions. The lines of all branches of an {@code .if}
+ * count. Pure.
  *
  * @param keywords those that have an effect, each once
  * @param balance the algorithm of the last {@code balance} line

@@ -10,7 +10,8 @@ import java.util.Set;
 /**
  * The options of a server in haproxy.cfg, including those of {@code default-server}. Pure.
  *
- * @param understood whether each option is one that a copy of the health check follows, or that is known to leave the check alone
+ * @param understood whether each option is one that a copy of the health check follows, or that is known to leave the
+ *     check alone
  */
 public record ServerCheckOptions(Map<String, String> values, boolean understood) {
     public static final ServerCheckOptions NONE = new ServerCheckOptions(Map.of(), true);

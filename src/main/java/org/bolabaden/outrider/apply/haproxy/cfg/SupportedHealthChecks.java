@@ -14,8 +14,9 @@ import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection.Line;
 /**
  * Finds the health checks of a haproxy.cfg whose meaning is certain. Pure.
  *
- * <p>This is an allow-list. The check must have one of a few forms, and every other line of the backend and its defaults must be known to
- * leave the check alone. So a keyword of a later HAProxy, or a condition such as {@code .if}, makes the check uncertain.
+ * <p>This is an allow-list. The check must have one of a few forms, and every other line of the backend and its
+ * defaults must be known to leave the check alone. So a keyword of a later HAProxy, or a condition such as {@code .if},
+ * makes the check uncertain.
  */
 public final class SupportedHealthChecks {
     private static final Pattern OF_CHECK =

@@ -24,12 +24,12 @@ import org.bolabaden.outrider.support.observe.PrintableText;
 /**
  * Says which actions a hand-written backend allows. This is the only place that decides it. Pure.
  *
- * <p>All actions need a backend whose keywords are known, whose clients may go to any server, and whose checks no operator has overruled.
- * A removal also must do no more than to spread new clients over the other servers. Weights must be Outrider's alone to set, and need
- * HTTP's counters. An ejection needs all of that.
+ * <p>All actions need a backend whose keywords are known, whose clients may go to any server, and whose checks no
+ * operator has overruled. A removal also must do no more than to spread new clients over the other servers. Weights
+ * must be Outrider's alone to set, and need HTTP's counters. An ejection needs all of that.
  *
- * <p>The socket shows the mode, the algorithm, a cookie, backups, agents and SRV records. Only haproxy.cfg shows a {@code stick} rule, so
- * without the file a backend is safe only in a HAProxy that has no stick table at all.
+ * <p>The socket shows the mode, the algorithm, a cookie, backups, agents and SRV records. Only haproxy.cfg shows a
+ * {@code stick} rule, so without the file a backend is safe only in a HAProxy that has no stick table at all.
  */
 public final class ActionPolicy {
     private static final int MAX_KEYWORD_LENGTH = 60;

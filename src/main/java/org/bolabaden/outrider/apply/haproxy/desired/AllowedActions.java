@@ -18,7 +18,9 @@ import org.bolabaden.outrider.config.registry.BackendAction;
  */
 public record AllowedActions(List<ActionLimit> limits, ActionChoices choices) {
 
-    /** The result if services.yaml says which server gets the clients, as by a Sentinel. That leaves no choice to limit. */
+    /**
+     * The result if services.yaml says which server gets the clients, as by a Sentinel. That leaves no choice to limit.
+     */
     static final AllowedActions BY_ROLE = new AllowedActions(
             List.of(new ActionLimit(ActionLimit.Kind.INCOMPARABLE, "services.yaml chooses its servers by their role")),
             new ActionChoices(Map.of(BackendAction.MARK_DOWN, true)));
@@ -37,7 +39,10 @@ public record AllowedActions(List<ActionLimit> limits, ActionChoices choices) {
         return Stream.of(BackendAction.values()).filter(this::allows).toList();
     }
 
-    /** Returns true if the weights that services.yaml and watcher.yaml ask for may be set, as for {@code local_first}. They need no counters. */
+    /**
+     * Returns true if the weights that services.yaml and watcher.yaml ask for may be set, as for {@code local_first}.
+     * They need no counters.
+     */
     boolean takesConfiguredWeights() {
         return !choices.optsOut(BackendAction.WEIGHTS)
                 && against(BackendAction.WEIGHTS)

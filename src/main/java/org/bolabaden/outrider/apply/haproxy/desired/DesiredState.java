@@ -49,7 +49,8 @@ public record DesiredState(List<Pool> pools) {
      * @param surplus the servers that must be removed
      * @param exclusive whether at most one server may have sessions
      * @param handWritten whether the user wrote the backend by hand, so that HAProxy's own check has the last word
-     * @param unlisted the weights of a hand-written backend's other servers, which keep their shares when the pool is scaled
+     * @param unlisted the weights of a hand-written backend's other servers, which keep their shares when the pool is
+     *     scaled
      * @param actions what the backend allows; empty if Outrider renders it
      */
     public record Pool(
@@ -80,8 +81,9 @@ public record DesiredState(List<Pool> pools) {
      * @param port the port to connect to
      * @param initialWeight the weight with which it is added
      * @param backup whether it is added as {@code backup}
-     * @param followed whether it comes from a followed HAProxy and has no primary, so that it is never added, moved or deleted
-     * @param handling how its state is carried out
+     * @param followed whether it comes from a followed HAProxy and has no primary, so that it is never added, moved or
+     *     deleted
+     * @param options how its state is carried out
      */
     public record Server(
             ServerRef ref,
@@ -93,14 +95,14 @@ public record DesiredState(List<Pool> pools) {
             Weight initialWeight,
             boolean backup,
             boolean followed,
-            ServerStateChangeOptions handling) {
+            ServerStateChangeOptions options) {
 
         public boolean ready() {
             return admin == Admin.READY;
         }
 
         public boolean is(Order order) {
-            return handling.order() == order;
+            return options.order() == order;
         }
 
         /** Returns a copy that is ready at its present address, although our checks do not say so. */
@@ -120,13 +122,13 @@ public record DesiredState(List<Pool> pools) {
 
         Server leftToHaproxy() {
             ServerStateChangeOptions left =
-                    new ServerStateChangeOptions(handling.order(), handling.keptIfLast(), handling.passedOver(), true);
+                    new ServerStateChangeOptions(options.order(), options.keptIfLast(), options.passedOver(), true);
             return new Server(ref, backend, admin, weight, address, port, initialWeight, backup, followed, left);
         }
 
         /** Returns a copy of this server with the given state, weight and address. */
         Server with(Admin state, Weight share, Optional<InetAddress> where) {
-            return new Server(ref, backend, state, share, where, port, initialWeight, backup, followed, handling);
+            return new Server(ref, backend, state, share, where, port, initialWeight, backup, followed, options);
         }
     }
 
@@ -138,7 +140,7 @@ public record DesiredState(List<Pool> pools) {
      */
     public static DesiredState of(
             Plan plan,
-            ServiceToHaproxyMapping binding,
+            ServiceToHaproxyMapping mapping,
             ActualState actual,
             Predicate<ServerRef> backups,
             RuntimeFacts facts,
@@ -146,14 +148,14 @@ public record DesiredState(List<Pool> pools) {
             UserHaproxyConfig userFiles) {
         Map<String, List<ServerState>> members = actual.byBackend();
         Translation translation = new Translation(
-                binding,
+                mapping,
                 actual,
                 backups,
                 facts.foreignWeights(),
                 new ActionPolicy(actual, userFiles.settings(), facts),
                 checks,
                 userFiles,
-                binding.surplus(actual),
+                mapping.surplus(actual),
                 actual.backends(),
                 members);
         return new DesiredState(Stream.concat(translation.pools(plan), HopBackends.pools(plan, actual))
@@ -180,7 +182,7 @@ public record DesiredState(List<Pool> pools) {
 
     /** Translates a plan into the backends and servers of one HAProxy. */
     private record Translation(
-            ServiceToHaproxyMapping binding,
+            ServiceToHaproxyMapping mapping,
             ActualState actual,
             Predicate<ServerRef> backups,
             Set<ServerRef> foreignWeights,
@@ -197,7 +199,7 @@ public record DesiredState(List<Pool> pools) {
                     .filter(service -> !service.servers().isEmpty()
                             || service.service().turn().isPresent())
                     .flatMap(service -> Stream.ofNullable(
-                                    binding.backends().get(service.service().name()))
+                                    mapping.backends().get(service.service().name()))
                             .filter(backend -> !HopBackendNames.isOne(backend))
                             .flatMap(backend -> Stream.concat(
                                     Stream.of(pool(service, backend)),
@@ -212,7 +214,7 @@ public record DesiredState(List<Pool> pools) {
             boolean followed = service.service().isFollowed();
             List<Server> servers = service.servers().stream()
                     .filter(server -> !followed
-                            || binding.servers().containsKey(server.backend().id()))
+                            || mapping.servers().containsKey(server.backend().id()))
                     .map(server -> server(server, ref(server.backend(), backend, edge), hasLocal, service.exclusive()))
                     .toList();
             List<ServerRef> leftOver = new ArrayList<>(surplus.getOrDefault(backend, List.of()));
@@ -276,8 +278,9 @@ public record DesiredState(List<Pool> pools) {
         }
 
         /**
-         * Leaves a removal to HAProxy's own check unless the backend allows it. The plan may be older than the limit. The last active
-         * servers are always HAProxy's to take out, since its retries hide a restart that a backup would answer with an apology.
+         * Leaves a removal to HAProxy's own check unless the backend allows it. The plan may be older than the limit.
+         * The last active servers are always HAProxy's to take out, since its retries hide a restart that a backup
+         * would answer with an apology.
          */
         private static Server limited(
                 Server server, @Nullable Found found, AllowedActions actions, boolean backupIsNext) {
@@ -293,7 +296,7 @@ public record DesiredState(List<Pool> pools) {
             Map<ServerRef, Found> found = new LinkedHashMap<>();
             service.servers()
                     .forEach(plan -> Optional.ofNullable(
-                                    binding.servers().get(plan.backend().id()))
+                                    mapping.servers().get(plan.backend().id()))
                             .flatMap(actual::server)
                             .ifPresent(state -> found.put(
                                     state.ref(),
@@ -348,7 +351,7 @@ public record DesiredState(List<Pool> pools) {
         }
 
         private ServerRef ref(Backend backend, String own, String edge) {
-            ServerRef bound = binding.servers().get(backend.id());
+            ServerRef bound = mapping.servers().get(backend.id());
             boolean toEdge = backend.url().isPresent() && present.contains(edge);
             return bound != null
                     ? bound
@@ -402,7 +405,7 @@ public record DesiredState(List<Pool> pools) {
                     new Weight(Math.max(1, backend.weight().value())),
                     toBackUp,
                     backend.followed().isPresent() && !exclusive,
-                    waits ? plan.handling().whileWaiting() : plan.handling());
+                    waits ? plan.options().whileWaiting() : plan.options());
         }
     }
 }

@@ -71,7 +71,10 @@ public final class DesiredStateCalculator {
                 () -> DesiredState.of(plan, mapping, state, backups::contains, facts, checks, userFiles));
     }
 
-    /** Returns what the mapping takes from a plan: the services, and their backends' addresses. A verdict changes neither. */
+    /**
+     * Returns what the mapping takes from a plan: the services, and their backends' addresses. A verdict changes
+     * neither.
+     */
     private static List<Object> listed(Plan plan) {
         List<Object> listed = new ArrayList<>();
         for (ServicePlan service : plan.services().values()) {

@@ -26,9 +26,10 @@ import org.bolabaden.outrider.plan.ServerPlan.Role;
  * all servers must when Outrider is gone. The server on this node is preferred only if the file has no order of its
  * own.
  *
- * <p>The weights of a pool are ours as a whole, or not at all. While one server has only a share, all get the {@link RecognizableWeightScaler}, also those
- * that are down or unlisted, since HAProxy may use them at any time. No share applies beside a weight of an operator's or an agent's, unless
- * that is 0, which means the same on every scale. The {@code backup} servers are a pool of their own.
+ * <p>The weights of a pool are ours as a whole, or not at all. While one server has only a share, all get the
+ * {@link RecognizableWeightScaler}, also those that are down or unlisted, since HAProxy may use them at any time. No
+ * share applies beside a weight of an operator's or an agent's, unless that is 0, which means the same on every scale.
+ * The {@code backup} servers are a pool of their own.
  */
 final class HandWrittenBackendWeightPolicy {
     private static final Weight MIN = new Weight(1);
@@ -80,14 +81,14 @@ final class HandWrittenBackendWeightPolicy {
     }
 
     private void scale(List<ServerState> pool, Map<ServerRef, Percent> shares, Set<ServerRef> foreign) {
-        Map<ServerState, Double> wanted = new HashMap<>();
+        Map<ServerState, Double> desired = new HashMap<>();
         for (ServerState server : pool) {
             int full = weight(server.ref()).value();
             if (foreign.contains(server.ref()) && fixesTheScale(server)) {
                 return;
             }
             if (full > 0 && !foreign.contains(server.ref())) {
-                wanted.put(
+                desired.put(
                         server,
                         full
                                 * Math.max(
@@ -97,8 +98,8 @@ final class HandWrittenBackendWeightPolicy {
                                 / 100.0);
             }
         }
-        if (wanted.keySet().stream().anyMatch(server -> shares.containsKey(server.ref()))) {
-            weights.putAll(RecognizableWeightScaler.of(wanted));
+        if (desired.keySet().stream().anyMatch(server -> shares.containsKey(server.ref()))) {
+            weights.putAll(RecognizableWeightScaler.of(desired));
         }
     }
 

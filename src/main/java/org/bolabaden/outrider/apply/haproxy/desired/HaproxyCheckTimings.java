@@ -14,7 +14,10 @@ import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.config.registry.yaml.DurationText;
 import org.bolabaden.outrider.health.followed.HaproxyCheckTiming;
 
-/** Finds the {@link HaproxyCheckTiming} of a server. HAProxy's statistics have its {@code fall}, and only the file has its interval. Pure. */
+/**
+ * Finds the {@link HaproxyCheckTiming} of a server. HAProxy's statistics have its {@code fall}, and only the file has
+ * its interval. Pure.
+ */
 public final class HaproxyCheckTimings {
     public static final HaproxyCheckTimings NONE = new HaproxyCheckTimings(UserHaproxyConfig.NONE);
 
@@ -25,7 +28,7 @@ public final class HaproxyCheckTimings {
     private final Map<String, Map<String, Written>> backends = new HashMap<>();
     private final UserHaproxyConfig files;
 
-    private record Written(Optional<Duration> interval, boolean fall, Duration shortestInterval) {}
+    private record Written(Optional<Duration> interval, boolean fall, Duration minInterval) {}
 
     public HaproxyCheckTimings(UserHaproxyConfig files) {
         this.files = files;
@@ -44,12 +47,12 @@ public final class HaproxyCheckTimings {
 
     private static Written written(List<String> options) {
         Optional<Duration> interval = time(options, options.contains("fastinter") ? "fastinter" : "inter");
-        Duration shortest = Stream.of("inter", "fastinter", "downinter")
+        Duration min = Stream.of("inter", "fastinter", "downinter")
                 .map(option -> time(options, option).orElse(Duration.ZERO))
                 .min(Comparator.naturalOrder())
                 .orElseThrow();
         // With "observe", clients' errors count towards the fall too, so its time is unknown.
-        return new Written(interval.filter(_ -> !options.contains("observe")), options.contains("fall"), shortest);
+        return new Written(interval.filter(_ -> !options.contains("observe")), options.contains("fall"), min);
     }
 
     private static Optional<Duration> time(List<String> options, String option) {
@@ -66,7 +69,7 @@ public final class HaproxyCheckTimings {
     public Duration shortestRise(ServerRef server, ActualState actual) {
         ProxyStats row = actual.serverStats().get(server);
         return line(backends.getOrDefault(server.backend(), Map.of()), server.server())
-                .shortestInterval()
+                .minInterval()
                 .multipliedBy(row == null ? 0 : Math.max(0, row.rise() - 1));
     }
 

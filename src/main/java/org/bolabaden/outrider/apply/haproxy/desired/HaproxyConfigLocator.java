@@ -25,7 +25,7 @@ import org.bolabaden.outrider.support.files.FileContent;
  */
 public final class HaproxyConfigLocator {
     // Reading a file takes eight times its size of the heap. The most servers that Outrider follows fit into this size.
-    private static final long LARGEST_HAND_WRITTEN = 8 << 20;
+    private static final long MAX_HAND_WRITTEN = 8 << 20;
 
     private final Optional<Path> configured;
     private final List<Path> outputs;
@@ -189,7 +189,7 @@ public final class HaproxyConfigLocator {
         for (Path file : files) {
             size += Files.size(file);
         }
-        if (size > LARGEST_HAND_WRITTEN) {
+        if (size > MAX_HAND_WRITTEN) {
             throw new IOException("HAProxy's files have " + size + " bytes");
         }
     }

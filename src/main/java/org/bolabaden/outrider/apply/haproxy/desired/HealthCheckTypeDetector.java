@@ -8,7 +8,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 
 /**
  * Learns from their results what HAProxy's own checks ask. {@code L4OK} means a plain connect; {@code L7STS} means a
- * question, which may be whether the server is the primary. Earlier results are remembered, since a paused check shows
+ * request, which may be whether the server is the primary. Earlier results are remembered, since a paused check shows
  * none. Confined to the applier's thread.
  */
 public final class HealthCheckTypeDetector {

@@ -11,9 +11,9 @@ import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.routes.HopRouterSettings;
 import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
 import org.bolabaden.outrider.config.registry.routes.HopConfig;
+import org.bolabaden.outrider.config.registry.routes.HopRouterSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.values.Weight;
@@ -34,7 +34,7 @@ final class HopBackends {
 
     /** Returns the names of the HAProxy backends that carry a service's PROXY hop, the one for HTTPS first. */
     static Stream<String> names(Service service) {
-        return pooled(service).map(variant -> HopBackendNames.ofPool(service.name(), variant.scheme()));
+        return pooled(service).map(router -> HopBackendNames.ofPool(service.name(), router.scheme()));
     }
 
     /** Returns the pool's server for the node that owns the backend. */
@@ -48,7 +48,7 @@ final class HopBackends {
         for (Service service : services) {
             service.route().stream()
                     .flatMap(route -> route.variants().stream())
-                    .map(variant -> HopBackendNames.ofShare(service.name(), variant.scheme()))
+                    .map(router -> HopBackendNames.ofShare(service.name(), router.scheme()))
                     .filter(present::contains)
                     .forEach(pool -> service.backends().forEach(copy -> copies.put(server(pool, copy), copy.id())));
         }
@@ -57,34 +57,28 @@ final class HopBackends {
 
     /** Returns the desired state of the hop's pools, for the servers that HAProxy already has. */
     static Stream<DesiredState.Pool> pools(Plan plan, ActualState actual) {
-        List<HopConfig.Target> targets = plan.forwarding()
-                .listener()
-                .map(HopConfig.Listener::targets)
-                .orElse(List.of());
+        List<HopConfig.Target> targets =
+                plan.hopConfig().listener().map(HopConfig.Listener::targets).orElse(List.of());
         return plan.services().values().stream()
                 .flatMap(service -> Stream.concat(
-                        pooled(service.service()).map(variant -> pool(service, variant, targets, actual)),
-                        SpilloverPool.of(service, plan.forwarding()).map(share -> pool(service, share, actual))))
+                        pooled(service.service()).map(router -> pool(service, router, targets, actual)),
+                        SpilloverPool.of(service, plan.hopConfig()).map(share -> pool(service, share, actual))))
                 .filter(pool -> !pool.servers().isEmpty());
     }
 
     private static Stream<HopRouterSettings> pooled(Service service) {
         return service.route().stream()
                 .flatMap(route -> route.variants().stream())
-                .filter(variant -> variant.hopKind() == HopRouterSettings.HopKind.PROXY_POOL);
+                .filter(router -> router.hopKind() == HopRouterSettings.HopKind.PROXY_POOL);
     }
 
     private static DesiredState.Pool pool(
-            ServicePlan plan,
-            HopRouterSettings variant,
-            List<HopConfig.Target> targets,
-            ActualState actual) {
-        String name = HopBackendNames.ofPool(plan.service().name(), variant.scheme());
+            ServicePlan plan, HopRouterSettings router, List<HopConfig.Target> targets, ActualState actual) {
+        String name = HopBackendNames.ofPool(plan.service().name(), router.scheme());
         return present(
                 targets.stream()
-                        .filter(target -> target.scheme() == variant.scheme())
-                        .map(target ->
-                                server(plan, name, target, HopWeight.of(target.node(), plan, variant))),
+                        .filter(target -> target.scheme() == router.scheme())
+                        .map(target -> server(plan, name, target, HopWeight.of(target.node(), plan, router))),
                 actual);
     }
 
@@ -99,8 +93,7 @@ final class HopBackends {
         return new DesiredState.Pool(servers, List.of(), false, false);
     }
 
-    private static DesiredState.Server server(
-            ServicePlan plan, String pool, HopConfig.Target target, HopWeight share) {
+    private static DesiredState.Server server(ServicePlan plan, String pool, HopConfig.Target target, HopWeight share) {
         ServiceName service = plan.service().name();
         return new DesiredState.Server(
                 new ServerRef(pool, target.node().value()),
@@ -112,6 +105,6 @@ final class HopBackends {
                 Weight.DEFAULT,
                 false,
                 false,
-                share.handling());
+                share.options());
     }
 }

@@ -78,7 +78,7 @@ final class LastServerGuard {
      */
     private static boolean mayStay(Server server, ServerState now, Pool pool) {
         boolean contested = pool.handWritten() && mayBeAlive(server, now) && server.admin() == Admin.MAINT;
-        return contested || server.handling().keptIfLast();
+        return contested || server.options().keptIfLast();
     }
 
     private static boolean mayBeAlive(Server server, ServerState now) {

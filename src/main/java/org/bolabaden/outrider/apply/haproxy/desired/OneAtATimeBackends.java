@@ -4,19 +4,20 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.ServiceTurn;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.routes.HopRouterSettings;
+import org.bolabaden.outrider.config.registry.ServiceTurn;
 import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
 import org.bolabaden.outrider.config.registry.routes.HopConfig;
+import org.bolabaden.outrider.config.registry.routes.HopRouterSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.plan.FleetRoutingPlan;
 import org.bolabaden.outrider.plan.Plan;
 
 /**
- * Lists the backends through which Traefik leads the passed connections and WebSockets of {@code one-at-a-time} names. Their servers are
- * named after the nodes and never change their state, but only the one in turn may have sessions. Pure.
+ * Lists the backends through which Traefik leads the passthrough connections and WebSockets of {@code one-at-a-time}
+ * names. Their servers are named after the nodes and never change their state, but only the one in turn may have
+ * sessions. Pure.
  */
 public final class OneAtATimeBackends {
     private OneAtATimeBackends() {}
@@ -24,7 +25,7 @@ public final class OneAtATimeBackends {
     /** Returns the pools by HAProxy backend. A name is left out while this node follows no turn for it. */
     public static Map<String, SinglePrimaryBackends.Pool> of(Plan plan) {
         Map<String, SinglePrimaryBackends.Pool> pools = new HashMap<>();
-        plan.forwarding().listener().ifPresent(listener -> {
+        plan.hopConfig().listener().ifPresent(listener -> {
             for (FleetRoutingPlan.Relayed relay : plan.fleet().relayed()) {
                 pools.put(relay.backend(), pool(relay.service(), relay.nodes().stream(), relay.turn()));
             }
@@ -35,23 +36,22 @@ public final class OneAtATimeBackends {
 
     private static void add(
             Service service, HopConfig.Listener listener, Map<String, SinglePrimaryBackends.Pool> pools) {
-        if (!service.copies().standsIn()
+        if (!service.copyPolicy().standsIn()
                 || service.turn().isEmpty()
                 || service.route().isEmpty()) {
             return;
         }
-        for (HopRouterSettings variant : service.route().orElseThrow().variants()) {
+        for (HopRouterSettings router : service.route().orElseThrow().variants()) {
             pools.put(
-                    HopBackendNames.ofWebSockets(service.name(), variant.scheme()),
+                    HopBackendNames.ofWebSockets(service.name(), router.scheme()),
                     pool(
                             service.name(),
-                            listener.all(variant.scheme()).stream().map(HopConfig.Target::node),
+                            listener.all(router.scheme()).stream().map(HopConfig.Target::node),
                             service.turn().orElseThrow()));
         }
     }
 
-    private static SinglePrimaryBackends.Pool pool(
-            ServiceName service, Stream<NodeName> nodes, ServiceTurn turn) {
+    private static SinglePrimaryBackends.Pool pool(ServiceName service, Stream<NodeName> nodes, ServiceTurn turn) {
         return new SinglePrimaryBackends.Pool(
                 service,
                 nodes.collect(Collectors.toMap(NodeName::value, NodeName::value)),

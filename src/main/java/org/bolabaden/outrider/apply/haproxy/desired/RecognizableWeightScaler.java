@@ -10,9 +10,9 @@ import org.bolabaden.outrider.config.registry.values.Weight;
 /**
  * Scales the weights of a hand-written pool so that they can be told from an operator's without any record. Pure.
  *
- * <p>The highest weight becomes a <em>mark</em> that people do not write, and no other is a round number, which they do write. So a pool
- * shows by itself that Outrider has weighted it, also after a crash, or after HAProxy has loaded an old {@code server-state-file}. Scaling
- * also makes room below HAProxy's default weight of 1.
+ * <p>The highest weight becomes a <em>mark</em> that people do not write, and no other is a round number, which they do
+ * write. So a pool shows by itself that Outrider has weighted it, also after a crash, or after HAProxy has loaded an
+ * old {@code server-state-file}. Scaling also makes room below HAProxy's default weight of 1.
  */
 public final class RecognizableWeightScaler {
     // The first keeps weights close to percentages. The others are for files that have higher weights, or the first
@@ -30,17 +30,21 @@ public final class RecognizableWeightScaler {
         return MARKS.contains(weight);
     }
 
-    /** Returns true for the weights that scaling avoids: 0, 10, 15, 20 and so on. A step away from 5 would change a share too much. */
+    /**
+     * Returns true for the weights that scaling avoids: 0, 10, 15, 20 and so on. A step away from 5 would change a
+     * share too much.
+     */
     public static boolean isRound(int weight) {
         return weight % 5 == 0 && weight != 5;
     }
 
     /** Returns weights in the proportions of the given ones, which are all above 0. */
-    static Map<ServerRef, Weight> of(Map<ServerState, Double> wanted) {
-        double highest = wanted.values().stream().max(Double::compare).orElseThrow();
-        int mark = mark(wanted.keySet().stream().map(ServerState::initialWeight).toList(), highest);
+    static Map<ServerRef, Weight> of(Map<ServerState, Double> desired) {
+        double highest = desired.values().stream().max(Double::compare).orElseThrow();
+        int mark =
+                mark(desired.keySet().stream().map(ServerState::initialWeight).toList(), highest);
         Map<ServerRef, Weight> scaled = new HashMap<>();
-        wanted.forEach((server, weight) -> scaled.put(server.ref(), nearest(mark * weight / highest)));
+        desired.forEach((server, weight) -> scaled.put(server.ref(), nearest(mark * weight / highest)));
         return scaled;
     }
 

@@ -8,7 +8,8 @@ import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
  * What the applier knows of HAProxy beside its last reading.
  *
  * @param foreignWeights the servers whose weights an operator, an agent or a resolver has set
- * @param overruled what an operator has done to each server that Outrider must now leave alone, such as "has set web/one up"
+ * @param overruled what an operator has done to each server that Outrider must now leave alone, such as "has set
+ *     web/one up"
  * @param mayHaveStickTables false only if HAProxy has said that it has none
  */
 public record RuntimeFacts(

@@ -116,8 +116,7 @@ public final class ServiceToHaproxyMatcher {
                 bindServers(backend, service.backends());
             }
         }
-        return new ServiceToHaproxyMapping(
-                backends, servers, HopBackends.sharing(services, present.keySet()));
+        return new ServiceToHaproxyMapping(backends, servers, HopBackends.sharing(services, present.keySet()));
     }
 
     /** A followed server that HAProxy has moved since is another one, for which the verdict does not hold. */
@@ -212,14 +211,14 @@ public final class ServiceToHaproxyMatcher {
                 .orElse(Set.of());
     }
 
-    private void bindServers(String name, List<Backend> wanted) {
+    private void bindServers(String name, List<Backend> desired) {
         bindServers(
-                wanted, backend -> Stream.of(new ServerRef(name, backend.id().serverName())));
+                desired, backend -> Stream.of(new ServerRef(name, backend.id().serverName())));
         bindServers(
-                wanted,
+                desired,
                 backend -> Stream.ofNullable(previous.servers().get(backend.id()))
                         .filter(before -> before.backend().equals(name) && !hasLeftSlot(backend, before)));
-        if (wanted.stream().allMatch(backend -> servers.containsKey(backend.id()))) {
+        if (desired.stream().allMatch(backend -> servers.containsKey(backend.id()))) {
             // Nearly always all servers are matched by now, which saves indexing a pool of thousands.
             return;
         }
@@ -230,7 +229,7 @@ public final class ServiceToHaproxyMatcher {
             server.fqdn().ifPresent(host -> add(index, new Place(lower(host), server.port()), server.ref()));
         }
         Map<String, Integer> labels = new HashMap<>();
-        wanted.forEach(backend -> labels.merge(firstLabel(backend), 1, Integer::sum));
+        desired.forEach(backend -> labels.merge(firstLabel(backend), 1, Integer::sum));
         List<Function<Backend, Stream<?>>> rules = List.of(
                 backend -> Stream.concat(
                         Stream.of(host(backend), lower(backend.address().host()))
@@ -239,11 +238,11 @@ public final class ServiceToHaproxyMatcher {
                 backend -> Stream.of(host(backend)),
                 backend -> Stream.of(firstLabel(backend)).filter(label -> labels.getOrDefault(label, 0) == 1));
         rules.forEach(rule -> bindServers(
-                wanted, backend -> rule.apply(backend).flatMap(key -> index.getOrDefault(key, List.of()).stream())));
+                desired, backend -> rule.apply(backend).flatMap(key -> index.getOrDefault(key, List.of()).stream())));
     }
 
-    private void bindServers(List<Backend> wanted, Function<Backend, Stream<ServerRef>> rule) {
-        for (Backend backend : wanted) {
+    private void bindServers(List<Backend> desired, Function<Backend, Stream<ServerRef>> rule) {
+        for (Backend backend : desired) {
             if (!servers.containsKey(backend.id())) {
                 rule.apply(backend)
                         .filter(ref -> actual.servers().containsKey(ref) && !claimed.contains(ref))
@@ -256,7 +255,9 @@ public final class ServiceToHaproxyMatcher {
         }
     }
 
-    /** Returns true if HAProxy has filled the slot of a {@code server-template} with another address than the backend's. */
+    /**
+     * Returns true if HAProxy has filled the slot of a {@code server-template} with another address than the backend's.
+     */
     private boolean hasLeftSlot(Backend backend, ServerRef ref) {
         return actual.server(ref)
                 .filter(now -> now.fqdn().isPresent() && now.address().isPresent())

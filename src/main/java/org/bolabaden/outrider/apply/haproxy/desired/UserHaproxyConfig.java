@@ -47,7 +47,10 @@ public record UserHaproxyConfig(
         return ServiceToHaproxyMapping.isOurs(server.server()) && !declares(server);
     }
 
-    /** Returns true if HAProxy alone would use a server that the user wrote. A backend without one is made for Outrider to fill. */
+    /**
+     * Returns true if HAProxy alone would use a server that the user wrote. A backend without one is made for Outrider
+     * to fill.
+     */
     boolean servesAlone(List<ServerState> backend) {
         return backend.stream()
                 .anyMatch(server -> !server.disabledInFile() && (declares(server.ref()) || isSlot(server.ref())));
@@ -58,7 +61,9 @@ public record UserHaproxyConfig(
         return written != null && written.hasSlot(server.server());
     }
 
-    /** Returns true if HAProxy's resolvers may set the server's address. Only the server's own line can rule that out. */
+    /**
+     * Returns true if HAProxy's resolvers may set the server's address. Only the server's own line can rule that out.
+     */
     public boolean mayResolve(ServerState server) {
         BackendServerLines written = backends.get(server.ref().backend());
         boolean fixed = written != null

@@ -11,7 +11,7 @@ import org.bolabaden.outrider.support.observe.ProgramOutputRedactor;
 /** Turns HAProxy's log about a configuration into error lines for operators. Pure. */
 public final class ConfigErrorParser {
     private static final int MAX_FAULTS = 10;
-    private static final int LONGEST_FAULT = 500;
+    private static final int MAX_FAULT = 500;
     private static final Pattern ALERT = Pattern.compile("\\[ALERT]\\s*(?:\\([0-9]+\\)\\s*)?: (?:config : )?(.*)");
     private static final Pattern PLACE = Pattern.compile("(?:[Pp]arsing )?\\[([^\\]]+):([0-9]+)]\\s?:? (.*)");
     // These lines of HAProxy only summarise earlier errors, and are dropped.
@@ -43,7 +43,7 @@ public final class ConfigErrorParser {
         for (Map.Entry<Path, Path> path : paths.entrySet()) {
             placed = placed.replace(path.getKey().toString(), path.getValue().toString());
         }
-        return PrintableText.line(ProgramOutputRedactor.ofAny().shown(placed), LONGEST_FAULT)
+        return PrintableText.line(ProgramOutputRedactor.ofAny().shown(placed), MAX_FAULT)
                 .replaceAll("\\s+", " ");
     }
 }

@@ -32,20 +32,20 @@ public final class HaproxySyntaxCheck implements OutputCheck {
     // The built-in templates have HAProxy look names up when it starts anew. A check must not wait for a name server.
     private static final Map<String, String> WITHOUT_LOOKUPS = Map.of("OUTRIDER_CHECK", "1");
 
-    private final ProcessRunner commands;
+    private final ProcessRunner runner;
     private final Duration limit;
     private final List<Path> programs;
 
     /**
      * Creates the check by {@code haproxy -c}.
      *
-     * @param commands runs the program
+     * @param runner runs the program
      * @param limit the time limit of one run
      * @param program the HAProxy executable; if empty, it is looked for in the {@code PATH} and the usual system
      *     directories
      */
-    public HaproxySyntaxCheck(ProcessRunner commands, Duration limit, Optional<Path> program) {
-        this.commands = commands;
+    public HaproxySyntaxCheck(ProcessRunner runner, Duration limit, Optional<Path> program) {
+        this.runner = runner;
         this.limit = limit;
         this.programs =
                 program.map(List::of).orElseGet(() -> searchPath(System.getenv().getOrDefault("PATH", "")));
@@ -106,7 +106,7 @@ public final class HaproxySyntaxCheck implements OutputCheck {
         }
         String output =
                 String.join(", ", shown.values().stream().map(Path::toString).toList());
-        return switch (commands.run(command, WITHOUT_LOOKUPS, limit)) {
+        return switch (runner.run(command, WITHOUT_LOOKUPS, limit)) {
             case ProcessRunner.Result.Ended ended
             when ended.exit() == 0 || ended.output().contains(NO_LISTENER) -> List.of();
             case ProcessRunner.Result.Ended ended -> {

@@ -37,8 +37,8 @@ record NetworkNamespaceCheck(Supplier<OptionalLong> worker) {
     }
 
     /**
-     * Returns true if our network has a listener at one of HAProxy's own addresses. That shows a shared network where HAProxy's process
-     * is hidden, as in two containers of the host's network.
+     * Returns true if our network has a listener at one of HAProxy's own addresses. That shows a shared network where
+     * HAProxy's process is hidden, as in two containers of the host's network.
      */
     static boolean listensHere(Set<BindAddress> haproxyBinds) {
         return haproxyBinds.stream()

@@ -71,11 +71,11 @@ final class OccupiedPorts {
      * the hop by headers.
      */
     private static boolean canBindHop(TemplateModel model, Set<BindAddress> haproxyBinds, TrialPortBinder trials) {
-        String wanted = model.hop().bind().isEmpty()
+        String desired = model.hop().bind().isEmpty()
                 ? model.maintenance().bind()
                 : model.hop().bind();
-        return wanted.isEmpty()
-                || BindAddress.parse("bind " + wanted).stream()
+        return desired.isEmpty()
+                || BindAddress.parse("bind " + desired).stream()
                         .allMatch(bind -> haproxyBinds.contains(bind)
                                 || trials.fault(bind).isEmpty());
     }

@@ -76,9 +76,7 @@ public final class TemplateEnvironment {
                 .filter(bind -> bind.host().equals("::"))
                 .forEach(bind -> ports.remove(bind.port()));
         if (!ports.isEmpty()) {
-            ports.retainAll(network.tables()
-                    .map(TemplateEnvironment::listeners)
-                    .orElse(Set.of()));
+            ports.retainAll(network.tables().map(TemplateEnvironment::listeners).orElse(Set.of()));
             taken.addAll(ports);
         }
         return new Ipv6Model(true, taken);

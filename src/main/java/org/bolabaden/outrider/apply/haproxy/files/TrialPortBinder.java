@@ -20,7 +20,8 @@ import org.bolabaden.outrider.support.process.SocketOwners;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Binds addresses for a moment, as HAProxy would ({@code SO_REUSEPORT}). It never listens, so no connection arrives here.
+ * Binds addresses for a moment, as HAProxy would ({@code SO_REUSEPORT}). It never listens, so no connection arrives
+ * here.
  *
  * <p>An instance serves one rendering. It reads the IPv6 listeners at most once, because the kernel walks through all
  * connections of the host for each reading.
@@ -34,8 +35,8 @@ final class TrialPortBinder {
     private @Nullable Set<Integer> ipv6Listeners;
 
     /**
-     * Returns why a HAProxy that has those binds could not bind the address. A HAProxy of another user blocks a trial with its own listener,
-     * as when a port becomes public or private. The kernel's list of listeners decides then.
+     * Returns why a HAProxy that has those binds could not bind the address. A HAProxy of another user blocks a trial
+     * with its own listener, as when a port becomes public or private. The kernel's list of listeners decides then.
      */
     Optional<String> fault(BindAddress bind, Set<BindAddress> haproxyBinds) {
         if (haproxyBinds.contains(bind)) {

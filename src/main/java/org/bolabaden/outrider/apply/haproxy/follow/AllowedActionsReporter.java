@@ -7,7 +7,9 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 
-/** Logs one line for each hand-written backend at the start, and again when its allowed actions change. Not thread-safe. */
+/**
+ * Logs one line for each hand-written backend at the start, and again when its allowed actions change. Not thread-safe.
+ */
 final class AllowedActionsReporter {
     private final EventSink events;
     private Map<ServiceName, AllowedActions> reported = Map.of();

@@ -10,12 +10,12 @@ import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.BackendProtocol;
+import org.bolabaden.outrider.config.registry.BackendTls;
 import org.bolabaden.outrider.config.registry.BalanceAlgorithm;
 import org.bolabaden.outrider.config.registry.FollowedServer;
 import org.bolabaden.outrider.config.registry.HaproxyBackendOverride;
-import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.RegistrySection;
-import org.bolabaden.outrider.config.registry.BackendTls;
+import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
@@ -28,8 +28,9 @@ import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 /**
  * Makes the service for one backend of HAProxy. Pure.
  *
- * <p>A server is called by its host name if that is its own, so that a drain outlasts a new address. Otherwise it is called by its address.
- * Left out are servers without an IP address and a port, empty slots, and spares that the file disables.
+ * <p>A server is called by its host name if that is its own, so that a drain outlasts a new address. Otherwise it is
+ * called by its address. Left out are servers without an IP address and a port, empty slots, and spares that the file
+ * disables.
  *
  * @param file the backend's check in haproxy.cfg; empty if that cannot be read
  */

@@ -33,11 +33,12 @@ import org.bolabaden.outrider.support.cause.Condition;
  *
  * @param unmatched the entries of services.yaml whose names no backend has
  * @param leftOut the servers that get clients, and that no backend of the registry stands for
- * @param unresolved the backends that are no service now, because HAProxy's resolver gives them neither a name nor a port
+ * @param unresolved the backends that are no service now, because HAProxy's resolver gives them neither a name nor a
+ *     port
  */
 record FollowedRegistry(
         Registry registry, List<String> unmatched, List<ServerRef> leftOut, List<ServiceName> unresolved) {
-    private static final int LONGEST_NAME = 240;
+    private static final int MAX_NAME = 240;
     private static final int MAX_NAMED = 5;
 
     static FollowedRegistry none(Registry written) {
@@ -93,7 +94,10 @@ record FollowedRegistry(
                 List.copyOf(unresolved));
     }
 
-    /** A registry such as Consul takes dead servers out of the SRV record, and HAProxy then forgets their names and ports. */
+    /**
+     * A registry such as Consul takes dead servers out of the SRV record, and HAProxy then forgets their names and
+     * ports.
+     */
     private static boolean waitsForResolver(List<ServerState> servers) {
         return servers.stream().noneMatch(ServerState::serving)
                 && servers.stream().anyMatch(server -> server.unresolved() && !server.putIntoMaintenance());
@@ -101,7 +105,7 @@ record FollowedRegistry(
 
     /** HAProxy's names may also have colons, begin with any sign, and differ only in case. */
     private static ServiceName claimName(String backend, Set<String> taken) {
-        String plain = backend.substring(0, Math.min(backend.length(), LONGEST_NAME))
+        String plain = backend.substring(0, Math.min(backend.length(), MAX_NAME))
                 .replace(':', '-')
                 .replaceFirst("^[._-]", "backend$0");
         String name = plain;

@@ -21,7 +21,10 @@ import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.cause.DiagnosticsProvider;
 
-/** Adds the backends of a followed HAProxy to the user's configuration. While HAProxy is silent, its last services stay. Thread-safe. */
+/**
+ * Adds the backends of a followed HAProxy to the user's configuration. While HAProxy is silent, its last services stay.
+ * Thread-safe.
+ */
 public final class HaproxyBackendDiscovery implements DiagnosticsProvider {
     private final Supplier<Configuration> written;
     private final boolean follows;
@@ -76,7 +79,9 @@ public final class HaproxyBackendDiscovery implements DiagnosticsProvider {
         return new Configuration(user.settings(), services.registry(), user.at());
     }
 
-    /** Takes a reading, and returns true if the services have changed. HAProxy's files are read once for each worker. */
+    /**
+     * Takes a reading, and returns true if the services have changed. HAProxy's files are read once for each worker.
+     */
     synchronized boolean take(ActualState now) {
         if (!follows) {
             return false;

@@ -104,7 +104,10 @@ final class HaproxyCfgHealthCheck {
         return namesRole;
     }
 
-    /** Returns true if HAProxy's check uses TLS at the server's own port, as it may where HAProxy passes the clients' TLS through. */
+    /**
+     * Returns true if HAProxy's check uses TLS at the server's own port, as it may where HAProxy passes the clients'
+     * TLS through.
+     */
     boolean showsTlsPort(ServerState server) {
         return server.checkedWhereItServes()
                 && (checksTls
@@ -120,7 +123,9 @@ final class HaproxyCfgHealthCheck {
                 server.tls(), false, options.value("proto").equals(Optional.of("h2")), options.proxyProtocol(), host);
     }
 
-    /** Returns a copy of the server's check; empty if it has none, if that only connects, or if the copy is not certain. */
+    /**
+     * Returns a copy of the server's check; empty if it has none, if that only connects, or if the copy is not certain.
+     */
     Optional<HealthCheckDefinition> of(ServerState server, HealthCheckDefinition.Schedule usual) {
         if (copy.isEmpty() || !server.checkEnabled()) {
             return Optional.empty();
@@ -141,8 +146,8 @@ final class HaproxyCfgHealthCheck {
                                 between(usual.timeout(), limit, Duration.ofMinutes(1)))));
     }
 
-    private static Duration between(Duration min, Duration wanted, Duration max) {
-        return Duration.ofMillis(Math.clamp(wanted.toMillis(), min.toMillis(), max.toMillis()));
+    private static Duration between(Duration min, Duration desired, Duration max) {
+        return Duration.ofMillis(Math.clamp(desired.toMillis(), min.toMillis(), max.toMillis()));
     }
 
     private static Optional<Duration> duration(String written) {

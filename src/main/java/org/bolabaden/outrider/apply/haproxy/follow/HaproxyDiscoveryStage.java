@@ -22,8 +22,9 @@ import org.bolabaden.outrider.support.observe.PeriodicWorker;
 import org.bolabaden.outrider.support.observe.TimerCoalescer;
 
 /**
- * Hands each reading of a hand-written HAProxy to the {@link HaproxyBackendDiscovery}, and its {@linkplain HaproxyServerReport reports} to the checks. It has
- * its own thread, because a new configuration must not delay the applier's next command.
+ * Hands each reading of a hand-written HAProxy to the {@link HaproxyBackendDiscovery}, and its
+ * {@linkplain HaproxyServerReport reports} to the checks. It has its own thread, because a new configuration must not
+ * delay the applier's next command.
  */
 public final class HaproxyDiscoveryStage implements Stage, DiagnosticsProvider {
     private static final Duration PACE = Duration.ofMillis(250);
@@ -78,11 +79,11 @@ public final class HaproxyDiscoveryStage implements Stage, DiagnosticsProvider {
         return TimerCoalescer.pause(PACE);
     }
 
-    private void take(ActualState now) {
-        if (source.take(now)) {
-            followers.services().accept(now);
+    private void take(ActualState actual) {
+        if (source.take(actual)) {
+            followers.services().accept(actual);
         }
-        report(now);
+        report(actual);
     }
 
     /** New servers get their reports before their first checks. */
@@ -92,8 +93,8 @@ public final class HaproxyDiscoveryStage implements Stage, DiagnosticsProvider {
         source.lastReading().ifPresent(this::report);
     }
 
-    private synchronized void report(ActualState now) {
-        HaproxyServerReportFactory reader = new HaproxyServerReportFactory(now, haproxy.writtenChecks());
+    private synchronized void report(ActualState actual) {
+        HaproxyServerReportFactory reader = new HaproxyServerReportFactory(actual, haproxy.writtenChecks());
         Map<BackendId, ServerRef> servers = new HashMap<>(haproxy.servers());
         servers.putAll(followed);
         Map<BackendId, HaproxyServerReport> reports = new HashMap<>();

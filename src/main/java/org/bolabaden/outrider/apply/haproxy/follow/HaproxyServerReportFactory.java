@@ -19,7 +19,7 @@ record HaproxyServerReportFactory(ActualState actual, HaproxyCheckTimings checks
         return actual.server(ref).map(server -> {
             HaproxyServerReport now = of(server);
             boolean reloaded =
-                    now.state() == HaproxyServerReport.State.UP && now.answer() == HaproxyServerReport.Answer.PENDING;
+                    now.state() == HaproxyServerReport.State.UP && now.response() == HaproxyServerReport.Answer.PENDING;
             return last.filter(known -> reloaded
                             ? known.isCheckedDown()
                             : known.state() == now.state() && known.said().equals(now.said()) && isVague(server))
@@ -41,13 +41,13 @@ record HaproxyServerReportFactory(ActualState actual, HaproxyCheckTimings checks
             return new HaproxyServerReport(
                     state(server), HaproxyServerReport.Answer.UNCHECKED, HaproxyServerReport.Question.HEALTH, "");
         }
-        HaproxyServerReport.Answer answer =
+        HaproxyServerReport.Answer response =
                 server.inMaintenance() ? HaproxyServerReport.Answer.PENDING : answer(checked, row);
         return new HaproxyServerReport(
                 state(server),
-                answer,
-                question(checked, row),
-                answer.fails() ? row.checkSaid().replace("* ", "") : "",
+                response,
+                request(checked, row),
+                response.fails() ? row.checkSaid().replace("* ", "") : "",
                 checks.of(checked.ref(), actual));
     }
 
@@ -95,7 +95,7 @@ record HaproxyServerReportFactory(ActualState actual, HaproxyCheckTimings checks
                 : HaproxyServerReport.Answer.FAILED;
     }
 
-    private static HaproxyServerReport.Question question(ServerState server, ProxyStats row) {
+    private static HaproxyServerReport.Question request(ServerState server, ProxyStats row) {
         if (row.failure()
                 .filter(failure -> failure.expectedRole()
                         || (server.port() == DatabaseRoleCheckRecognizer.VAULT_PORT

@@ -17,7 +17,10 @@ import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.load.HealthCheckParser;
 import org.bolabaden.outrider.support.names.HostName;
 
-/** Copies one of the {@link SupportedHealthChecks} for each server that Outrider can reach as HAProxy's check does. Not thread-safe. */
+/**
+ * Copies one of the {@link SupportedHealthChecks} for each server that Outrider can reach as HAProxy's check does. Not
+ * thread-safe.
+ */
 final class HealthCheckCopier {
     private final Draft draft = new Draft();
     private final Map<List<Object>, Optional<HealthCheckDefinition>> made = new HashMap<>();

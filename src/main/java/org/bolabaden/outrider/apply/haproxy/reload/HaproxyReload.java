@@ -11,9 +11,9 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.function.Consumer;
 import org.bolabaden.outrider.apply.haproxy.files.ConfigErrorParser;
-import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
 import org.bolabaden.outrider.apply.haproxy.socket.MasterSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
+import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
 import org.bolabaden.outrider.apply.haproxy.sync.HaproxyReconcileLoop;
 import org.bolabaden.outrider.apply.render.ReloadStrategy;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
@@ -43,10 +43,10 @@ public final class HaproxyReload implements ReloadStrategy {
     private final Optional<RuntimeSocket> runtime;
     private final Optional<MasterSocket> master;
     private final Optional<HaproxyReconcileLoop> applier;
-    private final ProcessRunner commands;
+    private final ProcessRunner runner;
     private final Consumer<Outcome> listener;
     private final Duration limit;
-    private final Ticker ticks;
+    private final Ticker ticker;
     private List<String> ineffective = List.of();
     private Optional<Template> writtenWhileAway = Optional.empty();
     private String lastText = "";
@@ -58,7 +58,7 @@ public final class HaproxyReload implements ReloadStrategy {
      * @param runtime the worker's runtime API; if empty, only the master tells of a new worker
      * @param master the master socket; if empty, the templates' commands reload
      * @param applier restores the runtime state on the new worker, if present
-     * @param commands runs the templates' commands; once it is closed, no reload is waited for
+     * @param runner runs the templates' commands; once it is closed, no reload is waited for
      * @param listener receives each outcome, on the thread that reloads
      * @param limit the time limit of the whole reload, apart from a command's own 30 s
      */
@@ -66,10 +66,10 @@ public final class HaproxyReload implements ReloadStrategy {
             Optional<RuntimeSocket> runtime,
             Optional<MasterSocket> master,
             Optional<HaproxyReconcileLoop> applier,
-            ProcessRunner commands,
+            ProcessRunner runner,
             Consumer<Outcome> listener,
             Duration limit) {
-        this(runtime, master, applier, commands, listener, limit, Ticker.SYSTEM);
+        this(runtime, master, applier, runner, listener, limit, Ticker.SYSTEM);
     }
 
     /** Creates a reloader that takes its time from the given ticker, for simulations. */
@@ -77,17 +77,17 @@ public final class HaproxyReload implements ReloadStrategy {
             Optional<RuntimeSocket> runtime,
             Optional<MasterSocket> master,
             Optional<HaproxyReconcileLoop> applier,
-            ProcessRunner commands,
+            ProcessRunner runner,
             Consumer<Outcome> listener,
             Duration limit,
-            Ticker ticks) {
+            Ticker ticker) {
         this.runtime = runtime;
         this.master = master;
         this.applier = applier;
-        this.commands = commands;
+        this.runner = runner;
         this.listener = listener;
         this.limit = limit;
-        this.ticks = ticks;
+        this.ticker = ticker;
     }
 
     @Override
@@ -96,15 +96,15 @@ public final class HaproxyReload implements ReloadStrategy {
         try {
             outcome = attempt(template);
         } catch (ReloadFailedException failed) {
-            outcome = commands.stopped() ? new Outcome.Cut() : new Outcome.Failed(failed.reason());
+            outcome = runner.stopped() ? new Outcome.Cut() : new Outcome.Failed(failed.reason());
         }
         listener.accept(outcome);
         return outcome;
     }
 
     private Outcome attempt(Template template) throws ReloadFailedException {
-        long from = ticks.nanos();
-        ReloadVerifier newWorker = new ReloadVerifier(runtime, master, commands::stopped, ticks);
+        long from = ticker.nanos();
+        ReloadVerifier newWorker = new ReloadVerifier(runtime, master, runner::stopped, ticker);
         writtenWhileAway = newWorker.nobodyBefore() ? Optional.of(template) : Optional.empty();
         if (newWorker.nobodyBefore()) {
             return new Outcome.Idle("HAProxy does not run; it reads the file when it starts");
@@ -126,7 +126,7 @@ public final class HaproxyReload implements ReloadStrategy {
     }
 
     private long throughMaster(ReloadVerifier newWorker) throws ReloadFailedException {
-        OptionalLong pid = newWorker.await(ticks.nanos() + limit.toNanos());
+        OptionalLong pid = newWorker.await(ticker.nanos() + limit.toNanos());
         return pid.orElseThrow(() -> new ReloadFailedException(
                 "no new worker of HAProxy came up within " + seconds(limit) + "; its log says why"));
     }
@@ -138,14 +138,14 @@ public final class HaproxyReload implements ReloadStrategy {
             if (failure.isPresent()) {
                 throw new ReloadFailedException(failure.get());
             }
-            return new Outcome.Live(Duration.ofNanos(ticks.nanos() - from));
+            return new Outcome.Live(Duration.ofNanos(ticker.nanos() - from));
         }
-        Duration patience = patience(command, failure);
-        OptionalLong pid = newWorker.await(ticks.nanos() + patience.toNanos());
+        Duration timeout = timeout(command, failure);
+        OptionalLong pid = newWorker.await(ticker.nanos() + timeout.toNanos());
         if (pid.isEmpty()) {
             ineffective = failure.isEmpty() ? command : ineffective;
             throw new ReloadFailedException(failure.orElseGet(() -> name(command)
-                    + " exited with code 0, but HAProxy got no new worker within " + seconds(patience)
+                    + " exited with code 0, but HAProxy got no new worker within " + seconds(timeout)
                     + ": the command does not reload the HAProxy of haproxy.socket, or HAProxy refused the file and its"
                     + " log says why"));
         }
@@ -153,15 +153,14 @@ public final class HaproxyReload implements ReloadStrategy {
         return live(newWorker, from, pid.getAsLong(), failure.map(text -> "HAProxy has reloaded, but " + text));
     }
 
-    private Duration patience(List<String> command, Optional<String> failure) {
-        Duration longest =
-                failure.isPresent() ? AFTER_COMPLAINT : ineffective.equals(command) ? AFTER_NO_WORKER : limit;
-        return longest.compareTo(limit) < 0 ? longest : limit;
+    private Duration timeout(List<String> command, Optional<String> failure) {
+        Duration max = failure.isPresent() ? AFTER_COMPLAINT : ineffective.equals(command) ? AFTER_NO_WORKER : limit;
+        return max.compareTo(limit) < 0 ? max : limit;
     }
 
     private Outcome live(ReloadVerifier newWorker, long from, long pid, Optional<String> failure) {
-        Optional<String> unproven = newWorker.prove(pid, applier, ticks.nanos() + limit.toNanos());
-        return new Outcome.Live(Duration.ofNanos(ticks.nanos() - from), unproven.or(() -> failure));
+        Optional<String> unproven = newWorker.prove(pid, applier, ticker.nanos() + limit.toNanos());
+        return new Outcome.Live(Duration.ofNanos(ticker.nanos() - from), unproven.or(() -> failure));
     }
 
     @Override
@@ -205,7 +204,7 @@ public final class HaproxyReload implements ReloadStrategy {
             if (missing.isEmpty()) {
                 return missing;
             }
-            ticks.rest(LOOK_NANOS);
+            ticker.rest(LOOK_NANOS);
         }
         return missing;
     }
@@ -251,7 +250,7 @@ public final class HaproxyReload implements ReloadStrategy {
 
     private Optional<String> runCommand(List<String> command) throws ReloadFailedException {
         String name = name(command);
-        return switch (commands.run(command, Map.of(), COMMAND_LIMIT)) {
+        return switch (runner.run(command, Map.of(), COMMAND_LIMIT)) {
             case ProcessRunner.Result.Ended ended when ended.exit() == 0 -> Optional.empty();
             case ProcessRunner.Result.Ended ended ->
                 Optional.of(name + " ended with " + ended.exit() + ": " + ended.lastLine());

@@ -71,10 +71,10 @@ public final class ProxySectionNames {
         return String.join("\n", lines);
     }
 
-    /** Returns the proxies that a worker runs, from its answer to {@code show stat -1 3 -1}. */
-    public static SortedSet<String> running(List<String> answer) throws UnreadableReplyException {
+    /** Returns the proxies that a worker runs, from its response to {@code show stat -1 3 -1}. */
+    public static SortedSet<String> running(List<String> response) throws UnreadableReplyException {
         SortedSet<String> names = new TreeSet<>(ORDER);
-        ResponseTableCursor row = ResponseTableCursor.before(answer, ',', "pxname", "type");
+        ResponseTableCursor row = ResponseTableCursor.before(response, ',', "pxname", "type");
         while (row.next()) {
             switch (row.text("type")) {
                 case "0" -> names.add("frontend " + row.text("pxname"));

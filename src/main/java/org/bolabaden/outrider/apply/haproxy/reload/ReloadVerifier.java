@@ -4,10 +4,10 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
-import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
 import org.bolabaden.outrider.apply.haproxy.socket.HaproxyProcessList;
 import org.bolabaden.outrider.apply.haproxy.socket.MasterSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
+import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
 import org.bolabaden.outrider.apply.haproxy.socket.WorkerInfo;
 import org.bolabaden.outrider.apply.haproxy.sync.HaproxyReconcileLoop;
 
@@ -26,7 +26,7 @@ final class ReloadVerifier {
     private final Optional<RuntimeSocket> runtime;
     private final Optional<MasterSocket> master;
     private final BooleanSupplier stopped;
-    private final Ticker ticks;
+    private final Ticker ticker;
     private final long began;
     private final Optional<WorkerInfo> workerBefore;
     private final Optional<HaproxyProcessList> processesBefore;
@@ -37,12 +37,9 @@ final class ReloadVerifier {
      * @param stopped tells whether Outrider is stopping; nothing is waited for then
      */
     ReloadVerifier(
-            Optional<RuntimeSocket> runtime,
-            Optional<MasterSocket> master,
-            BooleanSupplier stopped,
-            Ticker ticks) {
-        this.ticks = ticks;
-        this.began = ticks.nanos();
+            Optional<RuntimeSocket> runtime, Optional<MasterSocket> master, BooleanSupplier stopped, Ticker ticker) {
+        this.ticker = ticker;
+        this.began = ticker.nanos();
         this.runtime = runtime;
         this.master = master;
         this.stopped = stopped;
@@ -52,10 +49,10 @@ final class ReloadVerifier {
 
     /** Asks the master for its processes, with retries: just after a start or reload only the worker listens. */
     private Optional<HaproxyProcessList> masterOf(boolean workerAnswers) {
-        long end = ticks.nanos() + MASTER_NANOS;
+        long end = ticker.nanos() + MASTER_NANOS;
         Optional<HaproxyProcessList> found = processes();
-        while (found.isEmpty() && master.isPresent() && workerAnswers && ticks.nanos() - end < 0 && !ended()) {
-            ticks.rest(POLL_NANOS);
+        while (found.isEmpty() && master.isPresent() && workerAnswers && ticker.nanos() - end < 0 && !ended()) {
+            ticker.rest(POLL_NANOS);
             found = processes();
         }
         return found;
@@ -154,11 +151,11 @@ final class ReloadVerifier {
     }
 
     private boolean follows(HaproxyReconcileLoop applier, long pid, long end) {
-        long lookAt = ticks.nanos();
+        long lookAt = ticker.nanos();
         while (!applier.followed(pid)) {
-            if (ticks.nanos() - lookAt >= 0) {
+            if (ticker.nanos() - lookAt >= 0) {
                 applier.lookFor(pid);
-                lookAt = ticks.nanos() + LOOK_NANOS;
+                lookAt = ticker.nanos() + LOOK_NANOS;
             }
             if (!pause(end)) {
                 return false;
@@ -169,11 +166,11 @@ final class ReloadVerifier {
 
     /** Waits briefly before the next poll, or returns false if the time is up or Outrider is stopping. */
     private boolean pause(long end) {
-        if (ticks.nanos() - end >= 0 || ended()) {
+        if (ticker.nanos() - end >= 0 || ended()) {
             return false;
         }
-        // A reload that takes seconds is not slowed down further by five hundred questions in each.
-        ticks.rest(Math.clamp((ticks.nanos() - began) / 50, POLL_NANOS, LOOK_NANOS));
+        // A reload that takes seconds is not slowed down further by five hundred requests in each.
+        ticker.rest(Math.clamp((ticker.nanos() - began) / 50, POLL_NANOS, LOOK_NANOS));
         return true;
     }
 
@@ -190,9 +187,9 @@ final class ReloadVerifier {
         T of(S socket) throws IOException;
     }
 
-    private static <S, T> Optional<T> answer(Optional<S> socket, Asked<S, T> question) {
+    private static <S, T> Optional<T> answer(Optional<S> socket, Asked<S, T> request) {
         try {
-            return socket.isEmpty() ? Optional.empty() : Optional.of(question.of(socket.get()));
+            return socket.isEmpty() ? Optional.empty() : Optional.of(request.of(socket.get()));
         } catch (IOException notNow) {
             return Optional.empty();
         }

@@ -41,16 +41,16 @@ public record BackendSessionCounter(RuntimeSocket socket, Optional<MasterSocket>
     public Map<BackendId, Busy> read(Set<BackendId> backends) throws IOException {
         Map<BackendId, ServerRef> bound = applier.reading()
                 .statistics()
-                .map(last -> last.binding().servers())
+                .map(last -> last.mapping().servers())
                 .orElse(Map.of());
-        Map<ServerRef, BackendId> wanted = new HashMap<>();
-        backends.stream().filter(bound::containsKey).forEach(backend -> wanted.put(bound.get(backend), backend));
-        ActualState actual = ActualState.read(socket, wanted.keySet());
+        Map<ServerRef, BackendId> desired = new HashMap<>();
+        backends.stream().filter(bound::containsKey).forEach(backend -> desired.put(bound.get(backend), backend));
+        ActualState actual = ActualState.read(socket, desired.keySet());
         Map<ServerRef, Long> left = master.isPresent()
                 ? new OldWorkerClient(master.get()).count(actual.worker().pid())
                 : Map.of();
         Map<BackendId, Busy> busy = new HashMap<>();
-        wanted.forEach((ref, backend) -> actual.server(ref)
+        desired.forEach((ref, backend) -> actual.server(ref)
                 .ifPresent(server -> busy.put(
                         backend, new Busy(actual.sessions(ref) + left.getOrDefault(ref, 0L), server.serving()))));
         return busy;

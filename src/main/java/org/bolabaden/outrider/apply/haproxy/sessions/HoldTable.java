@@ -12,8 +12,9 @@ import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
 
 /**
- * HAProxy's stick table of the holds, which the built-in template defines. A hold's entry has its lease, as the second at which HAProxy
- * lets its requests go on. So a release needs no reload, and a hold that is not renewed ends without Outrider.
+ * HAProxy's stick table of the holds, which the built-in template defines. A hold's entry has its lease, as the second
+ * at which HAProxy lets its requests go on. So a release needs no reload, and a hold that is not renewed ends without
+ * Outrider.
  */
 public record HoldTable(RuntimeSocket socket) {
     private static final String TABLE = "table " + HopBackendNames.HOLD;
@@ -27,14 +28,14 @@ public record HoldTable(RuntimeSocket socket) {
      * @param waited how many have had to wait
      * @param turnedAway how many have got the maintenance page
      */
-    public record Counts(long waited, Duration longest, long turnedAway) {
+    public record Counts(long waited, Duration max, long turnedAway) {
         public static final Counts NONE = new Counts(0, Duration.ZERO, 0);
 
         /** Returns the higher of each count, so that a reload takes none back. */
         public Counts orMore(Counts other) {
             return new Counts(
                     Math.max(waited, other.waited),
-                    Collections.max(List.of(longest, other.longest)),
+                    Collections.max(List.of(max, other.max)),
                     Math.max(turnedAway, other.turnedAway));
         }
     }
@@ -69,8 +70,8 @@ public record HoldTable(RuntimeSocket socket) {
     /** Returns the counts since HAProxy's last reload, at which the waiting requests were counted anew. */
     public Counts counts(String hold) throws IOException {
         String entry = socket.say("show " + TABLE + " key " + hold);
-        String longest = socket.say("show " + TABLE + " key " + hold + ":longest");
-        return new Counts(field(entry, "gpc0"), Duration.ofMillis(field(longest, "gpt0")), field(entry, "gpc1"));
+        String max = socket.say("show " + TABLE + " key " + hold + ":longest");
+        return new Counts(field(entry, "gpc0"), Duration.ofMillis(field(max, "gpt0")), field(entry, "gpc1"));
     }
 
     private static long field(String entry, String name) {

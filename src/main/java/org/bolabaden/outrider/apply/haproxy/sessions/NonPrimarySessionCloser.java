@@ -12,11 +12,11 @@ import java.util.OptionalLong;
 import java.util.Set;
 import org.bolabaden.outrider.apply.haproxy.desired.SinglePrimaryBackends;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
-import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
 import org.bolabaden.outrider.apply.haproxy.socket.CurrentWorkerSessions;
 import org.bolabaden.outrider.apply.haproxy.socket.MasterSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
+import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
 import org.bolabaden.outrider.apply.haproxy.sync.PrimaryFailoverListener;
 import org.bolabaden.outrider.apply.haproxy.sync.PrimarySwitchDetector;
 import org.bolabaden.outrider.config.registry.Stage;
@@ -38,8 +38,8 @@ import org.jspecify.annotations.Nullable;
 public final class NonPrimarySessionCloser implements PrimaryFailoverListener, Stage {
     // The thread counts as stuck if one round takes longer. A round waits a second for each old HAProxy worker that
     // does not answer.
-    private static final Duration LONGEST_TURN = Duration.ofMinutes(2);
-    private static final long LONGEST_REST = Duration.ofSeconds(30).toNanos();
+    private static final Duration MAX_TURN = Duration.ofMinutes(2);
+    private static final long MAX_REST = Duration.ofSeconds(30).toNanos();
     private static final Duration LAST_EXCHANGE = Duration.ofSeconds(3);
     private static final String NO_SERVER = "none";
 
@@ -49,7 +49,7 @@ public final class NonPrimarySessionCloser implements PrimaryFailoverListener, S
     private final EventSink events;
     private final PrimarySwitchListener listener;
     private final Clock clock;
-    private final Ticker ticks;
+    private final Ticker ticker;
     private final PeriodicWorker worker;
     private final Object lock = new Object();
     private final SessionShutdownSchedule schedule = new SessionShutdownSchedule();
@@ -74,17 +74,17 @@ public final class NonPrimarySessionCloser implements PrimaryFailoverListener, S
             EventSink events,
             PrimarySwitchListener listener,
             Clock clock,
-            Ticker ticks) {
-        this.ticks = ticks;
+            Ticker ticker) {
+        this.ticker = ticker;
         this.current = new CurrentWorkerSessions(socket);
-        this.old = new OldWorkerSessionCloser(master, events, ticks);
+        this.old = new OldWorkerSessionCloser(master, events, ticker);
         this.sweep = sweep;
         this.events = events;
         this.listener = listener;
         this.clock = clock;
         this.worker = new PeriodicWorker(
                 "haproxy-sessions",
-                LONGEST_TURN,
+                MAX_TURN,
                 SessionShutdownSchedule.SWEEP,
                 LAST_EXCHANGE,
                 () -> Duration.ofNanos(turn()),
@@ -97,7 +97,7 @@ public final class NonPrimarySessionCloser implements PrimaryFailoverListener, S
             if (pools.equals(schedule.pools())) {
                 return;
             }
-            schedule.want(pools, ticks.nanos());
+            schedule.want(pools, ticker.nanos());
         }
         worker.wake();
     }
@@ -105,7 +105,7 @@ public final class NonPrimarySessionCloser implements PrimaryFailoverListener, S
     @Override
     public void switched(PrimarySwitchDetector.Switch move, Map<ServerRef, Integer> sessions) {
         synchronized (lock) {
-            long now = ticks.nanos();
+            long now = ticker.nanos();
             move.left().forEach(server -> schedule.left(server, sessions.getOrDefault(server, 0), move.news(), now));
             if (move.news()) {
                 unreported.put(move.service(), new Untold(move, now));
@@ -145,7 +145,7 @@ public final class NonPrimarySessionCloser implements PrimaryFailoverListener, S
     @Override
     public void reloaded() {
         synchronized (lock) {
-            schedule.checkSoon(ticks.nanos());
+            schedule.checkSoon(ticker.nanos());
         }
         old.reloaded();
         sweep.ifPresent(OldWorkerSessionLimitEnforcer::reloaded);
@@ -153,9 +153,9 @@ public final class NonPrimarySessionCloser implements PrimaryFailoverListener, S
     }
 
     @Override
-    public void read(ActualState found) {
+    public void read(ActualState actual) {
         synchronized (lock) {
-            if (schedule.read(found, ticks.nanos())) {
+            if (schedule.read(actual, ticker.nanos())) {
                 worker.wake();
             }
         }
@@ -165,7 +165,7 @@ public final class NonPrimarySessionCloser implements PrimaryFailoverListener, S
     public long turn() {
         SinglePrimaryBackends pools;
         long wait;
-        long began = ticks.nanos();
+        long began = ticker.nanos();
         synchronized (lock) {
             pools = schedule.pools();
             wait = schedule.idle() ? Long.MAX_VALUE : schedule.dueIn(began);
@@ -174,13 +174,13 @@ public final class NonPrimarySessionCloser implements PrimaryFailoverListener, S
             }
         }
         if (wait > 0) {
-            long untilSweep = sweep.map(due -> due.turn(began)).orElse(LONGEST_REST);
-            return Math.min(Math.min(wait, untilSweep), LONGEST_REST);
+            long untilSweep = sweep.map(due -> due.turn(began)).orElse(MAX_REST);
+            return Math.min(Math.min(wait, untilSweep), MAX_REST);
         }
         SessionShutdownSchedule.Look look = look(pools);
         List<SessionShutdownSchedule.Report> reports;
         synchronized (lock) {
-            reports = schedule.looked(look, began, ticks.nanos());
+            reports = schedule.looked(look, began, ticker.nanos());
         }
         tellSwitches(began);
         reports.forEach(this::tell);
@@ -196,7 +196,7 @@ public final class NonPrimarySessionCloser implements PrimaryFailoverListener, S
 
     private CurrentWorkerSessions.@Nullable Found inCurrent(SinglePrimaryBackends pools) {
         synchronized (lock) {
-            OptionalLong clean = schedule.cleanWorker(ticks.nanos());
+            OptionalLong clean = schedule.cleanWorker(ticker.nanos());
             if (clean.isPresent()) {
                 return new CurrentWorkerSessions.Found(clean.getAsLong(), Map.of());
             }

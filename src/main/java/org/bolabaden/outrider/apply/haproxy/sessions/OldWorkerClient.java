@@ -19,7 +19,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.Session;
  * command that names a server, so their sessions are found and shut one by one, through the master.
  *
  * <p>A session's id may have been reused by the time it is shut. An old worker accepts no clients, so the session that
- * is hit instead can only be a question on its runtime API.
+ * is hit instead can only be a request on its runtime API.
  */
 record OldWorkerClient(MasterSocket master) {
     // Shutting 200 sessions takes some 30 ms in each HAProxy version, and fits the 16,000 bytes of a line.

@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
-import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
 import org.bolabaden.outrider.apply.haproxy.socket.MasterSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
+import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.TrackedFault;
@@ -16,18 +16,18 @@ import org.bolabaden.outrider.support.observe.TrackedFault;
 /** Cuts sessions in HAProxy's old workers. It reports once when they cannot be reached, and when they can again. */
 final class OldWorkerSessionCloser {
     // A master that has just started or reloaded refuses connections for a moment.
-    private static final long PATIENCE = Duration.ofSeconds(3).toNanos();
+    private static final long TIMEOUT = Duration.ofSeconds(3).toNanos();
 
     private final Optional<MasterSocket> master;
     private final Optional<OldWorkerClient> workers;
-    private final Ticker ticks;
+    private final Ticker ticker;
     private final AtomicBoolean reloaded = new AtomicBoolean();
     private boolean silent;
     private long silentSince;
     private final TrackedFault unreachable;
 
-    OldWorkerSessionCloser(Optional<MasterSocket> master, EventSink events, Ticker ticks) {
-        this.ticks = ticks;
+    OldWorkerSessionCloser(Optional<MasterSocket> master, EventSink events, Ticker ticker) {
+        this.ticker = ticker;
         this.master = master;
         this.workers = master.map(OldWorkerClient::new);
         this.unreachable = new TrackedFault(events);
@@ -74,11 +74,11 @@ final class OldWorkerSessionCloser {
     }
 
     private void unreachable(IOException why, boolean up) {
-        long now = ticks.nanos();
+        long now = ticker.nanos();
         if (!silent || !up) {
             silent = up;
             silentSince = now;
-        } else if (now - silentSince >= PATIENCE) {
+        } else if (now - silentSince >= TIMEOUT) {
             tell(why.getMessage() + ", so sessions in old workers stay connected to a former primary");
         }
     }

@@ -11,7 +11,10 @@ import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 
-/** Holds HAProxy's old workers to the {@link OldWorkerSessionLimits}: after each reload, and every half minute while there are any. */
+/**
+ * Holds HAProxy's old workers to the {@link OldWorkerSessionLimits}: after each reload, and every half minute while
+ * there are any.
+ */
 public final class OldWorkerSessionLimitEnforcer {
     // By then the master listens again, and the short requests of the newest old worker are answered.
     private static final long AFTER_RELOAD = Duration.ofSeconds(2).toNanos();

@@ -15,19 +15,24 @@ import org.bolabaden.outrider.apply.haproxy.sync.RemovedServerDrainTracker;
 import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
 
 /**
- * Decides which sessions in HAProxy's old workers end. A reload is mostly for another application, so no session ends because of its age.
- * Two kinds end all the same:
+ * Decides which sessions in HAProxy's old workers end. A reload is mostly for another application, so no session ends
+ * because of its age. Two kinds end all the same:
  *
  * <ul>
- *   <li>those of the oldest workers, while more than {@link #MAX_WORKERS} have sessions. HAProxy's {@code mworker-max-reloads} cannot do
- *       that: it counts the reloads that a worker has seen, even if that is the only old one.
- *   <li>those to a server that has been removed or down for {@code RemovedServerDrainTracker.LONGEST_DRAIN}. An old worker learns of neither.
+ *   <li>those of the oldest workers, while more than {@link #MAX_WORKERS} have sessions. HAProxy's
+ *       {@code mworker-max-reloads} cannot do that: it counts the reloads that a worker has seen, even if that is the
+ *       only old one.
+ *   <li>those to a server that has been removed or down for {@code RemovedServerDrainTracker.LONGEST_DRAIN}. An old
+ *       worker learns of neither.
  * </ul>
  *
  * <p>Confined to one thread; no I/O.
  */
 final class OldWorkerSessionLimits {
-    /** Each worker holds its own copy of the configuration and the authorities. docs/limits.md states the memory of so many. */
+    /**
+     * Each worker holds its own copy of the configuration and the authorities. docs/limits.md states the memory of so
+     * many.
+     */
     static final int MAX_WORKERS = 16;
 
     private final Map<ServerRef, Long> outSince = new HashMap<>();
@@ -67,14 +72,17 @@ final class OldWorkerSessionLimits {
                 cuts.add(new Cut(
                         worker.getKey(),
                         overdue,
-                        "their server has been removed or down for "
-                                + RemovedServerDrainTracker.LONGEST_DRAIN.toMinutes() + " minutes"));
+                        "their server has been removed or down for " + RemovedServerDrainTracker.MAX_DRAIN.toMinutes()
+                                + " minutes"));
             }
         }
         return cuts;
     }
 
-    /** The hop's pools come and go with a site's copies, while their sessions stay good. The user's own servers are left alone. */
+    /**
+     * The hop's pools come and go with a site's copies, while their sessions stay good. The user's own servers are left
+     * alone.
+     */
     private static boolean isOut(ServerRef server, Map<ServerRef, ServerState> current) {
         ServerState state = current.get(server);
         return !HopBackendNames.isOne(server.backend())
@@ -83,6 +91,6 @@ final class OldWorkerSessionLimits {
     }
 
     private boolean isOverdue(ServerRef server, long now) {
-        return now - outSince.getOrDefault(server, now) >= RemovedServerDrainTracker.LONGEST_DRAIN.toNanos();
+        return now - outSince.getOrDefault(server, now) >= RemovedServerDrainTracker.MAX_DRAIN.toNanos();
     }
 }

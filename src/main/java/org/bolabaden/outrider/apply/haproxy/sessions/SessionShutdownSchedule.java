@@ -33,12 +33,12 @@ final class SessionShutdownSchedule {
 
     static final Duration SWEEP = Duration.ofSeconds(2);
     /** The operator is warned if sessions are still there after this time. */
-    static final Duration PATIENCE = Duration.ofSeconds(10);
+    static final Duration TIMEOUT = Duration.ofSeconds(10);
     /** The least time between reports of stray sessions to one non-primary server, unless the primary changes. */
     static final Duration QUIET = Duration.ofMinutes(1);
 
-    private static final long SHORTEST_GAP = Duration.ofMillis(5).toNanos();
-    private static final long LONGEST_GAP = Duration.ofMillis(250).toNanos();
+    private static final long MIN_GAP = Duration.ofMillis(5).toNanos();
+    private static final long MAX_GAP = Duration.ofMillis(250).toNanos();
     // The pause between searches for stale sessions is a quarter of the time since the switch or reload, and at least 5
     // ms.
     private static final int GROWTH = 4;
@@ -48,8 +48,8 @@ final class SessionShutdownSchedule {
     private static final int SWEEP_SHARE = 100;
     // The pause is bounded, because a silent HAProxy worker also makes a search slow, and must not delay the searches
     // in the other workers.
-    private static final long LONGEST_LIVELY_GAP = Duration.ofMillis(500).toNanos();
-    private static final long LONGEST_SWEEP_GAP = Duration.ofSeconds(10).toNanos();
+    private static final long MAX_LIVELY_GAP = Duration.ofMillis(500).toNanos();
+    private static final long MAX_SWEEP_GAP = Duration.ofSeconds(10).toNanos();
 
     private final Map<ServerRef, Episode> episodes = new LinkedHashMap<>();
     private final Map<ServerRef, Long> reportedAt = new HashMap<>();
@@ -152,12 +152,15 @@ final class SessionShutdownSchedule {
         nextAt = now;
     }
 
-    /** Takes another thread's reading of the current worker. Returns true if it shows stray sessions, which makes a look due. */
-    boolean read(ActualState found, long now) {
-        boolean stray = found.serverStats().keySet().stream()
-                .anyMatch(server -> found.sessions(server) > 0 && pools.stale(server));
+    /**
+     * Takes another thread's reading of the current worker. Returns true if it shows stray sessions, which makes a look
+     * due.
+     */
+    boolean read(ActualState actual, long now) {
+        boolean stray = actual.serverStats().keySet().stream()
+                .anyMatch(server -> actual.sessions(server) > 0 && pools.stale(server));
         cleanWorker =
-                stray ? OptionalLong.empty() : OptionalLong.of(found.worker().pid());
+                stray ? OptionalLong.empty() : OptionalLong.of(actual.worker().pid());
         readAt = now;
         if (stray) {
             nextAt = now;
@@ -167,7 +170,9 @@ final class SessionShutdownSchedule {
         return stray;
     }
 
-    /** Returns the current worker if a sweep need not ask it, since a recent reading has shown no stray session there. */
+    /**
+     * Returns the current worker if a sweep need not ask it, since a recent reading has shown no stray session there.
+     */
     OptionalLong cleanWorker(long now) {
         return isAtRest() && now - readAt <= SWEEP.toNanos() ? cleanWorker : OptionalLong.empty();
     }
@@ -236,7 +241,7 @@ final class SessionShutdownSchedule {
         if (left == 0 && look.whole() && began - episode.since >= SETTLED.toNanos()) {
             return new Report.Done(episode.service, episode.endpoint, episode.current, episode.old.size(), since);
         }
-        if (!episode.late && since.compareTo(PATIENCE) >= 0) {
+        if (!episode.late && since.compareTo(TIMEOUT) >= 0) {
             episode.late = true;
             return new Report.Late(episode.service, episode.endpoint, left, look.whole(), since);
         }
@@ -255,9 +260,8 @@ final class SessionShutdownSchedule {
         lively = lively && elapsed < LIVELY.toNanos();
         long gap = lively
                 ? Math.max(
-                        Math.clamp(elapsed / GROWTH, SHORTEST_GAP, LONGEST_GAP),
-                        Math.min(took * LIVELY_SHARE, LONGEST_LIVELY_GAP))
-                : Math.clamp(took * SWEEP_SHARE, SWEEP.toNanos(), LONGEST_SWEEP_GAP);
+                        Math.clamp(elapsed / GROWTH, MIN_GAP, MAX_GAP), Math.min(took * LIVELY_SHARE, MAX_LIVELY_GAP))
+                : Math.clamp(took * SWEEP_SHARE, SWEEP.toNanos(), MAX_SWEEP_GAP);
         // Search for stale sessions again at once if the primary changed or HAProxy reloaded during this search.
         nextAt = disturbedAt - (now - took) > 0 ? now : now + gap;
     }

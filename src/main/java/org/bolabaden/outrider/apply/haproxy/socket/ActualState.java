@@ -54,34 +54,34 @@ public record ActualState(
      *
      * @throws IOException as {@link #read(RuntimeSocket)}
      */
-    public static ActualState read(RuntimeSocket socket, Set<ServerRef> wanted) throws IOException {
+    public static ActualState read(RuntimeSocket socket, Set<ServerRef> desired) throws IOException {
         List<String> backends =
-                wanted.stream().map(ServerRef::backend).distinct().toList();
+                desired.stream().map(ServerRef::backend).distinct().toList();
         if (backends.size() > FEW_BACKENDS) {
             return read(socket);
         }
         try {
-            Optional<List<List<String>>> answers = socket.stateTables()
+            Optional<List<List<String>>> responses = socket.stateTables()
                     .of(backends, backends.stream().map(ProxyStats::servers).toList());
-            if (answers.isEmpty()) {
+            if (responses.isEmpty()) {
                 return read(socket);
             }
-            ActualState some = of(answers.get());
+            ActualState some = of(responses.get());
             // Fall back to reading all backends if statistics are missing. HAProxy omits them when it is asked for one
             // backend by name and a frontend has the same name.
-            return some.serverStats.keySet().containsAll(wanted) ? some : read(socket);
+            return some.serverStats.keySet().containsAll(desired) ? some : read(socket);
         } catch (UnreadableReplyException goneWithAReload) {
             return read(socket);
         }
     }
 
-    /** Parses the answer to {@code show info}, followed by a table of states and by tables of statistics. */
-    public static ActualState of(List<List<String>> answers) throws UnreadableReplyException {
+    /** Parses the response to {@code show info}, followed by a table of states and by tables of statistics. */
+    public static ActualState of(List<List<String>> responses) throws UnreadableReplyException {
         Map<ServerRef, ServerState> states = new LinkedHashMap<>();
         Map<ServerRef, ProxyStats> servers = new HashMap<>();
         Map<String, ProxyStats> backends = new HashMap<>();
-        ServerState.parse(answers.get(1)).forEach(row -> states.put(row.ref(), row));
-        for (List<String> table : answers.subList(2, answers.size())) {
+        ServerState.parse(responses.get(1)).forEach(row -> states.put(row.ref(), row));
+        for (List<String> table : responses.subList(2, responses.size())) {
             for (ProxyStats row : ProxyStats.parse(table)) {
                 if (row.whole()) {
                     backends.put(row.proxy(), row);
@@ -93,7 +93,7 @@ public record ActualState(
                 }
             }
         }
-        return new ActualState(WorkerInfo.parse(String.join("\n", answers.getFirst())), states, servers, backends);
+        return new ActualState(WorkerInfo.parse(String.join("\n", responses.getFirst())), states, servers, backends);
     }
 
     /** Returns a copy in which the servers of these backends are replaced by newer rows from the same worker. */

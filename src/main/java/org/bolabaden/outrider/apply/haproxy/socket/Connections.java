@@ -22,7 +22,7 @@ record Connections(SocketKind kind, String name, SocketAddress target, Duration 
     private static final Pattern HOST_AND_PORT =
             Pattern.compile("\\[([0-9A-Fa-f:.]+)]:([0-9]{1,5})|([^:/]+):([0-9]{1,5})");
     // Linux allows 108 bytes for a socket's path (sun_path), including the closing zero.
-    private static final int LONGEST_PATH = 107;
+    private static final int MAX_PATH = 107;
     private static final Duration STEP = Duration.ofMillis(10);
 
     static Connections to(SocketKind kind, String address, Duration deadline) {
@@ -35,7 +35,7 @@ record Connections(SocketKind kind, String name, SocketAddress target, Duration 
         String bare = prefixed.matches() ? prefixed.group(2) : text;
         Matcher host = HOST_AND_PORT.matcher(bare);
         if (text.startsWith("unix@") || bare.indexOf('/') >= 0) {
-            if (!bare.isEmpty() && bare.length() <= LONGEST_PATH) {
+            if (!bare.isEmpty() && bare.length() <= MAX_PATH) {
                 return UnixDomainSocketAddress.of(bare);
             }
         } else if (host.matches()) {
@@ -43,8 +43,8 @@ record Connections(SocketKind kind, String name, SocketAddress target, Duration 
             Endpoint endpoint = new Endpoint(host.group(group), Integer.parseInt(host.group(group + 1)));
             return InetSocketAddress.createUnresolved(endpoint.host(), endpoint.port());
         }
-        throw new IllegalArgumentException("not a HAProxy runtime socket: '" + text + "' (a path of at most "
-                + LONGEST_PATH + " bytes, or host:port)");
+        throw new IllegalArgumentException("not a HAProxy runtime socket: '" + text + "' (a path of at most " + MAX_PATH
+                + " bytes, or host:port)");
     }
 
     @Override

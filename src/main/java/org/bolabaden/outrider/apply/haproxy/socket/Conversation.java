@@ -15,15 +15,15 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 
-/** One line and its answer, on a connection of their own. Confined to the thread that asks. */
+/** One line and its response, on a connection of their own. Confined to the thread that asks. */
 final class Conversation {
     // This size holds the statistics of 20,000 servers.
-    private static final int LARGEST_ANSWER = 32 << 20;
+    private static final int MAX_RESPONSE = 32 << 20;
     private static final int BYTES_PER_DEADLINE = 1 << 20;
 
-    // The wait for an answer goes in steps of this many nanoseconds. A step that takes more than twice as long shows
+    // The wait for a response goes in steps of this many nanoseconds. A step that takes more than twice as long shows
     // that this process stood still, as in a full collection, and that time is not held against HAProxy.
-    private static final long LONGEST_WAIT = 100_000_000;
+    private static final long MAX_WAIT = 100_000_000;
 
     private final SocketKind kind;
     private final String name;
@@ -44,7 +44,7 @@ final class Conversation {
     }
 
     /**
-     * Sends the line, and returns the answer as {@link ResponseLineBuffer#lines} does.
+     * Sends the line, and returns the response as {@link ResponseLineBuffer#lines} does.
      *
      * @param heir gets the connection if this fails after HAProxy has got any of the line
      */
@@ -56,9 +56,9 @@ final class Conversation {
         try (Selector selector = Selector.open()) {
             channel.configureBlocking(false);
             int first = channel.connect(to) ? write(channel) : SelectionKey.OP_CONNECT;
-            List<String> answer = converse(channel.register(selector, first));
+            List<String> response = converse(channel.register(selector, first));
             ended = true;
-            return answer;
+            return response;
         } finally {
             if (ended || out.position() == 0) {
                 channel.close();
@@ -83,15 +83,15 @@ final class Conversation {
 
     private List<String> converse(SelectionKey key) throws IOException {
         SocketChannel channel = (SocketChannel) key.channel();
-        ResponseLineBuffer answer = new ResponseLineBuffer();
+        ResponseLineBuffer response = new ResponseLineBuffer();
         long waited = 0;
         long lookedAt = System.nanoTime();
-        while (answer.size() <= LARGEST_ANSWER) {
+        while (response.size() <= MAX_RESPONSE) {
             // Each MiB received extends the deadline: a long table takes time, but a peer that only drips bytes gains
             // nothing.
-            await(key.selector(), deadline.toNanos() * (1 + answer.size() / BYTES_PER_DEADLINE) - waited);
+            await(key.selector(), deadline.toNanos() * (1 + response.size() / BYTES_PER_DEADLINE) - waited);
             long now = System.nanoTime();
-            waited += Math.min(now - lookedAt, 2 * LONGEST_WAIT);
+            waited += Math.min(now - lookedAt, 2 * MAX_WAIT);
             lookedAt = now;
             if (key.selector().selectedKeys().isEmpty()) {
                 continue;
@@ -100,12 +100,12 @@ final class Conversation {
                 key.interestOps(SelectionKey.OP_WRITE);
             } else if (key.isWritable()) {
                 key.interestOps(write(channel));
-            } else if (key.isReadable() && channel.read(answer.room()) < 0) {
+            } else if (key.isReadable() && channel.read(response.room()) < 0) {
                 // HAProxy closes when it has answered the line.
-                return answer.lines();
+                return response.lines();
             }
         }
-        throw new Oversized(name + " sent more than " + (LARGEST_ANSWER >> 20) + " MiB for one answer", answer.lines());
+        throw new Oversized(name + " sent more than " + (MAX_RESPONSE >> 20) + " MiB for one answer", response.lines());
     }
 
     private void await(Selector selector, long leftNanos) throws IOException {
@@ -113,7 +113,7 @@ final class Conversation {
             throw late(name, deadline);
         }
         selector.selectedKeys().clear();
-        selector.select(Math.ceilDiv(Math.min(leftNanos, LONGEST_WAIT), 1_000_000));
+        selector.select(Math.ceilDiv(Math.min(leftNanos, MAX_WAIT), 1_000_000));
         if (Thread.currentThread().isInterrupted()) {
             throw interrupted(name);
         }
@@ -127,7 +127,7 @@ final class Conversation {
         return new InterruptedIOException("interrupted while waiting for " + name);
     }
 
-    /** Thrown when an answer is too long to be kept. */
+    /** Thrown when a response is too long to be kept. */
     static final class Oversized extends IOException {
         private static final long serialVersionUID = 1L;
 

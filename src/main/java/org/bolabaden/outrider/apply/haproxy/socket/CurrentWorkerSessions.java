@@ -26,12 +26,12 @@ public record CurrentWorkerSessions(RuntimeSocket socket) {
      * @throws IOException if HAProxy does not answer
      */
     public Found cut(Set<String> backends, Predicate<ServerRef> stale) throws IOException {
-        List<String> questions = new ArrayList<>(List.of("show info"));
-        backends.forEach(backend -> questions.add(ProxyStats.servers(backend)));
-        List<String> answers = socket.ask(questions.toArray(String[]::new));
+        List<String> requests = new ArrayList<>(List.of("show info"));
+        backends.forEach(backend -> requests.add(ProxyStats.servers(backend)));
+        List<String> responses = socket.ask(requests.toArray(String[]::new));
         Map<ServerRef, Integer> found = new HashMap<>();
-        for (String answer : answers.subList(1, answers.size())) {
-            found.putAll(count(answer));
+        for (String response : responses.subList(1, responses.size())) {
+            found.putAll(count(response));
         }
         found.putAll(hidden(backends, found.keySet()));
         found.entrySet().removeIf(entry -> entry.getValue() == 0 || !stale.test(entry.getKey()));
@@ -43,7 +43,7 @@ public record CurrentWorkerSessions(RuntimeSocket socket) {
                 found.computeIfPresent(session.server(), (_, count) -> count > 1 ? count - 1 : null);
             }
         }
-        return new Found(WorkerInfo.parse(answers.getFirst()).pid(), found);
+        return new Found(WorkerInfo.parse(responses.getFirst()).pid(), found);
     }
 
     /**
@@ -62,10 +62,10 @@ public record CurrentWorkerSessions(RuntimeSocket socket) {
     }
 
     /** The open sessions of each server; none where HAProxy has no such backend. */
-    public static Map<ServerRef, Integer> count(String answer) throws UnreadableReplyException {
+    public static Map<ServerRef, Integer> count(String response) throws UnreadableReplyException {
         Map<ServerRef, Integer> sessions = new HashMap<>();
-        if (answer.startsWith("# ")) {
-            for (ProxyStats row : ProxyStats.parse(answer)) {
+        if (response.startsWith("# ")) {
+            for (ProxyStats row : ProxyStats.parse(response)) {
                 if (!row.whole()) {
                     sessions.put(new ServerRef(row.proxy(), row.server()), (int)
                             Math.min(row.sessions(), Integer.MAX_VALUE));

@@ -4,7 +4,10 @@ import java.io.IOException;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The size of the largest HAProxy that Outrider follows. Each followed server has a health check, a history and metrics in the heap. */
+/**
+ * The size of the largest HAProxy that Outrider follows. Each followed server has a health check, a history and metrics
+ * in the heap.
+ */
 public final class FollowingLimit {
     /** The most servers, and also the most backends. That many fit the JVM's heap of 256 MB, with room for a reload. */
     public static final int MAX = 10_000;
@@ -27,7 +30,10 @@ public final class FollowingLimit {
         }
     }
 
-    /** Asks the HAProxy at that address, and returns the refusal if it is too large. One that does not answer is not refused. */
+    /**
+     * Asks the HAProxy at that address, and returns the refusal if it is too large. One that does not answer is not
+     * refused.
+     */
     public static Optional<String> refusal(String address) {
         try {
             new RuntimeSocket(address).followed(true).stateTables().survey();

@@ -34,14 +34,14 @@ public record HaproxyProcessList(long master, int failed, List<Long> workers, Li
         return Stream.concat(workers.stream(), oldWorkers.stream()).collect(Collectors.toSet());
     }
 
-    static HaproxyProcessList parse(String answer) throws UnreadableReplyException {
+    static HaproxyProcessList parse(String response) throws UnreadableReplyException {
         List<Long> workers = new ArrayList<>();
         List<Long> old = new ArrayList<>();
         Map<Long, Integer> reloads = new HashMap<>();
         long master = 0;
         int failed = 0;
         boolean inOld = false;
-        for (String line : answer.lines().toList()) {
+        for (String line : response.lines().toList()) {
             Matcher row = ROW.matcher(line + " ");
             if (line.startsWith("# ")) {
                 inOld = line.startsWith("# old");
@@ -55,7 +55,7 @@ public record HaproxyProcessList(long master, int failed, List<Long> workers, Li
             }
         }
         if (master == 0) {
-            throw new UnreadableReplyException("'show proc' with a master", answer);
+            throw new UnreadableReplyException("'show proc' with a master", response);
         }
         old.sort(Comparator.comparingInt(pid -> reloads.getOrDefault(pid, 0)));
         return new HaproxyProcessList(master, failed, workers, old);

@@ -8,8 +8,8 @@ import java.nio.channels.SocketChannel;
 import java.time.Duration;
 
 /**
- * An answer for which no caller waits any more. A thread of its own reads it to the end and drops it, because HAProxy 3.2 crashes when a
- * client hangs up in the middle of {@code show servers state}. Safe for use by several threads.
+ * A response for which no caller waits any more. A thread of its own reads it to the end and drops it, because HAProxy
+ * 3.2 crashes when a client hangs up in the middle of {@code show servers state}. Safe for use by several threads.
  */
 final class LateResponse {
     // A peer that sends this much is not HAProxy.
@@ -31,12 +31,12 @@ final class LateResponse {
         this.unsent = unsent;
     }
 
-    /** Sends the rest of the line, reads the answer, and closes the channel, all in the background. */
+    /** Sends the rest of the line, reads the response, and closes the channel, all in the background. */
     static LateResponse finish(SocketChannel channel, ByteBuffer unsent) {
-        LateResponse answer = new LateResponse(channel, unsent);
+        LateResponse response = new LateResponse(channel, unsent);
         OpenResponses.begin();
-        Thread.ofVirtual().name("haproxy-late-answer").start(answer::run);
-        return answer;
+        Thread.ofVirtual().name("haproxy-late-answer").start(response::run);
+        return response;
     }
 
     boolean hasEnded() {
@@ -71,7 +71,7 @@ final class LateResponse {
                 selector.select(_ -> {}, STEP_MILLIS);
                 channel.write(unsent);
             }
-            // This is no hang-up. It makes the master, and a worker with a prompt, close after the answer.
+            // This is no hang-up. It makes the master, and a worker with a prompt, close after the response.
             channel.shutdownOutput();
             key.interestOps(SelectionKey.OP_READ);
             drop(selector);

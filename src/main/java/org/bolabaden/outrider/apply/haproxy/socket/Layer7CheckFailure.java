@@ -4,7 +4,8 @@ import java.util.Optional;
 import org.bolabaden.outrider.health.standby.DatabaseRoleCheckRecognizer;
 
 /**
- * What HAProxy tells of a check that has failed at layer 7. Its text is not kept, since it may repeat a server's answer.
+ * What HAProxy tells of a check that has failed at layer 7. Its text is not kept, since it may repeat a server's
+ * response.
  *
  * @param code the server's status code; 0 if there is none
  * @param inScript whether a step of {@code tcp-check} has failed

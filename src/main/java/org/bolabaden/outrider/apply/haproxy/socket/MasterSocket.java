@@ -67,8 +67,8 @@ public final class MasterSocket {
      *
      * @param pid the worker; HAProxy 3.0 never answers if it does not exist
      * @param commands each gets its own prefix, since the master takes what follows a {@code ;} as its own command
-     * @return the answers, each ended by a blank line
-     * @throws IOException if no answer comes within a second
+     * @return the responses, each ended by a blank line
+     * @throws IOException if no response comes within a second
      */
     public String ask(long pid, List<String> commands) throws IOException {
         return prompt.say(

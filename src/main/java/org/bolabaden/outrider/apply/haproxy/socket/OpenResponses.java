@@ -5,10 +5,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
-/** Counts the answers that HAProxy still owes this process, whose exit waits for them: an exit would hang up on them. */
+/**
+ * Counts the responses that HAProxy still owes this process, whose exit waits for them: an exit would hang up on them.
+ */
 public final class OpenResponses {
     // A stop has 8 s in all. The way in which StateTableSizes asks makes an exit during a longer stall safe.
-    private static final Duration LONGEST_WAIT = Duration.ofSeconds(5);
+    private static final Duration MAX_WAIT = Duration.ofSeconds(5);
     private static final long STEP_NANOS = 2_000_000;
 
     private static final AtomicInteger COUNT = new AtomicInteger();
@@ -31,10 +33,12 @@ public final class OpenResponses {
         COUNT.decrementAndGet();
     }
 
-    /** Waits a few seconds at most until no answer is open. Only an exit that runs no shutdown hooks has to call this. */
+    /**
+     * Waits a few seconds at most until no response is open. Only an exit that runs no shutdown hooks has to call this.
+     */
     public static void await() {
         long began = System.nanoTime();
-        while (COUNT.get() > 0 && System.nanoTime() - began < LONGEST_WAIT.toNanos()) {
+        while (COUNT.get() > 0 && System.nanoTime() - began < MAX_WAIT.toNanos()) {
             LockSupport.parkNanos(STEP_NANOS);
         }
     }

@@ -32,23 +32,23 @@ public final class PersistentConnection implements AutoCloseable {
         send("prompt;" + commands);
         answering = true;
         long end = System.nanoTime() + RuntimeSocket.DEFAULT_DEADLINE.toNanos();
-        StringBuilder answer = new StringBuilder();
+        StringBuilder response = new StringBuilder();
         ByteBuffer chunk = ByteBuffer.allocate(CHUNK);
         try (Selector selector = Selector.open()) {
             channel.register(selector, SelectionKey.OP_READ);
-            while (answer.indexOf(PROMPT, answer.length() - PROMPT.length()) < 0) {
+            while (response.indexOf(PROMPT, response.length() - PROMPT.length()) < 0) {
                 long left = Duration.ofNanos(end - System.nanoTime()).toMillis();
                 if (left <= 0 || selector.select(ready -> {}, left) == 0 || channel.read(chunk.clear()) < 0) {
                     throw new IOException(socket + " did not finish its answer");
                 }
-                answer.append(StandardCharsets.ISO_8859_1.decode(chunk.flip()));
+                response.append(StandardCharsets.ISO_8859_1.decode(chunk.flip()));
             }
         }
         answering = false;
-        return answer.toString();
+        return response.toString();
     }
 
-    /** Sends a line, and waits for no answer. */
+    /** Sends a line, and waits for no response. */
     public void send(String line) throws IOException {
         ByteBuffer out = StandardCharsets.US_ASCII.encode(line + "\n");
         channel.write(out);
@@ -74,7 +74,10 @@ public final class PersistentConnection implements AutoCloseable {
         }
     }
 
-    /** Closes the connection. An answer that {@link #begin} has left unread is first read to its end, in the background. */
+    /**
+     * Closes the connection. A response that {@link #begin} has left unread is first read to its end, in the
+     * background.
+     */
     @Override
     public void close() {
         if (answering) {

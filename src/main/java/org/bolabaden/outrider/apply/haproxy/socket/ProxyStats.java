@@ -49,13 +49,13 @@ public record ProxyStats(
         TrafficTotals traffic) {
     public static final int BACKEND_ROW = 1;
     private static final int SERVER_ROW = 2;
-    private static final int LONGEST_REASON = 200;
+    private static final int MAX_REASON = 200;
 
     /** The command that asks for the statistics of all servers. */
     static final String ALL_SERVERS = "show stat -1 4 -1";
 
     /**
-     * Returns the command for one backend's server statistics. If a frontend has the same name, the answer is empty.
+     * Returns the command for one backend's server statistics. If a frontend has the same name, the response is empty.
      */
     public static String servers(String backend) {
         // In "show stat", type 4 selects servers.
@@ -63,15 +63,15 @@ public record ProxyStats(
     }
 
     /** Reads the rows of servers and backends. */
-    public static List<ProxyStats> parse(String answer) throws UnreadableReplyException {
-        return parse(answer.lines().toList());
+    public static List<ProxyStats> parse(String response) throws UnreadableReplyException {
+        return parse(response.lines().toList());
     }
 
-    public static List<ProxyStats> parse(List<String> answer) throws UnreadableReplyException {
+    public static List<ProxyStats> parse(List<String> response) throws UnreadableReplyException {
         List<ProxyStats> rows = new ArrayList<>();
         Map<String, String> printable = new HashMap<>();
-        ResponseTableCursor row =
-                ResponseTableCursor.before(answer, ',', "pxname", "svname", "bck", "stot", "type", "status", "weight");
+        ResponseTableCursor row = ResponseTableCursor.before(
+                response, ',', "pxname", "svname", "bck", "stot", "type", "status", "weight");
         // Most servers of a large registry have no traffic, and share one object for that.
         Map<TrafficTotals, TrafficTotals> totals = new HashMap<>();
         while (row.next()) {
@@ -106,7 +106,10 @@ public record ProxyStats(
         return left < 0 ? 0 : Math.max(0, row.number("check_fall") - 1 - left);
     }
 
-    /** HAProxy has no word for {@code random}, its default from 3.3. It has none for {@code sticky} either, which ignores weights. */
+    /**
+     * HAProxy has no word for {@code random}, its default from 3.3. It has none for {@code sticky} either, which
+     * ignores weights.
+     */
     private static String algorithm(ResponseTableCursor row) {
         String word = row.text("algo");
         return word.equals("unknown") ? "random" : word;
@@ -131,7 +134,7 @@ public record ProxyStats(
                 : text;
         String said = (agent ? "agent-check " : "") + status + (code.isEmpty() || code.equals("0") ? "" : " " + code);
         return printable.computeIfAbsent(
-                why.isBlank() ? said : said + " (" + why + ")", whole -> PrintableText.line(whole, LONGEST_REASON));
+                why.isBlank() ? said : said + " (" + why + ")", whole -> PrintableText.line(whole, MAX_REASON));
     }
 
     /** Returns the number of sessions that are open now. */

@@ -6,8 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Collects an answer of HAProxy line by line. A table of the largest registry has several megabytes, and is never held in one piece:
- * each copy of such an array would outlive a collection, and stay until the next full one. Not thread-safe.
+ * Collects a response of HAProxy line by line. A table of the largest registry has several megabytes, and is never held
+ * in one piece: each copy of such an array would outlive a collection, and stay until the next full one. Not
+ * thread-safe.
  */
 final class ResponseLineBuffer {
     // The buffer begins small, because most answers are short and there are several a second.
@@ -33,7 +34,9 @@ final class ResponseLineBuffer {
         return inLines + buffer.position();
     }
 
-    /** Returns all lines without their line feeds. The last item is what follows the last line feed, and may be empty. */
+    /**
+     * Returns all lines without their line feeds. The last item is what follows the last line feed, and may be empty.
+     */
     List<String> lines() {
         takeWholeLines();
         lines.add(text(0, buffer.position()));

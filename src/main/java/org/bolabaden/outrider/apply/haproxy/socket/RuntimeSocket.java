@@ -18,7 +18,7 @@ public final class RuntimeSocket {
     public static final Duration DEFAULT_DEADLINE = Duration.ofSeconds(1);
 
     // HAProxy 3.2 refuses a line longer than 16,000 bytes and runs none of its commands.
-    private static final int LONGEST_LINE = 15_000;
+    private static final int MAX_LINE = 15_000;
 
     private final String address;
     private final SocketExchange exchange;
@@ -37,8 +37,8 @@ public final class RuntimeSocket {
     /**
      * Creates the runtime socket without connecting.
      *
-     * @param deadline for a whole exchange, from the connect to the last byte of the answer, and once more for each MiB
-     *     of it; at least 1 ms
+     * @param deadline for a whole exchange, from the connect to the last byte of the response, and once more for each
+     *     MiB of it; at least 1 ms
      * @throws IllegalArgumentException when the address is neither a path nor {@code host:port}
      */
     public RuntimeSocket(String address, Duration deadline) {
@@ -56,34 +56,37 @@ public final class RuntimeSocket {
         this.stateTables = new StateTableReader(this, limited);
     }
 
-    /** Returns a client of the same socket. If HAProxy is followed, its full readings fail past the {@link FollowingLimit}. */
+    /**
+     * Returns a client of the same socket. If HAProxy is followed, its full readings fail past the
+     * {@link FollowingLimit}.
+     */
     public RuntimeSocket followed(boolean followed) {
         return new RuntimeSocket(address, exchange, followed);
     }
 
     /**
-     * Asks several questions of one worker on one connection.
+     * Asks several requests of one worker on one connection.
      *
-     * @param questions {@code show …} commands whose answers have no blank line inside
-     * @return the answers, one for each question
-     * @throws IOException if HAProxy does not answer every question completely and in time
+     * @param requests {@code show …} commands whose answers have no blank line inside
+     * @return the responses, one for each request
+     * @throws IOException if HAProxy does not answer every request completely and in time
      */
-    public List<String> ask(String... questions) throws IOException {
-        return shortTables(questions).stream()
+    public List<String> ask(String... requests) throws IOException {
+        return shortTables(requests).stream()
                 .map(lines -> lines.isEmpty() ? "" : String.join("\n", lines) + "\n")
                 .toList();
     }
 
     /**
-     * Asks like {@link #ask}, and returns each answer as its lines. This is the form for long tables, of which only one is under way at a
-     * time. The other methods do not wait for it.
+     * Asks like {@link #ask}, and returns each response as its lines. This is the form for long tables, of which only
+     * one is under way at a time. The other methods do not wait for it.
      */
-    public List<List<String>> tables(String... questions) throws IOException {
-        return answers(exchange.longLines(String.join(";", questions)), questions);
+    public List<List<String>> tables(String... requests) throws IOException {
+        return answers(exchange.longLines(String.join(";", requests)), requests);
     }
 
-    List<List<String>> shortTables(String... questions) throws IOException {
-        return answers(exchange.lines(String.join(";", questions)), questions);
+    List<List<String>> shortTables(String... requests) throws IOException {
+        return answers(exchange.lines(String.join(";", requests)), requests);
     }
 
     /** Returns the only safe way to send {@code show servers state}. */
@@ -91,22 +94,22 @@ public final class RuntimeSocket {
         return stateTables;
     }
 
-    private static List<List<String>> answers(List<String> lines, String... questions) throws UnreadableReplyException {
-        List<List<String>> answers = new ArrayList<>();
+    private static List<List<String>> answers(List<String> lines, String... requests) throws UnreadableReplyException {
+        List<List<String>> responses = new ArrayList<>();
         int begin = 0;
         for (int at = 0; at < lines.size() - 1; at++) {
             if (lines.get(at).isEmpty()) {
-                answers.add(lines.subList(begin, at));
+                responses.add(lines.subList(begin, at));
                 begin = at + 1;
             }
         }
         boolean whole = begin == lines.size() - 1 && lines.getLast().isEmpty();
-        // A worker that dies closes in the middle of an answer, and half a table would be taken for all there is.
-        if (answers.size() != questions.length || !whole) {
+        // A worker that dies closes in the middle of a response, and half a table would be taken for all there is.
+        if (responses.size() != requests.length || !whole) {
             throw new UnreadableReplyException(
-                    questions.length + " answers to '" + String.join(";", questions) + "'", String.join("\n", lines));
+                    requests.length + " answers to '" + String.join(";", requests) + "'", String.join("\n", lines));
         }
-        return answers;
+        return responses;
     }
 
     /**
@@ -122,9 +125,9 @@ public final class RuntimeSocket {
     public List<RuntimeReply> send(List<RuntimeApiCommand> commands) throws IOException {
         List<RuntimeReply> replies = new ArrayList<>(commands.size());
         for (List<RuntimeApiCommand> line : pack(commands)) {
-            String answer = exchange.say(
+            String response = exchange.say(
                     String.join(";", line.stream().map(RuntimeApiCommand::line).toList()));
-            List<String> texts = line.size() == 1 ? List.of(answer) : split(answer);
+            List<String> texts = line.size() == 1 ? List.of(response) : split(response);
             boolean clear = texts.size() == line.size();
             for (int i = 0; i < line.size(); i++) {
                 RuntimeApiCommand command = line.get(i);
@@ -150,7 +153,7 @@ public final class RuntimeSocket {
             int more = command.line().length() + 1;
             boolean begins = i == 0 || !sameBackend(command, commands.get(i - 1));
             int run = begins ? run(commands, i) : more;
-            boolean full = length + more >= LONGEST_LINE || (length + run >= LONGEST_LINE && run < LONGEST_LINE);
+            boolean full = length + more >= MAX_LINE || (length + run >= MAX_LINE && run < MAX_LINE);
             if (!line.isEmpty() && (full || command.alone() || line.getLast().alone())) {
                 lines.add(line);
                 line = new ArrayList<>();
@@ -178,18 +181,18 @@ public final class RuntimeSocket {
         return one.server().backend().equals(other.server().backend());
     }
 
-    /** Splits HAProxy's answer into replies. Each ends with a blank line, which the last one may lack. */
-    static List<String> split(String answer) {
+    /** Splits HAProxy's response into replies. Each ends with a blank line, which the last one may lack. */
+    static List<String> split(String response) {
         List<String> replies = new ArrayList<>();
         int start = 0;
-        for (int at = 0, end = answer.indexOf('\n'); end >= 0; at = end + 1, end = answer.indexOf('\n', at)) {
+        for (int at = 0, end = response.indexOf('\n'); end >= 0; at = end + 1, end = response.indexOf('\n', at)) {
             if (end == at) {
-                replies.add(answer.substring(start, end));
+                replies.add(response.substring(start, end));
                 start = end + 1;
             }
         }
-        if (start < answer.length()) {
-            replies.add(answer.substring(start));
+        if (start < response.length()) {
+            replies.add(response.substring(start));
         }
         return replies;
     }
@@ -217,11 +220,11 @@ public final class RuntimeSocket {
         return address;
     }
 
-    /** Sends one line to a socket of HAProxy and returns the whole answer. Safe for use by several threads. */
+    /** Sends one line to a socket of HAProxy and returns the whole response. Safe for use by several threads. */
     @FunctionalInterface
     public interface SocketExchange {
         /**
-         * Sends the line, and waits for the whole answer.
+         * Sends the line, and waits for the whole response.
          *
          * @throws IOException if HAProxy does not answer in time; it may still have carried out the commands
          */
@@ -232,7 +235,7 @@ public final class RuntimeSocket {
             return Optional.empty();
         }
 
-        /** Sends the line, and returns the answer as {@link ResponseLineBuffer#lines} does. */
+        /** Sends the line, and returns the response as {@link ResponseLineBuffer#lines} does. */
         default List<String> lines(String line) throws IOException {
             return ResponseLineBuffer.split(say(line));
         }
@@ -246,7 +249,7 @@ public final class RuntimeSocket {
          * Returns an exchange that opens a new connection for each line.
          *
          * @param address in one of the spellings that {@code stats socket} has
-         * @param deadline from the connect to the last byte of the answer
+         * @param deadline from the connect to the last byte of the response
          * @throws IllegalArgumentException when it is no address
          */
         static SocketExchange with(SocketKind kind, String address, Duration deadline) {

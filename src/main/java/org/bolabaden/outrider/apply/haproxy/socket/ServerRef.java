@@ -13,7 +13,7 @@ import org.bolabaden.outrider.support.observe.Event;
 public record ServerRef(String backend, String server) {
     // Names follow HAProxy's own rule, and fit a host of 253 characters with a port. The rule also keeps ';', spaces
     // and line breaks out of commands.
-    private static final int LONGEST = 300;
+    private static final int MAX = 300;
     private static final String SYMBOLS = "_.:-";
 
     public ServerRef {
@@ -37,7 +37,7 @@ public record ServerRef(String backend, String server) {
                 return false;
             }
         }
-        return !name.isEmpty() && name.length() <= LONGEST;
+        return !name.isEmpty() && name.length() <= MAX;
     }
 
     /** Labels the event with this server, under its name in the registry if it has one. */

@@ -153,7 +153,10 @@ public record ServerState(
         return checkPort == 0 || checkPort == port;
     }
 
-    /** Returns true if another of these servers has the same host name and port, as the slots of a {@code server-template} do. */
+    /**
+     * Returns true if another of these servers has the same host name and port, as the slots of a
+     * {@code server-template} do.
+     */
     public boolean sharesName(List<ServerState> backend) {
         return fqdn.isPresent()
                 && backend.stream()
@@ -176,20 +179,20 @@ public record ServerState(
         return (checkBits & 4) != 0;
     }
 
-    /** Parses the answer to {@code show servers state}, for all backends or for one. */
-    public static List<ServerState> parse(String answer) throws UnreadableReplyException {
-        return parse(answer.lines().toList());
+    /** Parses the response to {@code show servers state}, for all backends or for one. */
+    public static List<ServerState> parse(String response) throws UnreadableReplyException {
+        return parse(response.lines().toList());
     }
 
-    static List<ServerState> parse(List<String> answer) throws UnreadableReplyException {
-        if (answer.isEmpty() || !answer.getFirst().equals(VERSION)) {
-            throw new UnreadableReplyException("version 1 of 'show servers state'", String.join("\n", answer));
+    static List<ServerState> parse(List<String> response) throws UnreadableReplyException {
+        if (response.isEmpty() || !response.getFirst().equals(VERSION)) {
+            throw new UnreadableReplyException("version 1 of 'show servers state'", String.join("\n", response));
         }
         List<ServerState> servers = new ArrayList<>();
         // Thousands of servers have the same few addresses.
         Map<String, Optional<InetAddress>> addresses = new HashMap<>();
         ResponseTableCursor row = ResponseTableCursor.before(
-                answer.subList(1, answer.size()),
+                response.subList(1, response.size()),
                 ' ',
                 "be_name",
                 "srv_name",

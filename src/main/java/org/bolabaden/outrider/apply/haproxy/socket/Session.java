@@ -23,13 +23,16 @@ public record Session(String id, ServerRef server) {
     private static final long SERVER_SIDE_SHUT = 0x20000;
 
     /** Parses one worker's sessions, leaving out those that can send nothing more to a server. */
-    public static List<Session> parse(String answer) {
-        return ofLines(answer.lines().filter(line -> !isHungUp(line)));
+    public static List<Session> parse(String response) {
+        return ofLines(response.lines().filter(line -> !isHungUp(line)));
     }
 
-    /** Parses the sessions whose client has hung up while the server has not, as a frozen one. HAProxy cannot shut those. */
-    static List<Session> parseHungUp(String answer) {
-        return ofLines(answer.lines().filter(Session::isHungUp));
+    /**
+     * Parses the sessions whose client has hung up while the server has not, as a frozen one. HAProxy cannot shut
+     * those.
+     */
+    static List<Session> parseHungUp(String response) {
+        return ofLines(response.lines().filter(Session::isHungUp));
     }
 
     private static List<Session> ofLines(Stream<String> lines) {

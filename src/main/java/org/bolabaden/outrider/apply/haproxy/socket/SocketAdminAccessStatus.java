@@ -25,8 +25,8 @@ public final class SocketAdminAccessStatus {
     }
 
     /**
-     * Returns a warning if the socket answers below level admin. A socket that is missing or closed to the caller proves
-     * nothing, because the sidecar may run as another user, in a container or on another machine.
+     * Returns a warning if the socket answers below level admin. A socket that is missing or closed to the caller
+     * proves nothing, because the sidecar may run as another user, in a container or on another machine.
      */
     public static Optional<String> levelWarning(RuntimeSocket socket, WorkerInfo worker) {
         SocketAdminAccessStatus access = new SocketAdminAccessStatus(socket);
@@ -44,7 +44,7 @@ public final class SocketAdminAccessStatus {
         if (worker.pid() != askedWorker) {
             String level = socket.say("show cli level").strip();
             fault = BELOW_ADMIN.contains(level) ? belowAdmin(level) : null;
-            // A worker that is leaving may close without an answer.
+            // A worker that is leaving may close without a response.
             askedWorker = level.isEmpty() ? NO_WORKER : worker.pid();
         }
     }

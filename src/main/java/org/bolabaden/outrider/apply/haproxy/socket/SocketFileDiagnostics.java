@@ -19,7 +19,7 @@ public record SocketFileDiagnostics(SocketKind kind, Path path) {
     private static final int PERMISSION_BITS = 0777;
     private static final int GROUP_WRITES = 0020;
 
-    /** Returns the mistake that explains the failure; empty if the file is in order, as after HAProxy's death. */
+    /** Returns the error that explains the failure; empty if the file is in order, as after HAProxy's death. */
     Optional<SocketMisconfiguration> explain(SocketException failure) {
         try {
             return inspect(failure);

@@ -3,8 +3,8 @@ package org.bolabaden.outrider.apply.haproxy.socket;
 import java.io.IOException;
 
 /**
- * A mistake in the set-up of HAProxy or of its socket. It keeps Outrider from steering, and does not tell whether HAProxy
- * serves.
+ * An error in the set-up of HAProxy or of its socket. It keeps Outrider from steering, and does not tell whether
+ * HAProxy serves.
  *
  * @param why what was found
  * @param next the remedy, with the line to write
@@ -18,7 +18,7 @@ public record SocketMisconfiguration(Type type, String why, String next) {
         TOO_LARGE
     }
 
-    /** Thrown when a connection fails because of such a mistake. Its message has the remedy. */
+    /** Thrown when a connection fails because of such an error. Its message has the remedy. */
     static final class Found extends IOException {
         private static final long serialVersionUID = 1L;
 

@@ -10,9 +10,10 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Decides when a line may go to one socket of HAProxy. Long tables go one at a time. While an answer is late, no line goes at all, so a
- * stalled HAProxy collects no connections. The exception is one short question, the knock: HAProxy may never answer a line that met a
- * reload, and an answer to the knock shows that it works again. Safe for use by several threads.
+ * Decides when a line may go to one socket of HAProxy. Long tables go one at a time. While a response is late, no line
+ * goes at all, so a stalled HAProxy collects no connections. The exception is one short request, the knock: HAProxy may
+ * never answer a line that met a reload, and a response to the knock shows that it works again. Safe for use by several
+ * threads.
  */
 final class SocketQueue {
     // Several parts of the process have their own client of one socket.
@@ -51,8 +52,9 @@ final class SocketQueue {
         }
         late.removeIf(LateResponse::hasEnded);
         if (late.stream().allMatch(LateResponse::isOvertaken)) {
-            List<LateResponse> lost =
-                    late.stream().filter(answer -> answer.isSilentFor(PAUSE)).toList();
+            List<LateResponse> lost = late.stream()
+                    .filter(response -> response.isSilentFor(PAUSE))
+                    .toList();
             lost.subList(0, Math.max(0, lost.size() - MAX_LOST)).forEach(LateResponse::giveUp);
             knocks.forEach(LateResponse::overtake);
             return isLong && lost.size() < late.size() ? Turn.WAIT : Turn.GO;
@@ -60,7 +62,7 @@ final class SocketQueue {
         if (knocking || !knocks.stream().allMatch(knock -> knock.isSilentFor(BETWEEN_KNOCKS))) {
             return Turn.WAIT;
         }
-        // The answer to a knock is one piece, so a hang-up on it does no harm.
+        // The response to a knock is one piece, so a hang-up on it does no harm.
         knocks.forEach(LateResponse::giveUp);
         knocks.clear();
         knocking = true;
@@ -74,11 +76,11 @@ final class SocketQueue {
         }
     }
 
-    synchronized void add(LateResponse answer) {
-        late.add(answer);
+    synchronized void add(LateResponse response) {
+        late.add(response);
     }
 
-    synchronized void addKnock(LateResponse answer) {
-        knocks.add(answer);
+    synchronized void addKnock(LateResponse response) {
+        knocks.add(response);
     }
 }

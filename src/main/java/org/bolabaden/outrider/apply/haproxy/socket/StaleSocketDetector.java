@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Tells a runtime socket whose line has left haproxy.cfg from that of a dead HAProxy. Both files stay and refuse connections, but only in the
- * first case does the master still list a worker.
+ * Tells a runtime socket whose line has left haproxy.cfg from that of a dead HAProxy. Both files stay and refuse
+ * connections, but only in the first case does the master still list a worker.
  */
 public record StaleSocketDetector(String address, RuntimeSocket.SocketExchange runtime, MasterSocket master)
         implements RuntimeSocket.SocketExchange {

@@ -8,8 +8,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads {@code show servers state} in the pieces that {@link StateTableSizes} chooses. It learns the sizes from each full reading, so a
- * small HAProxy costs one exchange. Safe for use by several threads.
+ * Reads {@code show servers state} in the pieces that {@link StateTableSizes} chooses. It learns the sizes from each
+ * full reading, so a small HAProxy costs one exchange. Safe for use by several threads.
  */
 public final class StateTableReader {
     // In "show stat", type 6 selects backends (2) and servers (4).
@@ -38,7 +38,10 @@ public final class StateTableReader {
         this.limited = limited;
     }
 
-    /** Returns one worker's answers: {@code show info}, the states of all servers, and the statistics of backends and servers. */
+    /**
+     * Returns one worker's responses: {@code show info}, the states of all servers, and the statistics of backends and
+     * servers.
+     */
     List<List<String>> all() throws IOException {
         Refusal refused = refusal;
         if (refused != null && refused.holdsFor(worker(socket.shortTables(StateTableSizes.INFO)))) {
@@ -48,9 +51,9 @@ public final class StateTableReader {
         try {
             for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
                 StateTableSizes last = known;
-                Optional<List<List<String>>> answers = all(last == null || outdated ? survey() : last);
-                if (answers.isPresent()) {
-                    return answers.get();
+                Optional<List<List<String>>> responses = all(last == null || outdated ? survey() : last);
+                if (responses.isPresent()) {
+                    return responses.get();
                 }
                 outdated = true;
             }
@@ -79,15 +82,15 @@ public final class StateTableReader {
         if (read.isEmpty()) {
             return read;
         }
-        List<List<String>> answers = read.get();
-        StateTableSizes now = StateTableSizes.measured(worker(answers), answers.get(1), answers.getLast());
+        List<List<String>> responses = read.get();
+        StateTableSizes now = StateTableSizes.measured(worker(responses), responses.get(1), responses.getLast());
         boolean complete = now.worker().continues(sizes.worker())
                 && sizes.bytes().keySet().containsAll(now.bytes().keySet());
         if (!atOnce && !complete) {
             return Optional.empty();
         }
         known = now;
-        requireWithinLimit(now.worker(), answers.getLast(), true);
+        requireWithinLimit(now.worker(), responses.getLast(), true);
         return read;
     }
 
@@ -97,28 +100,32 @@ public final class StateTableReader {
      * @throws IOException if HAProxy does not answer in time
      */
     public Optional<List<ServerState>> rows(WorkerInfo expected, Collection<String> backends) throws IOException {
-        Optional<List<List<String>>> answers = of(backends, List.of());
-        if (answers.isEmpty() || worker(answers.get()).pid() != expected.pid()) {
+        Optional<List<List<String>>> responses = of(backends, List.of());
+        if (responses.isEmpty() || worker(responses.get()).pid() != expected.pid()) {
             return Optional.empty();
         }
-        return Optional.of(rows(answers.get()));
+        return Optional.of(rows(responses.get()));
     }
 
     /**
-     * Returns the present states of these backends' servers in whichever worker answers, also past the {@link FollowingLimit}.
+     * Returns the present states of these backends' servers in whichever worker answers, also past the
+     * {@link FollowingLimit}.
      *
      * @throws IOException if HAProxy does not answer in time
      */
     public List<ServerState> rows(Collection<String> backends) throws IOException {
-        Optional<List<List<String>>> answers = of(backends, List.of());
-        return answers.isEmpty() ? List.of() : rows(answers.get());
+        Optional<List<List<String>>> responses = of(backends, List.of());
+        return responses.isEmpty() ? List.of() : rows(responses.get());
     }
 
-    private static List<ServerState> rows(List<List<String>> answers) throws UnreadableReplyException {
-        return answers.get(1).isEmpty() ? List.of() : ServerState.parse(answers.get(1));
+    private static List<ServerState> rows(List<List<String>> responses) throws UnreadableReplyException {
+        return responses.get(1).isEmpty() ? List.of() : ServerState.parse(responses.get(1));
     }
 
-    /** Returns the answers to {@code show info}, for these backends' states, and to the further questions; empty after a reload. */
+    /**
+     * Returns the responses to {@code show info}, for these backends' states, and to the further requests; empty after
+     * a reload.
+     */
     Optional<List<List<String>>> of(Collection<String> backends, List<String> further) throws IOException {
         StateTableSizes last = known;
         return inPieces(last == null ? survey() : last, backends, further);
@@ -126,18 +133,18 @@ public final class StateTableReader {
 
     /** Learns the sizes by commands on which a hang-up does no harm. */
     StateTableSizes survey() throws IOException {
-        List<List<String>> answers;
+        List<List<String>> responses;
         try {
-            answers = socket.tables(StateTableSizes.INFO, STATS, "show backend");
+            responses = socket.tables(StateTableSizes.INFO, STATS, "show backend");
         } catch (Conversation.Oversized oversized) {
             List<String> lines = oversized.beginning();
             int infoEnd = Math.max(0, lines.indexOf(""));
             requireWithinLimit(worker(List.of(lines.subList(0, infoEnd))), lines.subList(infoEnd, lines.size()), false);
             throw oversized;
         }
-        WorkerInfo worker = worker(answers);
-        requireWithinLimit(worker, answers.get(1), true);
-        StateTableSizes sizes = StateTableSizes.estimated(worker, answers.getLast(), answers.get(1));
+        WorkerInfo worker = worker(responses);
+        requireWithinLimit(worker, responses.get(1), true);
+        StateTableSizes sizes = StateTableSizes.estimated(worker, responses.getLast(), responses.get(1));
         known = sizes;
         outdated = false;
         return sizes;
@@ -160,27 +167,27 @@ public final class StateTableReader {
         List<String> states = new ArrayList<>();
         List<List<String>> result = new ArrayList<>();
         for (int at = 0; at < lines.size(); at++) {
-            List<String> questions = lines.get(at).questions();
-            List<List<String>> answers = ask(lines.get(at), at == lines.size() - 1 ? further : List.of());
+            List<String> requests = lines.get(at).requests();
+            List<List<String>> responses = ask(lines.get(at), at == lines.size() - 1 ? further : List.of());
             if (at == 0) {
-                result.addAll(List.of(answers.getFirst(), states));
-            } else if (!worker(answers).continues(worker(result))) {
+                result.addAll(List.of(responses.getFirst(), states));
+            } else if (!worker(responses).continues(worker(result))) {
                 return Optional.empty();
             }
-            for (int i = 0; i < questions.size(); i++) {
-                if (questions.get(i).startsWith(StateTableSizes.STATE)) {
-                    append(answers.get(i), states);
+            for (int i = 0; i < requests.size(); i++) {
+                if (requests.get(i).startsWith(StateTableSizes.STATE)) {
+                    append(responses.get(i), states);
                 }
             }
-            result.addAll(answers.subList(questions.size(), answers.size()));
+            result.addAll(responses.subList(requests.size(), responses.size()));
         }
         return states.isEmpty() && !backends.isEmpty() ? Optional.empty() : Optional.of(result);
     }
 
     private List<List<String>> ask(StateTableSizes.Line line, List<String> further) throws IOException {
-        List<String> questions = new ArrayList<>(line.questions());
-        questions.addAll(further);
-        String[] all = questions.toArray(String[]::new);
+        List<String> requests = new ArrayList<>(line.requests());
+        requests.addAll(further);
+        String[] all = requests.toArray(String[]::new);
         // The reading that proves a failover is short, and does not wait for a long one.
         return line.isLong() || further.contains(STATS) ? socket.tables(all) : socket.shortTables(all);
     }
@@ -196,7 +203,7 @@ public final class StateTableReader {
         states.addAll(piece.subList(states.isEmpty() ? 0 : StateTableSizes.HEADER_LINES, piece.size()));
     }
 
-    private static WorkerInfo worker(List<List<String>> answers) throws UnreadableReplyException {
-        return WorkerInfo.parse(String.join("\n", answers.getFirst()));
+    private static WorkerInfo worker(List<List<String>> responses) throws UnreadableReplyException {
+        return WorkerInfo.parse(String.join("\n", responses.getFirst()));
     }
 }

@@ -7,14 +7,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * How long each backend's {@code show servers state} is, and how to ask for it so that HAProxy survives Outrider's death. Pure.
+ * How long each backend's {@code show servers state} is, and how to ask for it so that HAProxy survives Outrider's
+ * death. Pure.
  *
- * <p>HAProxy 3.2.26 corrupts its memory if a connection breaks while that command waits for room in the buffer of 16 kB. The command
- * never waits in two cases: all of a line's answers up to its own fit the buffer, or its table fits a quarter of the buffer, which HAProxy
- * frees before it begins any command. So a longer table begins a new line.
+ * <p>HAProxy 3.2.26 corrupts its memory if a connection breaks while that command waits for room in the buffer of 16
+ * kB. The command never waits in two cases: all of a line's responses up to its own fit the buffer, or its table fits a
+ * quarter of the buffer, which HAProxy frees before it begins any command. So a longer table begins a new line.
  *
- * <p>A table that exceeds the buffer follows {@code show info;wait 1ms}. In that pause HAProxy sends the first answer, notices a client
- * that has died during a stall, and drops the rest of the line.
+ * <p>A table that exceeds the buffer follows {@code show info;wait 1ms}. In that pause HAProxy sends the first
+ * response, notices a client that has died during a stall, and drops the rest of the line.
  *
  * @param bytes the length of each backend's rows, in HAProxy's order
  */
@@ -23,23 +24,26 @@ record StateTableSizes(WorkerInfo worker, Map<String, Integer> bytes) {
     static final String STATE = "show servers state";
     static final int HEADER_LINES = 2;
 
-    // Both leave room for rows that grow, and the first also for the answer to "show info".
+    // Both leave room for rows that grow, and the first also for the response to "show info".
     private static final int BUFFER = 11_000;
     private static final int QUARTER_BUFFER = 3_500;
     private static final int HEADER = 350;
     // An unread row may have an IPv6 address, a host name and a SRV record beside its two names.
     private static final int UNREAD_ROW = 200;
-    // This leaves room for further questions in the 16,000 bytes of a line.
-    private static final int LONGEST_LINE = 10_000;
+    // This leaves room for further requests in the 16,000 bytes of a line.
+    private static final int MAX_LINE = 10_000;
 
     /**
      * One line of the runtime API, which begins with {@code show info}.
      *
-     * @param isLong whether its answers exceed HAProxy's buffer
+     * @param isLong whether its responses exceed HAProxy's buffer
      */
-    record Line(List<String> questions, boolean isLong) {}
+    record Line(List<String> requests, boolean isLong) {}
 
-    /** Estimates the sizes from the answers to {@code show backend} and {@code show stat}, on which a hang-up does no harm. */
+    /**
+     * Estimates the sizes from the responses to {@code show backend} and {@code show stat}, on which a hang-up does no
+     * harm.
+     */
     static StateTableSizes estimated(WorkerInfo worker, List<String> backends, List<String> stats) {
         Map<String, Integer> estimates = new LinkedHashMap<>();
         backends.forEach(backend -> estimates.put(backend, 0));
@@ -55,7 +59,7 @@ record StateTableSizes(WorkerInfo worker, Map<String, Integer> bytes) {
         return new StateTableSizes(worker, estimates);
     }
 
-    /** Counts the servers' rows in the answer to {@code show stat}. */
+    /** Counts the servers' rows in the response to {@code show stat}. */
     static int countServers(List<String> stats) {
         return (int) stats.stream()
                 .filter(row -> row.indexOf(',') > 0 && !row.startsWith("#") && !isOfBackend(row))
@@ -95,27 +99,27 @@ record StateTableSizes(WorkerInfo worker, Map<String, Integer> bytes) {
     /** Returns the lines that ask for these backends; there is at least one. */
     List<Line> lines(Collection<String> backends) {
         List<Line> lines = new ArrayList<>();
-        List<String> questions = new ArrayList<>(List.of(INFO));
+        List<String> requests = new ArrayList<>(List.of(INFO));
         long answered = 0;
         int length = 0;
         for (String backend : backends) {
             int table = HEADER + bytes.getOrDefault(backend, BUFFER);
             boolean mayWait = table > QUARTER_BUFFER && answered + table > BUFFER;
-            if (answered > 0 && (mayWait || length > LONGEST_LINE)) {
-                lines.add(new Line(questions, answered > BUFFER));
-                questions = new ArrayList<>(List.of(INFO));
+            if (answered > 0 && (mayWait || length > MAX_LINE)) {
+                lines.add(new Line(requests, answered > BUFFER));
+                requests = new ArrayList<>(List.of(INFO));
                 answered = 0;
                 length = 0;
             }
             // Earlier versions have neither the command nor the bug.
             if (table > BUFFER && worker.isAtLeast(3, 0)) {
-                questions.add("wait 1ms");
+                requests.add("wait 1ms");
             }
-            questions.add(STATE + " " + ServerRef.requireName(backend));
+            requests.add(STATE + " " + ServerRef.requireName(backend));
             answered += table;
-            length += questions.getLast().length() + 1;
+            length += requests.getLast().length() + 1;
         }
-        lines.add(new Line(questions, answered > BUFFER));
+        lines.add(new Line(requests, answered > BUFFER));
         return lines;
     }
 }

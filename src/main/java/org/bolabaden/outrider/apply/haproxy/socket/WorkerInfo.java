@@ -15,17 +15,17 @@ import org.bolabaden.outrider.support.observe.PrintableText;
 public record WorkerInfo(long pid, String version, long uptimeSeconds) {
     private static final Pattern NUMBER = Pattern.compile("[0-9]{1,18}");
     private static final Pattern RELEASE = Pattern.compile("([0-9]{1,4})\\.([0-9]{1,4})");
-    private static final int LONGEST_VERSION = 100;
+    private static final int MAX_VERSION = 100;
 
-    public static WorkerInfo parse(String answer) throws UnreadableReplyException {
-        long pid = number(value(answer, "Pid").orElse(""));
+    public static WorkerInfo parse(String response) throws UnreadableReplyException {
+        long pid = number(value(response, "Pid").orElse(""));
         if (pid <= 0) {
-            throw new UnreadableReplyException("'show info' with a Pid", answer);
+            throw new UnreadableReplyException("'show info' with a Pid", response);
         }
         return new WorkerInfo(
                 pid,
-                PrintableText.line(value(answer, "Version").orElse("unknown"), LONGEST_VERSION),
-                number(value(answer, "Uptime_sec").orElse("")));
+                PrintableText.line(value(response, "Version").orElse("unknown"), MAX_VERSION),
+                number(value(response, "Uptime_sec").orElse("")));
     }
 
     public boolean isAtLeast(int major, int minor) {
@@ -36,14 +36,14 @@ public record WorkerInfo(long pid, String version, long uptimeSeconds) {
     }
 
     /**
-     * Finds one field without splitting the answer: only three of some eighty lines are needed, four times a second.
+     * Finds one field without splitting the response: only three of some eighty lines are needed, four times a second.
      */
-    private static Optional<String> value(String answer, String name) {
+    private static Optional<String> value(String response, String name) {
         String start = name + ": ";
-        int at = answer.startsWith(start) ? 0 : answer.indexOf("\n" + start) + 1;
-        int end = answer.indexOf('\n', at);
-        return answer.startsWith(start, at)
-                ? Optional.of(answer.substring(at + start.length(), end < 0 ? answer.length() : end)
+        int at = response.startsWith(start) ? 0 : response.indexOf("\n" + start) + 1;
+        int end = response.indexOf('\n', at);
+        return response.startsWith(start, at)
+                ? Optional.of(response.substring(at + start.length(), end < 0 ? response.length() : end)
                         .strip())
                 : Optional.empty();
     }
@@ -52,7 +52,10 @@ public record WorkerInfo(long pid, String version, long uptimeSeconds) {
         return NUMBER.matcher(text).matches() ? Long.parseLong(text) : 0;
     }
 
-    /** Returns true if this is a later reading of that worker. In a container, a HAProxy that has started anew has the same pid again. */
+    /**
+     * Returns true if this is a later reading of that worker. In a container, a HAProxy that has started anew has the
+     * same pid again.
+     */
     public boolean continues(WorkerInfo earlier) {
         return pid == earlier.pid && earlier.uptimeSeconds <= uptimeSeconds + 1;
     }

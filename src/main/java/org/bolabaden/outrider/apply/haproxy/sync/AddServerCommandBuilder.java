@@ -34,8 +34,8 @@ import org.bolabaden.outrider.support.observe.FaultTracker;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives a server that is added at run time the options of its neighbours, using {@link NewServerOptionsResolver}. If the
- * options are uncertain, the server is not added, and the operator is told what to write. Confined to the applier's
+ * Gives a server that is added at run time the options of its neighbours, using {@link NewServerOptionsResolver}. If
+ * the options are uncertain, the server is not added, and the operator is told what to write. Confined to the applier's
  * thread.
  */
 final class AddServerCommandBuilder {
@@ -81,10 +81,10 @@ final class AddServerCommandBuilder {
                 .filter(AddServer.class::isInstance)
                 .map(AddServer.class::cast)
                 .toList();
-        Set<ServerRef> wanted = new HashSet<>();
-        additions.forEach(add -> wanted.add(add.server()));
-        missing.keySet().retainAll(wanted);
-        reported.retain(wanted);
+        Set<ServerRef> desired = new HashSet<>();
+        additions.forEach(add -> desired.add(add.server()));
+        missing.keySet().retainAll(desired);
+        reported.retain(desired);
         if (additions.isEmpty()) {
             return todo;
         }

@@ -6,11 +6,12 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets one exchange with HAProxy serve both the {@code PassiveChecks} and the applier's periodic pass. The applier leaves an order at the
- * end of a turn, and withdraws it at the start of the next. So it never gets a reading that began before its own last command.
+ * Lets one exchange with HAProxy serve both the {@code PassiveChecks} and the applier's periodic pass. The applier
+ * leaves an order at the end of a turn, and withdraws it at the start of the next. So it never gets a reading that
+ * began before its own last command.
  */
 public final class CombinedPoll {
-    /** Up to this many servers, one question for all is cheaper than two. */
+    /** Up to this many servers, one request for all is cheaper than two. */
     public static final int FEW_SERVERS = 200;
 
     private final Runnable wakeApplier;
@@ -21,23 +22,24 @@ public final class CombinedPoll {
     }
 
     /**
-     * The answers of {@code ActualState.ask}.
+     * The responses of {@code ActualState.ask}.
      *
-     * @param askedAt dates the counters, which would seem to run backwards if they were dated after another thread's later reading
+     * @param askedAt dates the counters, which would seem to run backwards if they were dated after another thread's
+     *     later reading
      */
     public record Answers(List<List<String>> tables, long askedAt) {}
 
     /** The applier's wish for a full reading. */
     public final class Order {
         private final long dueAt;
-        private volatile Optional<Answers> answers = Optional.empty();
+        private volatile Optional<Answers> responses = Optional.empty();
 
         private Order(long dueAt) {
             this.dueAt = dueAt;
         }
 
         public void deliver(Answers read) {
-            answers = Optional.of(read);
+            responses = Optional.of(read);
             wakeApplier.run();
         }
     }
@@ -51,8 +53,8 @@ public final class CombinedPoll {
         return Optional.ofNullable(open.get()).filter(order -> nanos - order.dueAt >= 0);
     }
 
-    /** Withdraws the order, and returns its answers if they have come. */
+    /** Withdraws the order, and returns its responses if they have come. */
     public Optional<Answers> collect() {
-        return Optional.ofNullable(open.getAndSet(null)).flatMap(order -> order.answers);
+        return Optional.ofNullable(open.getAndSet(null)).flatMap(order -> order.responses);
     }
 }

@@ -19,8 +19,8 @@ import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.UnreadableReplyException;
 
 /**
- * Sends commands, and keeps what HAProxy's replies tell and no reading shows, such as a static algorithm. Confined to the
- * applier's thread.
+ * Sends commands, and keeps what HAProxy's replies tell and no reading shows, such as a static algorithm. Confined to
+ * the applier's thread.
  */
 final class CommandSender {
     private final RuntimeSocket socket;

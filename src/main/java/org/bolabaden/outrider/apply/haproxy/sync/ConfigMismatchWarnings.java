@@ -35,20 +35,20 @@ import org.bolabaden.outrider.support.cause.Condition;
 public final class ConfigMismatchWarnings {
     private static final int MAX_LINES = 10;
 
-    private final ReconcileSnapshot compared;
-    private final Set<String> steered;
+    private final ReconcileSnapshot snapshot;
+    private final Set<String> managed;
     private final Map<String, List<ServerState>> members;
     // The servers of the backends that no service has, by address and port.
     private final Map<String, ServerRef> elsewhere = new HashMap<>();
 
     private record Difference(String found, String remedy) {}
 
-    private ConfigMismatchWarnings(ReconcileSnapshot compared) {
-        this.compared = compared;
-        this.members = compared.actual().byBackend();
-        this.steered = new HashSet<>(compared.mapping().backends().values());
-        compared.actual().servers().forEach((ref, server) -> {
-            if (!steered.contains(ref.backend())
+    private ConfigMismatchWarnings(ReconcileSnapshot snapshot) {
+        this.snapshot = snapshot;
+        this.members = snapshot.actual().byBackend();
+        this.managed = new HashSet<>(snapshot.mapping().backends().values());
+        snapshot.actual().servers().forEach((ref, server) -> {
+            if (!managed.contains(ref.backend())
                     && !AuxiliaryBackendNames.isOne(ref.backend())
                     && server.address().isPresent()) {
                 elsewhere.putIfAbsent(place(server), ref);
@@ -57,22 +57,21 @@ public final class ConfigMismatchWarnings {
     }
 
     /** Returns one note for each service that differs. */
-    public static Stream<Cause> of(ReconcileSnapshot compared, Instant now) {
-        if (compared.handWritten().findAny().isEmpty()) {
+    public static Stream<Cause> of(ReconcileSnapshot snapshot, Instant now) {
+        if (snapshot.handWritten().findAny().isEmpty()) {
             return Stream.empty();
         }
-        ConfigMismatchWarnings differences = new ConfigMismatchWarnings(compared);
-        return compared.handWritten()
+        ConfigMismatchWarnings differences = new ConfigMismatchWarnings(snapshot);
+        return snapshot.handWritten()
                 .flatMap(pool -> Stream.concat(
-                        differences.note(pool, now).stream(),
-                        ManualWeightsWarning.note(pool, compared, now).stream()));
+                        differences.note(pool, now).stream(), ManualWeightsWarning.note(pool, snapshot, now).stream()));
     }
 
     private Optional<Cause> note(Pool pool, Instant now) {
         String service = pool.servers().getFirst().backend().service().value();
         String backend = pool.servers().getFirst().ref().backend();
         List<Difference> all = new ArrayList<>();
-        Service listed = Objects.requireNonNull(compared.plan()
+        Service listed = Objects.requireNonNull(snapshot.plan()
                         .services()
                         .get(pool.servers().getFirst().backend().service()))
                 .service();
@@ -82,7 +81,7 @@ public final class ConfigMismatchWarnings {
             all.addAll(unlisted(pool, backend));
         }
         for (Server server : pool.servers()) {
-            compared.actual()
+            snapshot.actual()
                     .server(server.ref())
                     .ifPresent(state -> ofServer(pool, server, state, listed.isFollowed())
                             .flatMap(Optional::stream)
@@ -128,19 +127,22 @@ public final class ConfigMismatchWarnings {
                         weakCheck(pool, now),
                         lastingDrain(now),
                         lastingWeight(now),
-                        twin(now));
+                        copy(now));
     }
 
-    /** The socket does not show where a frontend leads. So any frontend with the port will do, but another service's {@code listen}. */
+    /**
+     * The socket does not show where a frontend leads. So any frontend with the port will do, but another service's
+     * {@code listen}.
+     */
     private Optional<Difference> otherPort(int port, String backend) {
-        List<String> frontends = compared.ports().entrySet().stream()
+        List<String> frontends = snapshot.ports().entrySet().stream()
                 .filter(frontend -> frontend.getValue().contains(port))
                 .map(Map.Entry::getKey)
                 .toList();
-        Set<Integer> own = compared.ports().getOrDefault(backend, Set.of());
-        boolean others = !own.isEmpty() && !own.contains(port) && steered.containsAll(frontends);
+        Set<Integer> own = snapshot.ports().getOrDefault(backend, Set.of());
+        boolean others = !own.isEmpty() && !own.contains(port) && managed.containsAll(frontends);
         return when(
-                !compared.ports().isEmpty() && (frontends.isEmpty() || others),
+                !snapshot.ports().isEmpty() && (frontends.isEmpty() || others),
                 () -> "services.yaml has the port " + port + ", but "
                         + (own.isEmpty()
                                 ? "no frontend of HAProxy listens there."
@@ -149,24 +151,24 @@ public final class ConfigMismatchWarnings {
     }
 
     private Optional<Difference> otherBalance(Service service, Pool pool, String backend) {
-        ProxyStats row = compared.actual().backendStats().get(backend);
+        ProxyStats row = snapshot.actual().backendStats().get(backend);
         if (row == null
                 || row.algorithm().isEmpty()
                 || pool.exclusive()
                 || members.getOrDefault(backend, List.of()).size() < 2) {
             return Optional.empty();
         }
-        String wanted = service.balance().key();
+        String desired = service.balance().key();
         return when(
-                service.namesBalance() && !wanted.equals(row.algorithm()),
-                () -> "services.yaml has 'balance: " + wanted + "', but HAProxy uses the algorithm " + row.algorithm()
+                service.namesBalance() && !desired.equals(row.algorithm()),
+                () -> "services.yaml has 'balance: " + desired + "', but HAProxy uses the algorithm " + row.algorithm()
                         + ".",
-                "Write 'balance " + wanted + "' into that backend, or remove 'balance' from services.yaml.");
+                "Write 'balance " + desired + "' into that backend, or remove 'balance' from services.yaml.");
     }
 
     private Optional<Difference> lastingDrain(ServerState now) {
         return when(
-                compared.lostAtAKill().contains(new RuntimeApiCommand.SetState(now.ref(), Admin.READY)),
+                snapshot.lostAtAKill().contains(new RuntimeApiCommand.SetState(now.ref(), Admin.READY)),
                 () -> now.ref() + " is not the primary, and would stay drained if Outrider were killed. It needs "
                         + line(now, "check inter 1s rise 2") + ".",
                 "In haproxy.cfg, give each server its own 'check', without 'track', and keep its other options.");
@@ -174,7 +176,7 @@ public final class ConfigMismatchWarnings {
 
     private Optional<Difference> lastingWeight(ServerState now) {
         return when(
-                compared.lostAtAKill().contains(new RuntimeApiCommand.SetFullWeight(now.ref(), true)),
+                snapshot.lostAtAKill().contains(new RuntimeApiCommand.SetFullWeight(now.ref(), true)),
                 () -> now.ref()
                         + " would keep the weight 0 if Outrider were killed, even as the last server. A spare needs "
                         + line(now, "check backup") + ".",
@@ -193,7 +195,7 @@ public final class ConfigMismatchWarnings {
                 .filter(server -> !listed.contains(server.ref()) && !server.inMaintenance())
                 .map(server -> new Difference(
                         server.ref() + " (" + place(server) + ") is not in services.yaml, but can receive traffic"
-                                + (compared.actual().backup(server.ref()) ? " as a backup." : "."),
+                                + (snapshot.actual().backup(server.ref()) ? " as a backup." : "."),
                         "List a server in services.yaml if Outrider is to check and drain it."))
                 .toList();
     }
@@ -212,9 +214,9 @@ public final class ConfigMismatchWarnings {
     }
 
     private static Optional<Difference> otherWeight(Pool pool, Server server, ServerState now) {
-        boolean wanted = server.ready() && !now.agentConfigured() && (!pool.exclusive() || now.weight() == 0);
+        boolean desired = server.ready() && !now.agentConfigured() && (!pool.exclusive() || now.weight() == 0);
         return when(
-                wanted
+                desired
                         && now.weight() == now.initialWeight()
                         && (now.weight() != server.weight().value() || now.weight() == 0),
                 () -> now.ref() + " has the weight " + now.weight() + ", which Outrider does not change.",
@@ -223,12 +225,12 @@ public final class ConfigMismatchWarnings {
     }
 
     private Optional<Difference> weakCheck(Pool pool, ServerState now) {
-        ProxyStats row = compared.actual().serverStats().get(now.ref());
+        ProxyStats row = snapshot.actual().serverStats().get(now.ref());
         if (row == null || row.tracks() || now.agentConfigured()) {
             return Optional.empty();
         }
         if (!now.checkConfigured()) {
-            String effect = compared.lostAtAKill().contains(new RuntimeApiCommand.HealthUp(now.ref()))
+            String effect = snapshot.lostAtAKill().contains(new RuntimeApiCommand.HealthUp(now.ref()))
                     ? "it would stay down if Outrider were killed"
                     : isOnlyWatched(pool)
                             ? "it keeps its clients when it fails"
@@ -250,10 +252,10 @@ public final class ConfigMismatchWarnings {
                 "Make HAProxy's check query the replication role (docs/own-proxies.md).");
     }
 
-    private Optional<Difference> twin(ServerState now) {
+    private Optional<Difference> copy(ServerState now) {
         return Optional.ofNullable(elsewhere.get(place(now)))
-                .map(twin -> new Difference(
-                        twin + " leads to " + place(now) + " too, and Outrider's checks and drains do not apply to"
+                .map(copy -> new Difference(
+                        copy + " leads to " + place(now) + " too, and Outrider's checks and drains do not apply to"
                                 + " that server.",
                         "To manage that server too, add a service named after its HAProxy backend to services.yaml."));
     }

@@ -17,15 +17,15 @@ import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
 
 /**
- * What Outrider would do now, were it not in a dry run. It follows from the commands that are due, so it has nothing that Outrider would
- * leave to HAProxy or to the operator. Pure.
+ * What Outrider would do now, were it not in a dry run. It follows from the commands that are due, so it has nothing
+ * that Outrider would leave to HAProxy or to the operator. Pure.
  *
  * @param byServer by {@code backend/server}
  */
 public record DryRunChanges(Map<String, WithheldChange> byServer) {
     public static final DryRunChanges NONE = new DryRunChanges(Map.of());
 
-    static DryRunChanges of(List<RuntimeApiCommand> due, ReconcileSnapshot compared) {
+    static DryRunChanges of(List<RuntimeApiCommand> due, ReconcileSnapshot snapshot) {
         if (due.isEmpty()) {
             return NONE;
         }
@@ -40,10 +40,10 @@ public record DryRunChanges(Map<String, WithheldChange> byServer) {
             }
         }
         ToIntFunction<ServerRef> weightOf = ref -> weights.getOrDefault(
-                ref, compared.actual().server(ref).map(ServerState::weight).orElse(0));
+                ref, snapshot.actual().server(ref).map(ServerState::weight).orElse(0));
         Map<String, WithheldChange> changes = new HashMap<>();
-        for (ServicePlan service : compared.plan().services().values()) {
-            Map<ServerRef, ServerPlan> servers = mapped(service, compared);
+        for (ServicePlan service : snapshot.plan().services().values()) {
+            Map<ServerRef, ServerPlan> servers = mapped(service, snapshot);
             // A server of weight 1 loses its share when the others are raised.
             boolean weighted = servers.keySet().stream().anyMatch(weights::containsKey);
             servers.forEach((ref, server) -> {
@@ -58,10 +58,10 @@ public record DryRunChanges(Map<String, WithheldChange> byServer) {
         return new DryRunChanges(changes);
     }
 
-    private static Map<ServerRef, ServerPlan> mapped(ServicePlan service, ReconcileSnapshot compared) {
+    private static Map<ServerRef, ServerPlan> mapped(ServicePlan service, ReconcileSnapshot snapshot) {
         Map<ServerRef, ServerPlan> servers = new HashMap<>();
         for (ServerPlan server : service.servers()) {
-            ServerRef ref = compared.mapping().servers().get(server.backend().id());
+            ServerRef ref = snapshot.mapping().servers().get(server.backend().id());
             if (ref != null) {
                 servers.put(ref, server);
             }

@@ -20,7 +20,9 @@ import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 
-/** Says what an observing Outrider would have sent to HAProxy. The applier's thread tells it, and any thread may ask. */
+/**
+ * Says what an observing Outrider would have sent to HAProxy. The applier's thread tells it, and any thread may ask.
+ */
 public final class DryRunCommandReporter {
 
     private final EventSink events;
@@ -31,22 +33,25 @@ public final class DryRunCommandReporter {
         this.events = events;
     }
 
-    /** Takes the commands that are due. They stay due, so each kind is reported once for a server, until it is no longer needed. */
-    void take(List<RuntimeApiCommand> due, ReconcileSnapshot compared) {
+    /**
+     * Takes the commands that are due. They stay due, so each kind is reported once for a server, until it is no longer
+     * needed.
+     */
+    void take(List<RuntimeApiCommand> due, ReconcileSnapshot snapshot) {
         List<RuntimeApiCommand> changing = due.stream()
-                .filter(command -> changesSomething(command, compared.actual()))
+                .filter(command -> changesSomething(command, snapshot.actual()))
                 .toList();
-        changes = DryRunChanges.of(changing, compared);
+        changes = DryRunChanges.of(changing, snapshot);
         Set<List<Object>> now = new HashSet<>();
         Map<ServerRef, DesiredState.Server> servers =
-                due.isEmpty() ? Map.of() : compared.desired().byRef();
+                due.isEmpty() ? Map.of() : snapshot.desired().byRef();
         for (RuntimeApiCommand command : changing) {
             List<Object> kind = List.of(command.server(), command.getClass());
             if (now.add(kind) && !open.contains(kind)) {
                 report(
                         command,
                         Optional.ofNullable(servers.get(command.server())).map(DesiredState.Server::backend),
-                        compared.plan());
+                        snapshot.plan());
             }
         }
         open = now;

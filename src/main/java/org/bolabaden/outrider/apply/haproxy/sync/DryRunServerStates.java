@@ -13,7 +13,8 @@ import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
 
 /**
- * Gives each server the state and weight that it has in HAProxy, and its plan as something that Outrider would do. Pure.
+ * Gives each server the state and weight that it has in HAProxy, and its plan as something that Outrider would do.
+ * Pure.
  *
  * @param actual HAProxy's state as last read; empty if it does not answer
  */
@@ -32,7 +33,7 @@ public record DryRunServerStates(
 
     private DryRunServer unchanged(ServerPlan server) {
         Optional<ServerRef> ref = Optional.ofNullable(refs.get(server.backend().id()));
-        Optional<ServerState> state = ref.flatMap(known -> actual.flatMap(now -> now.server(known)));
+        Optional<ServerState> state = ref.flatMap(known -> actual.flatMap(actual -> actual.server(known)));
         int written = server.backend().weight().value();
         return new DryRunServer(
                 state.map(ServerState::admin).orElse(ServerPlan.Admin.READY),

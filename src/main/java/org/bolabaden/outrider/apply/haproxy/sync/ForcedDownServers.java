@@ -37,7 +37,7 @@ import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
  * applier's thread.
  */
 final class ForcedDownServers {
-    private static final long SHORTEST_GAP = Duration.ofMillis(100).toNanos();
+    private static final long MIN_GAP = Duration.ofMillis(100).toNanos();
     // After a longer gap, a server that has come up shows that we were late, and not that its check is too quick.
     private static final long USUAL_GAP = Duration.ofMillis(400).toNanos();
 
@@ -109,7 +109,7 @@ final class ForcedDownServers {
                     ref, !exclusive && changes.isRendered(ref) && server.is(Order.SERVE_AS_IF_UP) && now.checkedDown());
         } else if (out && exclusive && change.admin() == Admin.DRAIN) {
             handBack.add(new RuntimeApiCommand.SetState(ref, Admin.READY));
-        } else if (server.handling().leftToHaproxy() && now.checkEnabled()) {
+        } else if (server.options().leftToHaproxy() && now.checkEnabled()) {
             changes.setDown(ref, false);
         } else if (change.down()) {
             if (out && (now.checkEnabled() || now.agentEnabled())) {
@@ -135,7 +135,7 @@ final class ForcedDownServers {
     }
 
     boolean isDue(long now) {
-        return !renewal.isEmpty() && now - renewedAt >= SHORTEST_GAP;
+        return !renewal.isEmpty() && now - renewedAt >= MIN_GAP;
     }
 
     /** Returns the backends that have to be read before a renewal, since it would hide that a server has come up. */
@@ -178,8 +178,8 @@ final class ForcedDownServers {
     }
 
     /**
-     * Returns the commands that would end the holds which these commands begin, where no check would. A pool with a primary is left
-     * out, because a failover must not wait.
+     * Returns the commands that would end the holds which these commands begin, where no check would. A pool with a
+     * primary is left out, because a failover must not wait.
      */
     static List<RuntimeApiCommand> handBackOf(
             List<RuntimeApiCommand> todo, DesiredState desired, ActualState actual, OutriderOverrideTracker changes) {

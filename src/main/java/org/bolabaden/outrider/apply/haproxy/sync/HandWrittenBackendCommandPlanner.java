@@ -18,18 +18,18 @@ import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
  * Chooses the commands for the servers of a hand-written backend. There HAProxy's own check has the last word, because
  * it may ask for more than ours does, such as which server is the primary or whether a cluster is in sync. Pure.
  *
- * <p>A server that fails our checks, or is not the primary, is {@linkplain ForcedDownServers held down} while HAProxy's check
- * runs on. When our checks pass again, it waits for HAProxy's {@code rise}, but for {@link ServersEjectedByOutrider}. A new primary is
- * marked up once, so that a failover does not wait for that check. Maintenance, and drains that Outrider did not set,
- * belong to the operator and stay until the operator ends them.
+ * <p>A server that fails our checks, or is not the primary, is {@linkplain ForcedDownServers held down} while HAProxy's
+ * check runs on. When our checks pass again, it waits for HAProxy's {@code rise}, but for
+ * {@link ServersEjectedByOutrider}. A new primary is marked up once, so that a failover does not wait for that check.
+ * Maintenance, and drains that Outrider did not set, belong to the operator and stay until the operator ends them.
  *
  * @param exclusive whether the backend has a single primary
  */
-record HandWrittenBackendCommandPlanner(ServerChangeConstraints limits, boolean exclusive) {
+record HandWrittenBackendCommandPlanner(ServerChangeConstraints constraints, boolean exclusive) {
     /** Adds the commands that bring a server in, or let HAProxy's own check bring it in. */
     void ready(Server server, ServerState now, List<RuntimeApiCommand> in) {
         if (now.admin() != Admin.READY) {
-            if (limits.touched().mayMakeReady(now) || waitsForPromotion(now)) {
+            if (constraints.touched().mayMakeReady(now) || waitsForPromotion(now)) {
                 end(now, in);
             }
             return;
@@ -37,31 +37,33 @@ record HandWrittenBackendCommandPlanner(ServerChangeConstraints limits, boolean 
         if ((now.markedDown() && !keepsOperatorsMark(server)) || (now.operational() == 0 && isHeld(now))) {
             resumeChecks(now, in);
             // The rise in a template is only the net beneath Outrider's checks.
-            boolean passed = limits.touched().isRendered(now.ref())
-                    && limits.onlyConnects().test(now)
+            boolean passed = constraints.touched().isRendered(now.ref())
+                    && constraints.onlyConnects().test(now)
                     && !server.is(Order.SERVE_AS_IF_UP);
             if (exclusive || passed || !now.checkConfigured() || (now.markedDown() && isHeld(now))) {
                 in.add(new HealthUp(now.ref()));
                 return;
             }
         }
-        if (limits.unconfirmed().contains(now.ref()) && !now.agentConfigured()) {
+        if (constraints.unconfirmed().contains(now.ref()) && !now.agentConfigured()) {
             in.add(new HealthUp(now.ref()));
         }
     }
 
-    /** Returns true if the file disables a possible primary, so that a reload gives it no writes before it is proven. */
+    /**
+     * Returns true if the file disables a possible primary, so that a reload gives it no writes before it is proven.
+     */
     private boolean waitsForPromotion(ServerState now) {
         return exclusive && now.disabledInFile();
     }
 
     /** A mark that Outrider has no record of is the operator's, unless an earlier release may have left it. */
     private boolean keepsOperatorsMark(Server server) {
-        return !exclusive && (server.followed() || !limits.touched().mayHaveMarked(server.ref()));
+        return !exclusive && (server.followed() || !constraints.touched().mayHaveMarked(server.ref()));
     }
 
     private boolean isHeld(ServerState now) {
-        return limits.touched().of(now.ref()).down();
+        return constraints.touched().of(now.ref()).down();
     }
 
     /** Resumes the checks that an earlier release paused when it marked the server down. */
@@ -82,7 +84,7 @@ record HandWrittenBackendCommandPlanner(ServerChangeConstraints limits, boolean 
         if (now.admin() == Admin.MAINT
                 && !exclusive
                 && now.checkEnabled()
-                && !limits.onlyConnects().test(now)) {
+                && !constraints.onlyConnects().test(now)) {
             comeIn(now.ref(), in);
         } else {
             in.add(new SetState(now.ref(), Admin.READY));
@@ -116,7 +118,7 @@ record HandWrittenBackendCommandPlanner(ServerChangeConstraints limits, boolean 
                 out.add(new SetState(now.ref(), Admin.MAINT));
             }
         } else if (now.admin() == Admin.READY) {
-            if (!server.handling().leftToHaproxy()) {
+            if (!server.options().leftToHaproxy()) {
                 hold(server, now, out);
             }
         } else if (wouldOutlastUs(now)) {
@@ -125,23 +127,26 @@ record HandWrittenBackendCommandPlanner(ServerChangeConstraints limits, boolean 
     }
 
     private boolean needsDrain(ServerState now) {
-        return exclusive && now.operational() != 0 && limits.cannotHold().test(now.ref());
+        return exclusive && now.operational() != 0 && constraints.cannotHold().test(now.ref());
     }
 
     /** Returns true if a drain or maintenance of ours blocks a server that HAProxy alone could use. */
     private boolean wouldOutlastUs(ServerState now) {
-        boolean added = !exclusive && limits.touched().userFiles().isOutriders(now.ref());
-        return limits.touched().of(now.ref()).admin() == now.admin()
+        boolean added = !exclusive && constraints.touched().userFiles().isOutriders(now.ref());
+        return constraints.touched().of(now.ref()).admin() == now.admin()
                 && (now.admin() == Admin.DRAIN || !(added || now.disabledInFile()));
     }
 
-    /** Returns true if HAProxy's check, once it has the server down, is good enough to bring it back as it would without us. */
+    /**
+     * Returns true if HAProxy's check, once it has the server down, is good enough to bring it back as it would without
+     * us.
+     */
     static boolean returnsByHaproxy(Server server, ServerState now, Predicate<ServerState> onlyConnects) {
         return now.checkEnabled() && (server.followed() || !onlyConnects.test(now));
     }
 
     private void hold(Server server, ServerState now, List<RuntimeApiCommand> out) {
-        boolean leftToHaproxy = !exclusive && returnsByHaproxy(server, now, limits.onlyConnects());
+        boolean leftToHaproxy = !exclusive && returnsByHaproxy(server, now, constraints.onlyConnects());
         // Repeating the operator's mark would make it ours, and the server's recovery would end it.
         boolean operators = now.markedDown() && keepsOperatorsMark(server);
         if (now.operational() != 0 || !(isHeld(now) || leftToHaproxy || operators)) {

@@ -13,34 +13,34 @@ final class HaproxyPollSchedule {
     private static final int MAX_PAUSES = 4;
     static final long RETRY = 100 * MILLI;
     // New plans go before a full reading, which takes milliseconds, but may delay it by at most this long.
-    private static final long LONGEST_DEFERRAL = 250 * MILLI;
+    private static final long MAX_DEFERRAL = 250 * MILLI;
     // The plan is applied again after this time: commands that the old worker accepts within some 10 ms of the reload
     // signal are lost.
     private static final long REPLAY = 50 * MILLI;
     private static final int REPLAYS = 2;
 
-    private final Ticker ticks;
+    private final Ticker ticker;
     private int replaysLeft;
     private long pause = FULL_PASS;
     private long pidCheckAt;
     private long fullPassAt;
 
-    HaproxyPollSchedule(Ticker ticks) {
-        this.ticks = ticks;
+    HaproxyPollSchedule(Ticker ticker) {
+        this.ticker = ticker;
     }
 
     long nanosToNext() {
-        long from = ticks.nanos();
+        long from = ticker.nanos();
         return Math.min(pidCheckAt - from, fullPassAt - from);
     }
 
     long nanosToFullPass() {
-        return fullPassAt - ticks.nanos();
+        return fullPassAt - ticker.nanos();
     }
 
     /** Returns the time after which the applier no longer waits for a {@link CombinedPoll}. */
     long nanosToOwnReading() {
-        return nanosToFullPass() + LONGEST_DEFERRAL;
+        return nanosToFullPass() + MAX_DEFERRAL;
     }
 
     boolean isFullPassDue(long now) {
@@ -53,7 +53,7 @@ final class HaproxyPollSchedule {
 
     /** Returns true if a full pass that is due may be put off until a new plan has been applied. */
     boolean mayDefer(long now) {
-        return !isReplaying() && now - fullPassAt < LONGEST_DEFERRAL;
+        return !isReplaying() && now - fullPassAt < MAX_DEFERRAL;
     }
 
     /** Returns true if the worker is so new that the plan has to be applied again. */
@@ -62,26 +62,26 @@ final class HaproxyPollSchedule {
     }
 
     void pidChecked() {
-        pidCheckAt = ticks.inStep(PID_CHECK) + ticks.nanos();
+        pidCheckAt = ticker.inStep(PID_CHECK) + ticker.nanos();
     }
 
     void readInFull(int servers) {
         pause = Math.clamp(servers / SERVERS_PER_PAUSE, 1, MAX_PAUSES) * FULL_PASS;
-        fullPassAt = (isReplaying() ? REPLAY : ticks.inStep(pause)) + ticks.nanos();
+        fullPassAt = (isReplaying() ? REPLAY : ticker.inStep(pause)) + ticker.nanos();
         replaysLeft = Math.max(0, replaysLeft - 1);
         pidChecked();
     }
 
     /** Ends the replays if a pass over many servers has outlasted them, and has sent no command that could be lost. */
     void replayedWithoutCommands(long began) {
-        if (ticks.nanos() - began > REPLAYS * REPLAY) {
+        if (ticker.nanos() - began > REPLAYS * REPLAY) {
             replaysLeft = 0;
-            fullPassAt = ticks.inStep(pause) + ticks.nanos();
+            fullPassAt = ticker.inStep(pause) + ticker.nanos();
         }
     }
 
     void workerChanged() {
         replaysLeft = REPLAYS;
-        fullPassAt = ticks.nanos() + REPLAY;
+        fullPassAt = ticker.nanos() + REPLAY;
     }
 }

@@ -10,11 +10,11 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.bolabaden.outrider.apply.haproxy.desired.AllowedActions;
 import org.bolabaden.outrider.apply.haproxy.desired.HaproxyConfigLocator;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
-import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
 import org.bolabaden.outrider.apply.haproxy.socket.FollowingLimit;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.SocketAdminAccessStatus;
 import org.bolabaden.outrider.apply.haproxy.socket.SocketMisconfiguration;
+import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
 import org.bolabaden.outrider.apply.haproxy.socket.WorkerInfo;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
@@ -35,11 +35,11 @@ public final class HaproxyReconcileLoop implements Stage {
     private static final long NO_WORKER = 0;
     // The thread counts as stuck if one round takes longer. A round can have dozens of exchanges with HAProxy, each of
     // up to a second.
-    private static final Duration LONGEST_TURN = Duration.ofMinutes(2);
+    private static final Duration MAX_TURN = Duration.ofMinutes(2);
     private static final Duration LAST_EXCHANGE = Duration.ofSeconds(3);
 
     private final EventSink events;
-    private final Ticker ticks;
+    private final Ticker ticker;
     private final ReconcileMetricsListener listener;
     private final FirstMeeting meeting;
     private final PrimaryFailoverListener primaryListener;
@@ -82,7 +82,7 @@ public final class HaproxyReconcileLoop implements Stage {
          * @return the sequence of the last plan that may have been made without this state, and so is not applied; 0 if
          *     there is none
          */
-        long met(ActualState found);
+        long met(ActualState actual);
     }
 
     /**
@@ -99,21 +99,21 @@ public final class HaproxyReconcileLoop implements Stage {
             ReconcileMetricsListener listener,
             FirstMeeting meeting,
             PrimaryFailoverListener primaryListener,
-            Ticker ticks) {
-        this.ticks = ticks;
-        this.schedule = new HaproxyPollSchedule(ticks);
+            Ticker ticker) {
+        this.ticker = ticker;
+        this.schedule = new HaproxyPollSchedule(ticker);
         this.startWait = new StartupTrafficGate(socket);
         this.events = events;
         this.listener = listener;
         this.meeting = meeting;
         this.primaryListener = primaryListener;
         this.stateSync =
-                new HaproxyReconciler(socket, configuration, earlier, events, listener, primaryListener, ticks);
+                new HaproxyReconciler(socket, configuration, earlier, events, listener, primaryListener, ticker);
         this.access = new SocketAdminAccessStatus(socket);
         this.unreachable = new TrackedFault(events);
         this.worker = new PeriodicWorker(
                 "haproxy-applier",
-                LONGEST_TURN,
+                MAX_TURN,
                 Duration.ofNanos(HaproxyPollSchedule.FULL_PASS),
                 LAST_EXCHANGE,
                 () -> {
@@ -129,14 +129,14 @@ public final class HaproxyReconcileLoop implements Stage {
         return reading.exists() ? stateSync.comparison() : Optional.empty();
     }
 
-    /** Returns what each service's hand-written backend allows. The last answer stays while HAProxy is silent. */
+    /** Returns what each service's hand-written backend allows. The last response stays while HAProxy is silent. */
     public Map<ServiceName, AllowedActions> actions() {
         return stateSync.comparison().map(ReconcileSnapshot::actions).orElse(Map.of());
     }
 
     /** Submits the plan to apply; it supersedes any plan that is still waiting. Never blocks. */
     public void submit(Plan plan) {
-        submit(plan, ticks.nanos());
+        submit(plan, ticker.nanos());
     }
 
     /**
@@ -204,7 +204,10 @@ public final class HaproxyReconcileLoop implements Stage {
         lookFor(NO_WORKER);
     }
 
-    /** Makes the applier read HAProxy at once, unless a reading under way proves that this worker follows the plan. Never blocks. */
+    /**
+     * Makes the applier read HAProxy at once, unless a reading under way proves that this worker follows the plan.
+     * Never blocks.
+     */
     public void lookFor(long pid) {
         awaited = pid;
         looking.set(true);
@@ -223,12 +226,12 @@ public final class HaproxyReconcileLoop implements Stage {
         Optional<CombinedPoll.Answers> shared = sharedReading.collect();
         try {
             workerWatch.throwTimeout();
-            step(ticks.nanos(), shared);
+            step(ticker.nanos(), shared);
             if (!stateSync.renewHolds()) {
                 fullPass();
             }
             if (sharesReadings()) {
-                sharedReading.order(ticks.nanos() + schedule.nanosToFullPass());
+                sharedReading.order(ticker.nanos() + schedule.nanosToFullPass());
             }
         } catch (FollowingLimit.Exceeded tooLarge) {
             standBack(tooLarge);
@@ -237,7 +240,10 @@ public final class HaproxyReconcileLoop implements Stage {
         }
     }
 
-    /** Leaves a HAProxy that has outgrown the limit as a stop does. A new worker may have loaded our changes from a state file. */
+    /**
+     * Leaves a HAProxy that has outgrown the limit as a stop does. A new worker may have loaded our changes from a
+     * state file.
+     */
     private void standBack(FollowingLimit.Exceeded tooLarge) {
         if (!stoodBack) {
             // The reload that brought the servers may have been logged as a timeout.
@@ -271,9 +277,7 @@ public final class HaproxyReconcileLoop implements Stage {
 
     /** A full reading of many servers would hold up the passive checks. */
     private boolean sharesReadings() {
-        return isWatched()
-                && !schedule.isReplaying()
-                && reading.bound().size() <= CombinedPoll.FEW_SERVERS;
+        return isWatched() && !schedule.isReplaying() && reading.bound().size() <= CombinedPoll.FEW_SERVERS;
     }
 
     /** Returns true if a plan or a reading is waiting. While HAProxy is silent, neither is a reason to retry sooner. */
@@ -292,10 +296,10 @@ public final class HaproxyReconcileLoop implements Stage {
         if (next != null && up && !looking.get() && schedule.mayDefer(now)) {
             apply();
         } else if (shared.isPresent() && next == null && !looking.get() && isWatched()) {
-            ActualState found = stateSync.take(ActualState.of(shared.get().tables()));
+            ActualState actual = stateSync.take(ActualState.of(shared.get().tables()));
             readAt = shared.get().askedAt();
-            fullPass(found, now);
-            primaryListener.read(found);
+            fullPass(actual, now);
+            primaryListener.read(actual);
         } else if (isAskedToLook() || !up || schedule.isFullPassDue(now)) {
             fullPass();
         } else if (schedule.isPidCheckDue(now) && anotherWorker()) {
@@ -319,22 +323,22 @@ public final class HaproxyReconcileLoop implements Stage {
     }
 
     private void fullPass() throws IOException {
-        long began = ticks.nanos();
-        ActualState found = stateSync.refresh();
-        readAt = ticks.nanos();
-        fullPass(found, began);
+        long began = ticker.nanos();
+        ActualState actual = stateSync.refresh();
+        readAt = ticker.nanos();
+        fullPass(actual, began);
     }
 
-    private void fullPass(ActualState found, long began) throws IOException {
+    private void fullPass(ActualState actual, long began) throws IOException {
         if (!met) {
             met = true;
-            outdated = meeting.met(found);
+            outdated = meeting.met(actual);
             current = upToDate(current);
         }
         stoodBack = false;
-        notice(found.worker());
+        notice(actual.worker());
         boolean replay = schedule.isReplaying();
-        schedule.readInFull(found.servers().size());
+        schedule.readInFull(actual.servers().size());
         if (replay) {
             stateSync.invalidate();
         }
@@ -342,19 +346,19 @@ public final class HaproxyReconcileLoop implements Stage {
         if (replay && untouched) {
             schedule.replayedWithoutCommands(began);
         }
-        found(found.worker());
-        access.answered(found.worker());
+        found(actual.worker());
+        access.answered(actual.worker());
     }
 
     /** Makes HAProxy match the plan, and returns true if it did so without a command. */
     private boolean apply() throws IOException {
-        PendingDesiredState wanted = current;
+        PendingDesiredState desired = current;
         stateSync.delivered(delivered);
-        HaproxyReconciler.Outcome outcome = wanted == null ? null : sync(wanted.plan());
+        HaproxyReconciler.Outcome outcome = desired == null ? null : sync(desired.plan());
         Optional<ActualState> now = stateSync.actual();
         now.map(ActualState::worker).ifPresent(this::notice);
         now.ifPresent(state -> reading.update(new HaproxyStats(state, stateSync.binding(), readAt)));
-        if (wanted == null || outcome == null) {
+        if (desired == null || outcome == null) {
             proof = new AppliedDesiredStateVersion(workerPid, 0);
             followedBy = workerPid;
             return false;
@@ -364,15 +368,17 @@ public final class HaproxyReconcileLoop implements Stage {
         // Do not count the plan as applied if a command was refused just after a reload. The refusal may have come from
         // the old worker, which lacks the new servers.
         boolean shown = outcome.proven() && !(outcome.refused() && schedule.isReplaying());
-        proof = shown ? new AppliedDesiredStateVersion(workerPid, wanted.plan().sequence()) : null;
+        proof = shown ? new AppliedDesiredStateVersion(workerPid, desired.plan().sequence()) : null;
         followedBy = shown ? workerPid : followedBy;
         if (shown) {
-            startWait.followed(wanted.plan());
+            startWait.followed(desired.plan());
         }
         if (!proven && shown) {
             proven = true;
             listener.applied(
-                    wanted.plan().sequence(), Duration.ofNanos(ticks.nanos() - wanted.causedAt()), outcome.commands());
+                    desired.plan().sequence(),
+                    Duration.ofNanos(ticker.nanos() - desired.causedAt()),
+                    outcome.commands());
         }
         return shown && outcome.commands() == 0 && !outcome.refused();
     }

@@ -9,23 +9,23 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.haproxy.desired.OneAtATimeBackends;
 import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
 import org.bolabaden.outrider.apply.haproxy.desired.DesiredStateCalculator;
 import org.bolabaden.outrider.apply.haproxy.desired.HaproxyCheckTimings;
 import org.bolabaden.outrider.apply.haproxy.desired.HaproxyConfigLocator;
 import org.bolabaden.outrider.apply.haproxy.desired.HealthCheckTypeDetector;
+import org.bolabaden.outrider.apply.haproxy.desired.OneAtATimeBackends;
 import org.bolabaden.outrider.apply.haproxy.desired.RuntimeFacts;
 import org.bolabaden.outrider.apply.haproxy.desired.ServiceToHaproxyMapping;
 import org.bolabaden.outrider.apply.haproxy.desired.SinglePrimaryBackends;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
-import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand.AddServer;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand.HealthUp;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
+import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
 import org.bolabaden.outrider.apply.haproxy.socket.WorkerInfo;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServicePlan;
@@ -42,7 +42,7 @@ final class HaproxyReconciler {
     private static final long SETTLE_NANOS = 10_000_000;
 
     private final RuntimeSocket socket;
-    private final Ticker ticks;
+    private final Ticker ticker;
     private final ReconcileMetricsListener listener;
     private final RejectedCommands rejected;
     private final HealthCheckDisagreements conflicts;
@@ -67,7 +67,7 @@ final class HaproxyReconciler {
     private final DesiredStateCalculator translator = new DesiredStateCalculator(checks);
     private @Nullable ActualState actual;
     private HaproxyCheckTimings written = HaproxyCheckTimings.NONE;
-    private List<String> steered = List.of();
+    private List<String> managed = List.of();
     private long delivered;
     private boolean refused;
     private volatile @Nullable ReconcileSnapshot comparison;
@@ -79,14 +79,14 @@ final class HaproxyReconciler {
             EventSink events,
             ReconcileMetricsListener listener,
             PrimaryFailoverListener primaryListener,
-            Ticker ticks) {
+            Ticker ticker) {
         this.changed = new OutriderOverrideTracker(configuration.isRendered());
         this.returning = new LeftoverServerOverrideDetector(changed);
         this.socket = socket;
-        this.ticks = ticks;
+        this.ticker = ticker;
         this.configuration = configuration;
         this.earlier = earlier;
-        this.atOurEnd = new UndoOnExitCommands(socket, ticks);
+        this.atOurEnd = new UndoOnExitCommands(socket, ticker);
         this.ports = new ListeningPorts(socket);
         this.stickTables = new StickTables(socket);
         this.listener = listener;
@@ -139,7 +139,7 @@ final class HaproxyReconciler {
             written = new HaproxyCheckTimings(changed.userFiles());
         }
         checks.observe(now);
-        removed.read(now, ticks.nanos());
+        removed.read(now, ticker.nanos());
         if (before == null) {
             inherit(now);
         } else {
@@ -151,24 +151,24 @@ final class HaproxyReconciler {
     }
 
     /** Files that could not be read are tried again when a server was added, for which they must have been readable. */
-    private boolean mayHaveOtherFiles(ActualState before, ActualState now) {
-        return !now.worker().continues(before.worker())
+    private boolean mayHaveOtherFiles(ActualState before, ActualState actual) {
+        return !actual.worker().continues(before.worker())
                 || (changed.userFiles().isUnread()
                         && !before.serverStats()
                                 .keySet()
-                                .equals(now.serverStats().keySet()));
+                                .equals(actual.serverStats().keySet()));
     }
 
     /** Finds the changes that the previous process has left in HAProxy. */
-    private void inherit(ActualState found) {
-        earlier.file().ifPresent(saved -> changed.restore(saved.read(), found));
-        changed.observe(found);
-        returning.adopt(Map.of(), found);
+    private void inherit(ActualState actual) {
+        earlier.file().ifPresent(saved -> changed.restore(saved.read(), actual));
+        changed.observe(actual);
+        returning.adopt(Map.of(), actual);
         if (earlier.upgraded()) {
-            changed.inheritAll(found);
+            changed.inheritAll(actual);
         }
         if (earlier.upgraded() || earlier.byNames()) {
-            changed.inheritByNames(found);
+            changed.inheritByNames(actual);
         }
     }
 
@@ -222,34 +222,37 @@ final class HaproxyReconciler {
     Outcome observe(Plan plan, DryRunCommandReporter withheld) throws IOException {
         ActualState found = actual != null ? actual : refresh();
         DesiredState desired = desired(plan, found);
-        ReconcileSnapshot compared = new ReconcileSnapshot(
-                plan, binding(), desired, found, Set.of(), Map.of(), written, desired.actions());
-        withheld.take(todo(plan, desired, found), compared);
-        comparison = compared;
+        ReconcileSnapshot snapshot =
+                new ReconcileSnapshot(plan, binding(), desired, found, Set.of(), Map.of(), written, desired.actions());
+        withheld.take(todo(plan, desired, found), snapshot);
+        comparison = snapshot;
         return new Outcome(0, true, false);
     }
 
-    /** Reads the backends again whose weights are moving, so that no command overwrites what an operator has set since the last reading. */
+    /**
+     * Reads the backends again whose weights are moving, so that no command overwrites what an operator has set since
+     * the last reading.
+     */
     private ActualState withPresentWeights(Plan plan, ActualState last) throws IOException {
-        Set<String> backends = new LinkedHashSet<>(steered);
-        steered = plan.services().values().stream()
+        Set<String> backends = new LinkedHashSet<>(managed);
+        managed = plan.services().values().stream()
                 .filter(ServicePlan::hasLoweredWeight)
                 .flatMap(service -> Stream.ofNullable(
                         binding().backends().get(service.service().name())))
                 .toList();
-        backends.addAll(steered);
+        backends.addAll(managed);
         backends.retainAll(last.backendStats().keySet());
         return backends.isEmpty() ? last : readAgain(last, backends);
     }
 
-    private Outcome converge(Plan plan, DesiredState first, ActualState found) throws IOException {
-        ActualState state = found;
+    private Outcome converge(Plan plan, DesiredState first, ActualState actual) throws IOException {
+        ActualState state = actual;
         DesiredState desired = first;
         int sent = 0;
         for (int round = 0; ; round++) {
             List<RuntimeApiCommand> todo = todo(plan, desired, state);
             if (round == 0) {
-                conflicts.observe(desired, state, plan, ticks.nanos());
+                conflicts.observe(desired, state, plan, ticker.nanos());
                 report(drift.drifted(plan, desired, state, todo), desired, state);
             }
             if (todo.isEmpty() || round == ROUNDS) {
@@ -258,14 +261,14 @@ final class HaproxyReconciler {
                 } else {
                     drift.forget();
                 }
-                holds.follow(desired, state, changed, checks, overrules::hasBroughtBack, ticks.nanos());
+                holds.follow(desired, state, changed, checks, overrules::hasBroughtBack, ticker.nanos());
                 returning.remember(state);
                 earlier.file().ifPresent(saved -> saved.save(changed.handWritten()));
                 comparison = settled(plan, desired, state);
                 return new Outcome(sent, todo.isEmpty(), refused);
             }
             if (round > 0) {
-                ticks.rest(SETTLE_NANOS);
+                ticker.rest(SETTLE_NANOS);
             }
             sent += todo.size();
             atOurEnd.add(ForcedDownServers.handBackOf(todo, desired, state, changed), state);
@@ -277,14 +280,14 @@ final class HaproxyReconciler {
                     || !state.servers().keySet().equals(before.servers().keySet())) {
                 desired = desired(plan, state);
             } else {
-                var _ = overrules.observe(desired, state, changed, written, ticks.nanos());
+                var _ = overrules.observe(desired, state, changed, written, ticker.nanos());
             }
         }
     }
 
     private void send(List<RuntimeApiCommand> todo, ActualState state) throws IOException {
-        removals.sending(todo, state, written, ticks.nanos());
-        overrules.sending(todo, ticks.nanos());
+        removals.sending(todo, state, written, ticker.nanos());
+        overrules.sending(todo, ticker.nanos());
         try {
             sender.send(todo, state);
         } catch (IOException unanswered) {
@@ -317,7 +320,7 @@ final class HaproxyReconciler {
             stickTables.read();
         }
         DesiredState desired = translate(plan, state);
-        if (overrules.observe(desired, state, changed, written, ticks.nanos())) {
+        if (overrules.observe(desired, state, changed, written, ticker.nanos())) {
             desired = translate(plan, state);
         }
         warnings.observe(plan, binding(), delivered);
@@ -331,10 +334,10 @@ final class HaproxyReconciler {
     }
 
     private List<RuntimeApiCommand> todo(Plan plan, DesiredState desired, ActualState state) {
-        long now = ticks.nanos();
+        long now = ticker.nanos();
         changed.inherit(desired, state);
         removed.wanted(desired, now);
-        ServerChangeConstraints limits = new ServerChangeConstraints(
+        ServerChangeConstraints constraints = new ServerChangeConstraints(
                 sender.fixedWeights(),
                 ref -> conflicts.mayOverrule(ref, now),
                 checks::onlyConnect,
@@ -342,7 +345,7 @@ final class HaproxyReconciler {
                 removed::isDrained,
                 holds::cannotHold,
                 removals.ended(desired, state, written, checks, now));
-        List<RuntimeApiCommand> difference = ServerDiff.difference(desired, state, limits);
+        List<RuntimeApiCommand> difference = ServerDiff.difference(desired, state, constraints);
         List<RuntimeApiCommand> todo =
                 new ArrayList<>(additions.completed(difference, plan, binding(), state, delivered));
         NoLongerManagedServerRestorer.find(changed.handWritten(), plan, desired, binding())
@@ -369,7 +372,7 @@ final class HaproxyReconciler {
     private void carriedOut(RuntimeApiCommand command) {
         changed.accepted(command);
         if (command instanceof HealthUp) {
-            conflicts.overruled(command.server(), ticks.nanos());
+            conflicts.overruled(command.server(), ticker.nanos());
         }
     }
 
@@ -396,15 +399,15 @@ final class HaproxyReconciler {
      */
     boolean renewHolds() throws IOException {
         ActualState last = actual;
-        if (last == null || !holds.isDue(ticks.nanos())) {
+        if (last == null || !holds.isDue(ticker.nanos())) {
             return true;
         }
         Optional<List<ServerState>> rows = socket.stateTables().rows(last.worker(), holds.watched());
-        if (rows.isEmpty() || holds.cameUp(rows.get(), ticks.nanos())) {
+        if (rows.isEmpty() || holds.cameUp(rows.get(), ticker.nanos())) {
             return false;
         }
-        List<RuntimeApiCommand> renewal = holds.renew(ticks.nanos());
-        overrules.sending(renewal, ticks.nanos());
+        List<RuntimeApiCommand> renewal = holds.renew(ticker.nanos());
+        overrules.sending(renewal, ticker.nanos());
         socket.send(renewal);
         return true;
     }
@@ -443,10 +446,10 @@ final class HaproxyReconciler {
         }
     }
 
-    private void resetWeights(ActualState now) throws IOException {
-        sender.send(changed.weightResets(now), now);
+    private void resetWeights(ActualState actual) throws IOException {
+        sender.send(changed.weightResets(actual), actual);
         // HAProxy would otherwise also reset a weight that the operator has set since the last reading.
-        atOurEnd.leave(List.of(), now);
+        atOurEnd.leave(List.of(), actual);
         earlier.file().ifPresent(saved -> saved.save(changed.handWritten()));
     }
 

@@ -18,13 +18,13 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 /**
  * HAProxy's counters from one reading, with the services and backends that they belong to. Pure.
  *
- * @param binding maps the registry's services and backends to HAProxy's names
+ * @param mapping maps the registry's services and backends to HAProxy's names
  * @param readAt the {@link System#nanoTime()} of the reading
  */
-public record HaproxyStats(ActualState state, ServiceToHaproxyMapping binding, long readAt) {
+public record HaproxyStats(ActualState state, ServiceToHaproxyMapping mapping, long readAt) {
     /** Returns the totals of the backends that take the service's clients; empty if HAProxy has none. */
     public Optional<TrafficTotals> of(ServiceName service) {
-        String own = binding.backends().get(service);
+        String own = mapping.backends().get(service);
         return own == null
                 ? Optional.empty()
                 : TrafficTotals.sum(rows(AuxiliaryBackendNames.forClients(own)
@@ -37,11 +37,11 @@ public record HaproxyStats(ActualState state, ServiceToHaproxyMapping binding, l
      */
     public Optional<TrafficTotals> of(Backend backend) {
         List<ServerRef> servers = new ArrayList<>(2);
-        ServerRef bound = binding.servers().get(backend.id());
+        ServerRef bound = mapping.servers().get(backend.id());
         if (bound != null) {
             servers.add(bound);
         }
-        String own = binding.backends().get(backend.id().service());
+        String own = mapping.backends().get(backend.id().service());
         if (own != null && backend.local()) {
             servers.add(
                     new ServerRef(AuxiliaryBackendNames.local(own), backend.id().serverName()));
@@ -53,7 +53,7 @@ public record HaproxyStats(ActualState state, ServiceToHaproxyMapping binding, l
     /** Returns numbers that change with the worker and with the traffic of any service. */
     List<Long> activity() {
         long counted = 0;
-        for (String backend : binding.backends().values()) {
+        for (String backend : mapping.backends().values()) {
             ProxyStats row = state.backendStats().get(backend);
             // The backends of the hop count Outrider's own pings.
             if (row != null && !HopBackendNames.isOne(backend)) {

@@ -8,8 +8,8 @@ import org.bolabaden.outrider.apply.haproxy.socket.WorkerInfo;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which of HAProxy's workers has answered the {@code PassiveChecks}. While they find the same one at least twice a second, the applier
- * does not ask for it. One thread reports, and the applier's thread asks.
+ * Which of HAProxy's workers has answered the {@code PassiveChecks}. While they find the same one at least twice a
+ * second, the applier does not ask for it. One thread reports, and the applier's thread asks.
  */
 public final class HaproxyWorkerPidTracker {
     private final Runnable wakeApplier;

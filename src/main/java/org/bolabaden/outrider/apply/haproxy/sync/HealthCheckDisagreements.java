@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * ask the same.
  */
 final class HealthCheckDisagreements {
-    static final Duration PATIENCE = Duration.ofSeconds(30);
+    static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     // Either check may notice a death first. Ours has had its turn after two of its intervals and this time.
     private static final Duration CONFIRMATION = Duration.ofSeconds(3);
@@ -46,7 +46,7 @@ final class HealthCheckDisagreements {
 
     boolean mayOverrule(ServerRef server, long nowNanos) {
         Long last = overruled.get(server);
-        return last == null || nowNanos - last >= PATIENCE.toNanos();
+        return last == null || nowNanos - last >= TIMEOUT.toNanos();
     }
 
     void overruled(ServerRef server, long nowNanos) {

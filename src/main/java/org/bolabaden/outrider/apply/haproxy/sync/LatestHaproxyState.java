@@ -64,7 +64,7 @@ public final class LatestHaproxyState {
         HaproxyStats now = read.get().orElse(null);
         ServiceToHaproxyMapping before = lost;
         if (now != null && compared) {
-            return new ServersInRotation(Optional.of(now.state()), now.binding(), alone);
+            return new ServersInRotation(Optional.of(now.state()), now.mapping(), alone);
         }
         return now == null && before != null
                 ? new ServersInRotation(Optional.empty(), before, alone)

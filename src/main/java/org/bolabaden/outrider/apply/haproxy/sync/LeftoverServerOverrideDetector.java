@@ -19,8 +19,8 @@ import org.bolabaden.outrider.plan.ServerPlan.Admin;
  * {@code server-state-file} has brought back. The record may be lost, or newer than they are. It also lacks
  * the commands that a busy HAProxy carried out after our timeout. Confined to the applier's thread.
  *
- * <p>In a pool that has the mark of the {@link RecognizableWeightScaler}, every weight is ours, unless it is round, was the operator's before, or
- * belongs to a server to which we have given nothing but the mark.
+ * <p>In a pool that has the mark of the {@link RecognizableWeightScaler}, every weight is ours, unless it is round, was
+ * the operator's before, or belongs to a server to which we have given nothing but the mark.
  */
 final class LeftoverServerOverrideDetector {
     private final OutriderOverrideTracker changes;
@@ -58,9 +58,9 @@ final class LeftoverServerOverrideDetector {
     }
 
     /** Records the unanswered commands whose effect the next reading shows. */
-    void confirm(ActualState found) {
+    void confirm(ActualState actual) {
         unanswered.stream()
-                .filter(command -> found.server(command.server())
+                .filter(command -> actual.server(command.server())
                         .filter(now -> shows(now, command))
                         .isPresent())
                 .forEach(changes::accepted);
@@ -85,9 +85,10 @@ final class LeftoverServerOverrideDetector {
      *
      * @param before the servers at the last reading of the previous worker; none at Outrider's start
      */
-    void adopt(Map<ServerRef, ServerState> before, ActualState found) {
-        found.servers().values().stream()
-                .collect(Collectors.groupingBy(server -> Map.entry(server.ref().backend(), found.backup(server.ref()))))
+    void adopt(Map<ServerRef, ServerState> before, ActualState actual) {
+        actual.servers().values().stream()
+                .collect(
+                        Collectors.groupingBy(server -> Map.entry(server.ref().backend(), actual.backup(server.ref()))))
                 .values()
                 .stream()
                 .filter(pool -> pool.stream()
@@ -107,7 +108,7 @@ final class LeftoverServerOverrideDetector {
             // No health check would end this hold.
             if (last != null
                     && last.operational() != 0
-                    && found.server(ref)
+                    && actual.server(ref)
                             .filter(LeftoverServerOverrideDetector::isDownWithoutCheck)
                             .isPresent()) {
                 changes.setDown(ref, true);

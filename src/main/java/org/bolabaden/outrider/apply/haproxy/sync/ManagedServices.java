@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.RegistrySection;
+import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
@@ -32,14 +32,14 @@ public record ManagedServices(Map<String, String> backends, List<Service> unstee
      *
      * @param unrendered the sections whose services reach no proxy by a template
      */
-    public static ManagedServices of(ReconcileSnapshot compared, Set<RegistrySection> unrendered) {
-        Set<ServiceName> handWritten = compared.handWritten()
+    public static ManagedServices of(ReconcileSnapshot snapshot, Set<RegistrySection> unrendered) {
+        Set<ServiceName> handWritten = snapshot.handWritten()
                 .map(pool -> pool.servers().getFirst().backend().service())
                 .collect(Collectors.toSet());
         Map<String, String> backends = new LinkedHashMap<>();
         List<Service> unsteered = new ArrayList<>();
-        compared.plan().services().forEach((name, planned) -> {
-            String backend = compared.mapping().backends().get(name);
+        snapshot.plan().services().forEach((name, planned) -> {
+            String backend = snapshot.mapping().backends().get(name);
             Service service = planned.service();
             boolean bySocketAlone =
                     unrendered.contains(service.section()) && service.route().isEmpty();

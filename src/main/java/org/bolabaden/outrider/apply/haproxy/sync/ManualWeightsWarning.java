@@ -20,16 +20,16 @@ final class ManualWeightsWarning {
 
     private ManualWeightsWarning() {}
 
-    static Optional<Cause> note(DesiredState.Pool pool, ReconcileSnapshot compared, Instant now) {
-        Map<ServerRef, Weight> wanted = new LinkedHashMap<>();
-        pool.servers().forEach(server -> wanted.put(server.ref(), server.weight()));
-        wanted.putAll(pool.unlisted());
-        List<ServerState> others = wanted.keySet().stream()
-                .flatMap(ref -> compared.actual().server(ref).stream())
+    static Optional<Cause> note(DesiredState.Pool pool, ReconcileSnapshot snapshot, Instant now) {
+        Map<ServerRef, Weight> desired = new LinkedHashMap<>();
+        pool.servers().forEach(server -> desired.put(server.ref(), server.weight()));
+        desired.putAll(pool.unlisted());
+        List<ServerState> others = desired.keySet().stream()
+                .flatMap(ref -> snapshot.actual().server(ref).stream())
                 .filter(server -> !server.agentConfigured()
                         && !server.fromSrvRecord()
                         && server.weight() != server.initialWeight()
-                        && !new Weight(server.weight()).equals(wanted.get(server.ref())))
+                        && !new Weight(server.weight()).equals(desired.get(server.ref())))
                 .toList();
         if (others.isEmpty()) {
             return Optional.empty();
@@ -43,13 +43,10 @@ final class ManualWeightsWarning {
                 "the weights of " + first.backend() + " differ from haproxy.cfg",
                 others.stream()
                                 .anyMatch(server -> server.weight() > 0
-                                        && !compared.actual().backup(server.ref()))
+                                        && !snapshot.actual().backup(server.ref()))
                         ? "Outrider has paused adjusting this backend's weights"
                         : "",
-                others.stream()
-                        .limit(MAX_LINES)
-                        .map(ManualWeightsWarning::line)
-                        .collect(Collectors.joining("\n")),
+                others.stream().limit(MAX_LINES).map(ManualWeightsWarning::line).collect(Collectors.joining("\n")),
                 "To go back to the file's weight, send 'set weight " + first + " "
                         + others.getFirst().initialWeight() + "' to HAProxy's socket.",
                 now,

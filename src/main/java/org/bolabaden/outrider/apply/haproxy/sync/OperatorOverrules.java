@@ -21,15 +21,16 @@ import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
 
 /**
- * Notices the commands of an operator that leave no flag in HAProxy, by what changes between two readings of one worker. Confined to the
- * applier's thread.
+ * Notices the commands of an operator that leave no flag in HAProxy, by what changes between two readings of one
+ * worker. Confined to the applier's thread.
  *
  * <ul>
- *   <li>{@code state ready} for a server that our checks still have down. A deploy script sends it as soon as the server has started, so
- *       HAProxy's check decides until ours have had time to pass.
- *   <li>{@code health up} for a server that we want out. HAProxy's check decides for the rest of that outage. If the server was ejected,
- *       its errors will go on, so its whole backend is left alone for a while.
- *   <li>Another address or port for a listed server or its check. Our check still goes where services.yaml says, and proves nothing.
+ *   <li>{@code state ready} for a server that our checks still have down. A deploy script sends it as soon as the
+ *       server has started, so HAProxy's check decides until ours have had time to pass.
+ *   <li>{@code health up} for a server that we want out. HAProxy's check decides for the rest of that outage. If the
+ *       server was ejected, its errors will go on, so its whole backend is left alone for a while.
+ *   <li>Another address or port for a listed server or its check. Our check still goes where services.yaml says, and
+ *       proves nothing.
  * </ul>
  */
 final class OperatorOverrules {
@@ -128,7 +129,10 @@ final class OperatorOverrules {
         return Optional.ofNullable(last).filter(seen -> seen.phase == Phase.SET_UP);
     }
 
-    /** Returns true if HAProxy's own check can have brought the server up. Each {@code health down} restarts the count of its rise. */
+    /**
+     * Returns true if HAProxy's own check can have brought the server up. Each {@code health down} restarts the count
+     * of its rise.
+     */
     private boolean mayHaveRisen(ServerState server, ActualState actual, HaproxyCheckTimings timings, long now) {
         ProxyStats row = actual.serverStats().get(server.ref());
         if (row == null || !server.checkEnabled() || HealthCheckTypeDetector.failed(row)) {

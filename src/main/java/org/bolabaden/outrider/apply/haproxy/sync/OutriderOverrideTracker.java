@@ -77,10 +77,10 @@ final class OutriderOverrideTracker {
     }
 
     /** Takes over the record of the previous process, at the first reading of HAProxy. */
-    void restore(Optional<Map<ServerRef, OutriderServerOverride>> saved, ActualState found) {
+    void restore(Optional<Map<ServerRef, OutriderServerOverride>> saved, ActualState actual) {
         saved.ifPresentOrElse(
                 changes::putAll,
-                () -> found.servers().values().stream()
+                () -> actual.servers().values().stream()
                         .filter(server -> server.admin() == Admin.MAINT && !server.disabledInFile())
                         .forEach(server -> unexplained.add(server.ref())));
     }
@@ -178,7 +178,10 @@ final class OutriderOverrideTracker {
         });
     }
 
-    /** Takes over the states and weights in the user's backends that an earlier release ruled because of their servers' names. */
+    /**
+     * Takes over the states and weights in the user's backends that an earlier release ruled because of their servers'
+     * names.
+     */
     void inheritByNames(ActualState actual) {
         actual.servers().values().stream()
                 .filter(ServerState::markedDown)

@@ -24,5 +24,5 @@ public interface PrimaryFailoverListener {
     default void reloaded() {}
 
     /** Called with each {@link CombinedPoll}, after it was compared with the plan. */
-    default void read(ActualState found) {}
+    default void read(ActualState actual) {}
 }

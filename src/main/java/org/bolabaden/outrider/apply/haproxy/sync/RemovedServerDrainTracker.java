@@ -15,14 +15,15 @@ import org.bolabaden.outrider.support.observe.EventSink;
 
 /**
  * Decides when a server that the registry no longer lists may be deleted: when a reading of HAProxy shows it drained
- * and without sessions, or after {@link #LONGEST_DRAIN}. Maintenance, which {@code del server} needs, would cut its
+ * and without sessions, or after {@link #MAX_DRAIN}. Maintenance, which {@code del server} needs, would cut its
  * sessions. Services with one primary are not waited for. Confined to the applier's thread; no I/O.
  */
 public final class RemovedServerDrainTracker {
     /**
-     * The longest wait for a removed server's sessions. {@code OldWorkerSessionLimits} bounds the same sessions after a reload.
+     * The longest wait for a removed server's sessions. {@code OldWorkerSessionLimits} bounds the same sessions after a
+     * reload.
      */
-    public static final Duration LONGEST_DRAIN = Duration.ofMinutes(30);
+    public static final Duration MAX_DRAIN = Duration.ofMinutes(30);
 
     private final EventSink events;
     private final Map<ServerRef, Draining> draining = new HashMap<>();
@@ -76,8 +77,8 @@ public final class RemovedServerDrainTracker {
     }
 
     private void look(ServerRef server, Draining drain, long sessions, Duration waited) {
-        String limit = LONGEST_DRAIN.toMinutes() + " minutes";
-        drain.over = sessions == 0 || waited.compareTo(LONGEST_DRAIN) >= 0;
+        String limit = MAX_DRAIN.toMinutes() + " minutes";
+        drain.over = sessions == 0 || waited.compareTo(MAX_DRAIN) >= 0;
         if (drain.over && sessions > 0) {
             report(server, Event.warn("backend_removed").reason("sessions cut after " + limit + ": " + sessions));
         } else if (drain.over && drain.reported) {

@@ -34,25 +34,25 @@ import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
  *
  * <p>The order keeps every pool filled. Servers are added first. Then, pool by pool and in one line, servers come in
  * before others go out ({@code new ready; old maint}). Deletions are last. A server that is no longer listed is drained
- * first; {@link RemovedServerDrainTracker} says when it may be deleted. Single-primary pools come first, and a switch is sent with
- * nothing in between: count the sessions, {@code new ready; old maint}, shut the old primary's sessions.
+ * first; {@link RemovedServerDrainTracker} says when it may be deleted. Single-primary pools come first, and a switch
+ * is sent with nothing in between: count the sessions, {@code new ready; old maint}, shut the old primary's sessions.
  */
 final class ServerDiff {
     private final ActualState actual;
-    private final ServerChangeConstraints limits;
+    private final ServerChangeConstraints constraints;
 
     private final List<RuntimeApiCommand> add = new ArrayList<>();
     private final List<RuntimeApiCommand> change = new ArrayList<>();
     private final List<RuntimeApiCommand> delete = new ArrayList<>();
 
-    private ServerDiff(ActualState actual, ServerChangeConstraints limits) {
+    private ServerDiff(ActualState actual, ServerChangeConstraints constraints) {
         this.actual = actual;
-        this.limits = limits;
+        this.constraints = constraints;
     }
 
     static List<RuntimeApiCommand> difference(
-            DesiredState desired, ActualState actual, ServerChangeConstraints limits) {
-        ServerDiff diff = new ServerDiff(actual, limits);
+            DesiredState desired, ActualState actual, ServerChangeConstraints constraints) {
+        ServerDiff diff = new ServerDiff(actual, constraints);
         desired.pools().stream().filter(DesiredState.Pool::exclusive).forEach(diff::exclusive);
         desired.pools().stream().filter(pool -> !pool.exclusive()).forEach(diff::pool);
         return Stream.of(diff.add, diff.change, diff.delete)
@@ -75,16 +75,16 @@ final class ServerDiff {
             List<RuntimeApiCommand> last) {}
 
     private void pool(DesiredState.Pool pool) {
-        Turns phases = new Turns(change, change, new ArrayList<>(), change);
-        servers(pool, phases);
-        change.addAll(phases.out);
+        Turns turns = new Turns(change, change, new ArrayList<>(), change);
+        servers(pool, turns);
+        change.addAll(turns.out);
     }
 
     private void exclusive(DesiredState.Pool pool) {
-        Turns phases = new Turns(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
-        servers(pool, phases);
+        Turns turns = new Turns(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        servers(pool, turns);
         Set<ServerRef> offered = SinglePrimaryBackends.offered(pool.servers());
-        List<ServerRef> leaving = phases.out.stream()
+        List<ServerRef> leaving = turns.out.stream()
                 .map(RuntimeApiCommand::server)
                 .filter(ref -> !offered.contains(ref))
                 .distinct()
@@ -93,11 +93,11 @@ final class ServerDiff {
                 .map(ServerRef::backend)
                 .distinct()
                 .forEach(backend -> change.add(new CountSessions(first(leaving, backend))));
-        change.addAll(phases.prepare);
-        change.addAll(phases.in);
-        change.addAll(phases.out);
+        change.addAll(turns.prepare);
+        change.addAll(turns.in);
+        change.addAll(turns.out);
         leaving.forEach(ref -> change.add(new ShutSessions(ref)));
-        change.addAll(phases.last);
+        change.addAll(turns.last);
     }
 
     private static ServerRef first(List<ServerRef> servers, String backend) {
@@ -107,61 +107,61 @@ final class ServerDiff {
                 .orElseThrow();
     }
 
-    private void servers(DesiredState.Pool pool, Turns phases) {
+    private void servers(DesiredState.Pool pool, Turns turns) {
         for (DesiredState.Server server : pool.servers()) {
             Optional<ServerState> now = actual.server(server.ref());
             if (now.isPresent()) {
-                change(server, now.get(), phases, pool);
+                change(server, now.get(), turns, pool);
             } else {
-                server.address().ifPresent(address -> add(server, address, phases, pool));
+                server.address().ifPresent(address -> add(server, address, turns, pool));
             }
         }
-        pool.unlisted().forEach((ref, weight) -> actual.server(ref).ifPresent(now -> weigh(weight, now, phases)));
+        pool.unlisted().forEach((ref, weight) -> actual.server(ref).ifPresent(now -> weigh(weight, now, turns)));
         for (ServerRef ref : pool.surplus()) {
-            actual.server(ref).ifPresent(now -> remove(now, phases.out, pool));
+            actual.server(ref).ifPresent(now -> remove(now, turns.out, pool));
         }
     }
 
-    private void add(DesiredState.Server server, InetAddress address, Turns phases, DesiredState.Pool pool) {
+    private void add(DesiredState.Server server, InetAddress address, Turns turns, DesiredState.Pool pool) {
         add.add(new AddServer(
                 server.ref(), address, server.port(), server.initialWeight(), server.backup(), ServerOptions.PLAIN));
-        phases.prepare.add(new EnableHealth(server.ref()));
+        turns.prepare.add(new EnableHealth(server.ref()));
         if (server.ready()) {
             if (!server.weight().equals(server.initialWeight())) {
-                phases.prepare.add(new SetWeight(server.ref(), server.weight()));
+                turns.prepare.add(new SetWeight(server.ref(), server.weight()));
             }
             if (pool.handWritten()) {
-                HandWrittenBackendCommandPlanner.comeIn(server.ref(), phases.in);
+                HandWrittenBackendCommandPlanner.comeIn(server.ref(), turns.in);
             } else {
-                phases.in.add(new SetState(server.ref(), Admin.READY));
+                turns.in.add(new SetState(server.ref(), Admin.READY));
             }
         } else if (server.admin() == Admin.DRAIN) {
-            phases.in.add(new SetState(server.ref(), Admin.DRAIN));
+            turns.in.add(new SetState(server.ref(), Admin.DRAIN));
         }
     }
 
-    private void change(DesiredState.Server server, ServerState now, Turns phases, DesiredState.Pool pool) {
+    private void change(DesiredState.Server server, ServerState now, Turns turns, DesiredState.Pool pool) {
         if (isListedAgain(server, now) && !pool.exclusive()) {
             return;
         }
         if (!pool.handWritten() || mayMove(server, now)) {
             server.address()
                     .filter(address -> !now.address().equals(Optional.of(address)) || now.port() != server.port())
-                    .ifPresent(address -> phases.prepare.add(new SetAddress(server.ref(), address, server.port())));
+                    .ifPresent(address -> turns.prepare.add(new SetAddress(server.ref(), address, server.port())));
         }
         // Checks are enabled only on servers that we added; an operator's "disable health" on other servers stands.
         if (now.checkConfigured()
                 && !now.checkEnabled()
                 && ServiceToHaproxyMapping.isOurs(server.ref().server())
                 && !pool.handWritten()) {
-            phases.prepare.add(new EnableHealth(server.ref()));
+            turns.prepare.add(new EnableHealth(server.ref()));
         }
         if (pool.handWritten() && !isRenderedPrimary(pool, now)) {
-            handWritten(server, now, phases, pool.exclusive());
+            handWritten(server, now, turns, pool.exclusive());
         } else if (server.ready()) {
-            ready(server, now, phases, pool);
+            ready(server, now, turns, pool);
         } else if (now.admin() != server.admin()) {
-            phases.out.add(new SetState(server.ref(), server.admin()));
+            turns.out.add(new SetState(server.ref(), server.admin()));
         }
     }
 
@@ -184,51 +184,51 @@ final class ServerDiff {
         if (now.port() != server.port()) {
             return false;
         }
-        if (limits.touched().isRendered(now.ref())
-                || limits.touched().userFiles().isOutriders(now.ref())) {
+        if (constraints.touched().isRendered(now.ref())
+                || constraints.touched().userFiles().isOutriders(now.ref())) {
             return true;
         }
-        boolean passes = server.ready() && !server.handling().servesUnproven();
+        boolean passes = server.ready() && !server.options().servesUnproven();
         return passes && (!now.checkEnabled() || now.operational() == 0);
     }
 
     /** Returns true if a user's template leaves it to Outrider alone to tell the primary from its replicas. */
     private boolean isRenderedPrimary(DesiredState.Pool pool, ServerState now) {
         return pool.exclusive()
-                && limits.touched().isRendered(now.ref())
-                && (!now.checkConfigured() || limits.onlyConnects().test(now));
+                && constraints.touched().isRendered(now.ref())
+                && (!now.checkConfigured() || constraints.onlyConnects().test(now));
     }
 
-    private void handWritten(DesiredState.Server server, ServerState now, Turns phases, boolean exclusive) {
-        HandWrittenBackendCommandPlanner handWritten = new HandWrittenBackendCommandPlanner(limits, exclusive);
+    private void handWritten(DesiredState.Server server, ServerState now, Turns turns, boolean exclusive) {
+        HandWrittenBackendCommandPlanner handWritten = new HandWrittenBackendCommandPlanner(constraints, exclusive);
         if (server.ready()) {
-            handWritten.ready(server, now, phases.in);
-            weigh(server.weight(), now, phases);
+            handWritten.ready(server, now, turns.in);
+            weigh(server.weight(), now, turns);
             return;
         }
-        handWritten.out(server, now, phases.out);
+        handWritten.out(server, now, turns.out);
         if (!exclusive && server.weight().value() > 0) {
             // HAProxy's own check may bring it back at any time.
-            weigh(server.weight(), now, new Turns(phases.out, phases.out, phases.out, phases.out));
+            weigh(server.weight(), now, new Turns(turns.out, turns.out, turns.out, turns.out));
         } else if (exclusive
                 && server.admin() == Admin.MAINT
-                && limits.touched().hasOurWeight(now)) {
-            phases.last.add(new SetFullWeight(now.ref(), true));
+                && constraints.touched().hasOurWeight(now)) {
+            turns.last.add(new SetFullWeight(now.ref(), true));
         }
     }
 
-    private void weigh(Weight wanted, ServerState now, Turns phases) {
-        if (!limits.touched().hasForeignWeight(now)) {
-            weight(wanted, now).ifPresent(wanted.value() < now.weight() ? phases.out::add : phases.prepare::add);
+    private void weigh(Weight desired, ServerState now, Turns turns) {
+        if (!constraints.touched().hasForeignWeight(now)) {
+            weight(desired, now).ifPresent(desired.value() < now.weight() ? turns.out::add : turns.prepare::add);
         }
     }
 
-    private void ready(DesiredState.Server server, ServerState now, Turns phases, DesiredState.Pool pool) {
+    private void ready(DesiredState.Server server, ServerState now, Turns turns, DesiredState.Pool pool) {
         boolean comesIn = now.admin() != Admin.READY;
         boolean goesOut = server.weight().value() < now.weight() && !comesIn && !pool.exclusive();
-        weight(server.weight(), now).ifPresent(goesOut ? phases.out::add : phases.prepare::add);
+        weight(server.weight(), now).ifPresent(goesOut ? turns.out::add : turns.prepare::add);
         if (comesIn) {
-            phases.in.add(new SetState(server.ref(), Admin.READY));
+            turns.in.add(new SetState(server.ref(), Admin.READY));
         }
         // Find out whether HAProxy's own check keeps the server down, so that it may need forcing up. That applies to
         // ready and drained servers only: one that leaves maintenance starts as up.
@@ -237,25 +237,25 @@ final class ServerDiff {
         if (checkedDown
                 && !pool.handWritten()
                 && !server.is(Order.SERVE_AS_IF_UP)
-                && limits.mayForceUp().test(server.ref())) {
-            phases.last.add(new HealthUp(server.ref()));
+                && constraints.mayForceUp().test(server.ref())) {
+            turns.last.add(new HealthUp(server.ref()));
         }
     }
 
-    private Optional<RuntimeApiCommand> weight(Weight wanted, ServerState now) {
-        if (limits.fixedWeights().contains(now.ref().backend())) {
-            boolean full = wanted.value() > 0;
+    private Optional<RuntimeApiCommand> weight(Weight desired, ServerState now) {
+        if (constraints.fixedWeights().contains(now.ref().backend())) {
+            boolean full = desired.value() > 0;
             return now.weight() == (full ? now.initialWeight() : 0)
                     ? Optional.empty()
                     : Optional.of(new SetFullWeight(now.ref(), full));
         }
-        return now.weight() == wanted.value() ? Optional.empty() : Optional.of(new SetWeight(now.ref(), wanted));
+        return now.weight() == desired.value() ? Optional.empty() : Optional.of(new SetWeight(now.ref(), desired));
     }
 
     private void remove(ServerState now, List<RuntimeApiCommand> out, DesiredState.Pool pool) {
         if (now.admin() == Admin.MAINT) {
             delete.add(new DeleteServer(now.ref()));
-        } else if (pool.exclusive() || limits.drained().test(now.ref())) {
+        } else if (pool.exclusive() || constraints.drained().test(now.ref())) {
             out.add(new SetState(now.ref(), Admin.MAINT));
             if (!pool.exclusive()) {
                 out.add(new ShutSessions(now.ref()));

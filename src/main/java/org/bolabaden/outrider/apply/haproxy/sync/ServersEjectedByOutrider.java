@@ -20,11 +20,12 @@ import org.bolabaden.outrider.health.followed.HaproxyCheckTiming;
 import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
 
 /**
- * Knows the hand-written servers that only Outrider has taken out. Every other server returns by HAProxy's {@code rise}. These return at
- * once, because HAProxy alone would have kept them: otherwise quick restarts in a row would leave a whole pool waiting for its rise.
+ * Knows the hand-written servers that only Outrider has taken out. Every other server returns by HAProxy's
+ * {@code rise}. These return at once, because HAProxy alone would have kept them: otherwise quick restarts in a row
+ * would leave a whole pool waiting for its rise.
  *
- * <p>HAProxy counts no failures of a server that is marked down, so the outage's length stands in for that count. In doubt the server
- * waits, unless its pool has no other, not even a backup. Confined to the applier's thread.
+ * <p>HAProxy counts no failures of a server that is marked down, so the outage's length stands in for that count. In
+ * doubt the server waits, unless its pool has no other, not even a backup. Confined to the applier's thread.
  */
 final class ServersEjectedByOutrider {
     // Outrider's own checks see the end of an outage up to this much later.
@@ -139,8 +140,8 @@ final class ServersEjectedByOutrider {
     }
 
     /**
-     * Returns false if the server is down by another's mark. Between two readings, HAProxy's check may have brought it up, and an operator
-     * may have disabled that check and set it down. Only the age of the state shows this.
+     * Returns false if the server is down by another's mark. Between two readings, HAProxy's check may have brought it
+     * up, and an operator may have disabled that check and set it down. Only the age of the state shows this.
      */
     private boolean followMark(ServerRef server, ActualState actual, long now) {
         Optional<ServerState> down = actual.server(server).filter(state -> state.operational() == 0);
@@ -163,7 +164,10 @@ final class ServersEjectedByOutrider {
         return mark != null && mark.frozen;
     }
 
-    /** A check that an operator disables freezes the state, which HAProxy alone may still have had up. No rise would end our mark then. */
+    /**
+     * A check that an operator disables freezes the state, which HAProxy alone may still have had up. No rise would end
+     * our mark then.
+     */
     private boolean wasUnconfirmed(ServerRef server) {
         Outage outage = outages.get(server);
         return outage != null

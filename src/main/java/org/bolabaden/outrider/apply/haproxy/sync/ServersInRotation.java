@@ -16,8 +16,8 @@ import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
-import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.RegistrySection;
+import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.plan.BackendsReceivingTraffic;
@@ -32,22 +32,22 @@ import org.jspecify.annotations.Nullable;
  * {@code backup}. If there is none, the backups do: all of them with {@code option allbackups}, else the first. Pure.
  *
  * @param actual HAProxy's state as last read; empty if it does not answer
- * @param binding the last known mapping of the registry's backends to HAProxy's servers
+ * @param mapping the last known mapping of the registry's backends to HAProxy's servers
  * @param alone whether HAProxy is the only proxy with rendered files, so that a tcp service which it lacks is not
  *     served at all
  * @param usersByPort the servers that are up, and not named {@code host:port} as Outrider's are
  */
 record ServersInRotation(
         Optional<ActualState> actual,
-        ServiceToHaproxyMapping binding,
+        ServiceToHaproxyMapping mapping,
         boolean alone,
         Map<String, List<ServerState>> byBackend,
         Map<Integer, List<ServerState>> usersByPort)
         implements BackendsReceivingTraffic {
-    ServersInRotation(Optional<ActualState> actual, ServiceToHaproxyMapping binding, boolean alone) {
+    ServersInRotation(Optional<ActualState> actual, ServiceToHaproxyMapping mapping, boolean alone) {
         this(
                 actual,
-                binding,
+                mapping,
                 alone,
                 actual.stream()
                         .flatMap(now -> now.servers().values().stream())
@@ -61,13 +61,13 @@ record ServersInRotation(
 
     @Override
     public Served served(ServicePlan service) {
-        String backend = binding.backends().get(service.service().name());
+        String backend = mapping.backends().get(service.service().name());
         if (backend != null && HopBackendNames.isOne(backend)) {
             // Report a service with a PROXY hop as served according to plan. HAProxy's state cannot tell more, since
             // Traefik chooses between the local container and the hop.
             return Served.AS_PLANNED;
         }
-        boolean neverMet = actual.isEmpty() && binding.equals(ServiceToHaproxyMapping.NONE);
+        boolean neverMet = actual.isEmpty() && mapping.equals(ServiceToHaproxyMapping.NONE);
         if (backend == null && !(alone && (neverMet || service.service().section() == RegistrySection.TCP))) {
             return Served.AS_PLANNED;
         }
@@ -77,7 +77,7 @@ record ServersInRotation(
         Set<ServerRef> chosen = backend == null || actual.isEmpty() ? Set.of() : chosen(service, backend, actual.get());
         Map<BackendId, Server> servers = new HashMap<>();
         for (ServerPlan server : service.servers()) {
-            ServerRef ref = binding.servers().get(server.backend().id());
+            ServerRef ref = mapping.servers().get(server.backend().id());
             boolean serving = ref != null && chosen.contains(ref);
             servers.put(
                     server.backend().id(),
@@ -86,13 +86,16 @@ record ServersInRotation(
                             serving || server.admin() != Admin.READY
                                     ? Optional.empty()
                                     : out(service.service(), backend, server, ref),
-                            actual.flatMap(now -> Optional.ofNullable(ref).flatMap(now::server))
+                            actual.flatMap(actual -> Optional.ofNullable(ref).flatMap(actual::server))
                                     .map(state -> new Weights(state.weight(), state.initialWeight()))));
         }
         return new Served(servers);
     }
 
-    /** Returns true if a section of the user's has a server of this service up. Its clients may be served there, unverified. */
+    /**
+     * Returns true if a section of the user's has a server of this service up. Its clients may be served there,
+     * unverified.
+     */
     private boolean mayBeServedByAnother(ServicePlan service) {
         return service.servers().stream()
                 .filter(ServerPlan::serving)
@@ -108,32 +111,32 @@ record ServersInRotation(
                         .isPresent();
     }
 
-    private Set<ServerRef> chosen(ServicePlan service, String backend, ActualState now) {
+    private Set<ServerRef> chosen(ServicePlan service, String backend, ActualState actual) {
         // A server that was added a moment ago is in no statistics yet, so the plan tells whether it is a backup.
         Set<ServerRef> standby = service.servers().stream()
                 .filter(server -> server.role() == Role.FALLBACK)
                 .flatMap(server ->
-                        Stream.ofNullable(binding.servers().get(server.backend().id())))
-                .filter(ref -> !now.serverStats().containsKey(ref))
+                        Stream.ofNullable(mapping.servers().get(server.backend().id())))
+                .filter(ref -> !actual.serverStats().containsKey(ref))
                 .collect(Collectors.toSet());
-        Set<ServerRef> chosen = chosen(backend, now, standby);
-        return chosen.isEmpty() ? chosen(AuxiliaryBackendNames.edge(backend), now, standby) : chosen;
+        Set<ServerRef> chosen = chosen(backend, actual, standby);
+        return chosen.isEmpty() ? chosen(AuxiliaryBackendNames.edge(backend), actual, standby) : chosen;
     }
 
     /** Returns the servers of a backend that can get the next session, including those that an operator wrote. */
-    private Set<ServerRef> chosen(String backend, ActualState now, Set<ServerRef> standby) {
+    private Set<ServerRef> chosen(String backend, ActualState actual, Set<ServerRef> standby) {
         List<ServerState> active = new ArrayList<>();
         List<ServerState> backups = new ArrayList<>();
         byBackend.getOrDefault(backend, List.of()).forEach(server -> {
             ServerRef ref = server.ref();
             if (server.serving() && !server.stopping()) {
-                (standby.contains(ref) || now.backup(ref) ? backups : active).add(server);
+                (standby.contains(ref) || actual.backup(ref) ? backups : active).add(server);
             }
         });
         List<ServerState> chosen = active.isEmpty() ? backups : active;
         if (active.isEmpty()
                 && backups.size() > 1
-                && !all(backups, now.backendStats().get(backend))) {
+                && !all(backups, actual.backendStats().get(backend))) {
             chosen = backups.subList(0, 1);
         }
         return chosen.stream().map(ServerState::ref).collect(Collectors.toSet());
@@ -190,13 +193,13 @@ record ServersInRotation(
                 .map(said -> ", its check says: " + said)
                 .orElse("");
         // If our check asks for less than HAProxy's, the reason includes what to write into services.yaml.
-        String advice = Optional.of(state)
+        String remedy = Optional.of(state)
                 .filter(down -> down.checkedDown() && !service.isFollowed())
                 .flatMap(down ->
                         HealthCheckSuggestions.toSee(service, server.backend().check(), down, row))
                 .map(text -> "; " + text)
                 .orElse("");
-        return out(state.stopping() ? "stopping" : "down", "HAProxy itself has taken " + ref + " out" + check + advice);
+        return out(state.stopping() ? "stopping" : "down", "HAProxy itself has taken " + ref + " out" + check + remedy);
     }
 
     private static Optional<Out> out(String state, String reason) {

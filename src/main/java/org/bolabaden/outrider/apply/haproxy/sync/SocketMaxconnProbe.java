@@ -15,9 +15,10 @@ import java.util.List;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 
 /**
- * Tries how many connections HAProxy's runtime socket takes at once. No command shows {@code stats maxconn} or the socket's own
- * {@code maxconn}, and a connection over the limit just waits. So the socket counts as full if a new connection stays unanswered while the
- * first one is answered again and again. That tells it from a slow HAProxy in some 50 ms.
+ * Tries how many connections HAProxy's runtime socket takes at once. No command shows {@code stats maxconn} or the
+ * socket's own {@code maxconn}, and a connection over the limit just waits. So the socket counts as full if a new
+ * connection stays unanswered while the first one is answered again and again. That tells it from a slow HAProxy in
+ * some 50 ms.
  */
 final class SocketMaxconnProbe implements AutoCloseable {
     private static final int ROUNDS = 10;
@@ -27,10 +28,10 @@ final class SocketMaxconnProbe implements AutoCloseable {
 
     private SocketMaxconnProbe() {}
 
-    static boolean areFree(Path socket, int wanted) throws IOException {
+    static boolean areFree(Path socket, int desired) throws IOException {
         try (SocketMaxconnProbe slots = new SocketMaxconnProbe()) {
             awaitPrompt(slots.connect(socket));
-            for (int taken = 1; taken < wanted; taken++) {
+            for (int taken = 1; taken < desired; taken++) {
                 if (!slots.isAccepted(slots.connect(socket))) {
                     return false;
                 }

@@ -5,8 +5,8 @@ import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.plan.Plan;
 
 /**
- * Ends the wait of a HAProxy that has started anew. Its file may name a {@code single} copy that was replaced while the host was off, so
- * the built-in templates refuse its clients for 30 s, or until it follows a plan.
+ * Ends the wait of a HAProxy that has started anew. Its file may name a {@code single} copy that was replaced while the
+ * host was off, so the built-in templates refuse its clients for 30 s, or until it follows a plan.
  */
 final class StartupTrafficGate {
 
@@ -19,7 +19,10 @@ final class StartupTrafficGate {
         this.socket = socket;
     }
 
-    /** Takes a plan that the worker was proven to follow. It is told each time, since a restarted container may have the same pid. */
+    /**
+     * Takes a plan that the worker was proven to follow. It is told each time, since a restarted container may have the
+     * same pid.
+     */
     void followed(Plan plan) throws IOException {
         if (plan.services().values().stream().anyMatch(one -> one.service().isAskedAfterBoot())) {
             socket.say(END);

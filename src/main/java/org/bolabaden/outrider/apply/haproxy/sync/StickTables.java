@@ -13,7 +13,10 @@ final class StickTables {
         this.socket = socket;
     }
 
-    /** Asks unless the answer is known. Without a table's name, {@code show table} prints one line for each table, and no entries. */
+    /**
+     * Asks unless the response is known. Without a table's name, {@code show table} prints one line for each table, and
+     * no entries.
+     */
     void read() throws IOException {
         if (any.isEmpty()) {
             any = Optional.of(!socket.say("show table").isBlank());

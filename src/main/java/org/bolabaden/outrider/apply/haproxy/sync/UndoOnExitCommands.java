@@ -10,11 +10,11 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
-import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
 import org.bolabaden.outrider.apply.haproxy.socket.PersistentConnection;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.SocketFileDiagnostics;
+import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
 import org.bolabaden.outrider.apply.haproxy.socket.UnreadableReplyException;
 import org.jspecify.annotations.Nullable;
 
@@ -22,11 +22,11 @@ import org.jspecify.annotations.Nullable;
  * Leaves commands with HAProxy that it carries out when Outrider's process ends, even by {@code kill -9}. They undo the
  * changes that no check of HAProxy's would undo.
  *
- * <p>One connection stays open with the line {@code wait 20d; COMMANDS}. When the kernel closes it, HAProxy 3.2 and later
- * end the wait and run the rest. {@code shutdown session} on another connection withdraws the line without running it.
- * HAProxy 3.0 goes on waiting, and 2.6 has no {@code wait}. A TCP socket is not used, because a firewall that ends an
- * idle connection would let replicas in under a running Outrider. Nor is a socket whose {@code maxconn} leaves no
- * connection to spare. Confined to the applier's thread.
+ * <p>One connection stays open with the line {@code wait 20d; COMMANDS}. When the kernel closes it, HAProxy 3.2 and
+ * later end the wait and run the rest. {@code shutdown session} on another connection withdraws the line without
+ * running it. HAProxy 3.0 goes on waiting, and 2.6 has no {@code wait}. A TCP socket is not used, because a firewall
+ * that ends an idle connection would let replicas in under a running Outrider. Nor is a socket whose {@code maxconn}
+ * leaves no connection to spare. Confined to the applier's thread.
  */
 final class UndoOnExitCommands implements AutoCloseable {
     // HAProxy's timers end at 24 days.
@@ -37,27 +37,27 @@ final class UndoOnExitCommands implements AutoCloseable {
             Pattern.compile("(?m)^(0x[0-9a-f]+): .* fe=GLOBAL .* age=[01]s .*rex=(?:20d|19d23h)");
     // The list of that many sessions has 3 MB. A longer one would delay the next failover.
     private static final int MAX_SESSIONS = 10_000;
-    private static final long PATIENCE = Duration.ofSeconds(5).toNanos();
+    private static final long TIMEOUT = Duration.ofSeconds(5).toNanos();
     // One connection waits, one carries Outrider's other commands, and one is the operator's.
     private static final int MIN_FREE_SLOTS = 3;
 
     private record Armed(PersistentConnection connection, String session, List<RuntimeApiCommand> commands, long at) {}
 
     private final RuntimeSocket socket;
-    private final Ticker ticks;
+    private final Ticker ticker;
     private @Nullable Armed armed;
     private long retryAt;
     private long heardAt;
 
-    UndoOnExitCommands(RuntimeSocket socket, Ticker ticks) {
+    UndoOnExitCommands(RuntimeSocket socket, Ticker ticker) {
         this.socket = socket;
-        this.ticks = ticks;
-        this.retryAt = ticks.nanos();
+        this.ticker = ticker;
+        this.retryAt = ticker.nanos();
     }
 
     /** Leaves these commands with HAProxy in place of the earlier ones, and returns those that it cannot take. */
     List<RuntimeApiCommand> leave(List<RuntimeApiCommand> commands, ActualState actual) throws IOException {
-        long now = ticks.nanos();
+        long now = ticker.nanos();
         heardAt = now;
         List<RuntimeApiCommand> fitting =
                 commands.isEmpty() ? commands : RuntimeSocket.pack(commands).getFirst();
@@ -77,7 +77,9 @@ final class UndoOnExitCommands implements AutoCloseable {
         return commands.subList(armed == null ? 0 : fitting.size(), commands.size());
     }
 
-    /** Leaves these commands too. That comes before the changes which they undo, since a kill may follow those at once. */
+    /**
+     * Leaves these commands too. That comes before the changes which they undo, since a kill may follow those at once.
+     */
     void add(List<RuntimeApiCommand> more, ActualState actual) throws IOException {
         if (!more.isEmpty()) {
             Set<RuntimeApiCommand> all = new LinkedHashSet<>(armed == null ? List.of() : armed.commands());
@@ -98,7 +100,7 @@ final class UndoOnExitCommands implements AutoCloseable {
         } catch (IOException ignored) {
             // A socket that does not answer has no room either.
         }
-        retryAt = now + PATIENCE;
+        retryAt = now + TIMEOUT;
         return false;
     }
 
@@ -113,7 +115,7 @@ final class UndoOnExitCommands implements AutoCloseable {
         } catch (IOException failed) {
             // Steering goes on. Until the next attempt, the status names the servers that would stay out.
             connection.close();
-            retryAt = now + PATIENCE;
+            retryAt = now + TIMEOUT;
         }
     }
 
@@ -138,7 +140,7 @@ final class UndoOnExitCommands implements AutoCloseable {
 
     /** Lets go of a HAProxy that has not answered for a while: one that stops gracefully waits for our connection. */
     void unanswered() {
-        if (ticks.nanos() - heardAt > PATIENCE) {
+        if (ticker.nanos() - heardAt > TIMEOUT) {
             close();
         }
     }

@@ -9,7 +9,10 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.support.observe.ObservableValue;
 import org.bolabaden.outrider.support.observe.ResponseCounts;
 
-/** Adds up what each backend's visitors got, from successive readings of HAProxy's counters. One thread writes, and any may read. */
+/**
+ * Adds up what each backend's clients got, from successive readings of HAProxy's counters. One thread writes, and any
+ * may read.
+ */
 final class BackendResponseCounter {
     private final TrafficCountersListener listener;
     private final ObservableValue<Optional<Map<BackendId, ResponseCounts>>> counts =
@@ -22,7 +25,9 @@ final class BackendResponseCounter {
         this.listener = listener;
     }
 
-    /** Takes a reading and the one before it. Both are by {@code backend/server}, and empty if HAProxy did not answer. */
+    /**
+     * Takes a reading and the one before it. Both are by {@code backend/server}, and empty if HAProxy did not answer.
+     */
     void read(
             Map<String, ServerCounters> earlier,
             Map<String, ServerCounters> now,
@@ -42,10 +47,7 @@ final class BackendResponseCounter {
                 boolean anew = counters.responses().isBelow(before.responses());
                 ResponseCounts old = anew ? ResponseCounts.NONE : byServer.getOrDefault(server, ResponseCounts.NONE);
                 ResponseCounts total = counters.addTo(
-                        old,
-                        anew ? ServerCounters.NONE : before,
-                        HopBackendNames.isOne(server),
-                        threadGroups);
+                        old, anew ? ServerCounters.NONE : before, HopBackendNames.isOne(server), threadGroups);
                 if (excused.containsKey(server)
                         && (total.failed() > old.failed()
                                 || total.times().rejections() > old.times().rejections())) {

@@ -66,7 +66,9 @@ final class DryRunObservationAccumulator {
         }
     }
 
-    /** Takes the change that is withheld now. As the reason for a spell, errors outweigh latency, and latency all else. */
+    /**
+     * Takes the change that is withheld now. As the reason for a spell, errors outweigh latency, and latency all else.
+     */
     void follow(WithheldChange now) {
         if (now.isForErrors() || (now.isForLatency() && !change.isForErrors())) {
             change = now;

@@ -18,8 +18,8 @@ import org.bolabaden.outrider.apply.haproxy.traffic.Observation.Progress;
 /**
  * Compares what an observing Outrider would do with what HAProxy does. Time is an argument. Thread-safe.
  *
- * <p>A removal is unconfirmed until HAProxy takes the server out too, which makes it an outage. If HAProxy was first, the outage has no
- * lead. A server that is down at the first reading, such as a standby, has no outage.
+ * <p>A removal is unconfirmed until HAProxy takes the server out too, which makes it an outage. If HAProxy was first,
+ * the outage has no lead. A server that is down at the first reading, such as a standby, has no outage.
  */
 public final class DryRunObserver {
     // A server near the limit is slow on and off, which is one spell.

@@ -76,9 +76,9 @@ public final class HaproxyRequestCounter {
         }
         try {
             // In "show stat", type 2 selects backends.
-            List<List<String>> answers = socket.tables("show info", "show stat -1 2 -1");
+            List<List<String>> responses = socket.tables("show info", "show stat -1 2 -1");
             long now = System.nanoTime();
-            see(WorkerInfo.parse(String.join("\n", answers.getFirst())), ProxyStats.parse(answers.getLast()), now);
+            see(WorkerInfo.parse(String.join("\n", responses.getFirst())), ProxyStats.parse(responses.getLast()), now);
         } catch (IOException silent) {
             // The applier's last reading stands, and the applier reports a HAProxy that does not answer.
         }
@@ -120,7 +120,7 @@ public final class HaproxyRequestCounter {
         see(read);
         Map<String, RequestCounts> grown = growth.take();
         Map<ServiceName, OfService> services = new HashMap<>();
-        read.binding()
+        read.mapping()
                 .backends()
                 .forEach((service, backend) ->
                         read.of(service).ifPresent(totals -> services.put(service, of(backend, totals, grown))));

@@ -13,7 +13,8 @@ import org.bolabaden.outrider.support.json.SkipIfInvalidRecord;
 import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 
 /**
- * A time in which an observing Outrider would have kept clients from a server, and what HAProxy counted there meanwhile.
+ * A time in which an observing Outrider would have kept clients from a server, and what HAProxy counted there
+ * meanwhile.
  *
  * @param server {@code backend/server}
  * @param seconds how long it lasted; for an outage, how far Outrider was ahead of HAProxy

@@ -28,17 +28,17 @@ import org.bolabaden.outrider.support.observe.TimerCoalescer;
  * as the quicker of the last two readings took, and at least 100 ms. Once no counter has moved for ten readings, it is
  * at least half a second.
  *
- * <p>Each reading also tells which worker answers, which spares the {@link HaproxyReconcileLoop} its own question. The reading that is nearest
- * to the applier's periodic pass is a {@link CombinedPoll}.
+ * <p>Each reading also tells which worker answers, which spares the {@link HaproxyReconcileLoop} its own request. The
+ * reading that is nearest to the applier's periodic pass is a {@link CombinedPoll}.
  */
 public final class PassiveChecks implements Stage {
-    private static final long SHORTEST_PAUSE = Duration.ofMillis(100).toNanos();
+    private static final long MIN_PAUSE = Duration.ofMillis(100).toNanos();
     private static final long IDLE_PAUSE = Duration.ofMillis(500).toNanos();
     private static final int IDLE_READINGS = 10;
-    private static final long LONGEST_PAUSE = Duration.ofSeconds(2).toNanos();
+    private static final long MAX_PAUSE = Duration.ofSeconds(2).toNanos();
     private static final int SHARE = 100;
     private static final int SHARE_WHILE_TIMING = 10;
-    private static final Duration LONGEST_TURN = Duration.ofMinutes(1);
+    private static final Duration MAX_TURN = Duration.ofMinutes(1);
     private static final Duration LAST_READING = Duration.ofSeconds(2);
 
     private final ServerCountersReader reader;
@@ -50,7 +50,7 @@ public final class PassiveChecks implements Stage {
     private final PeriodicWorker worker;
     private Map<String, ServerCounters> before = Map.of();
     private int unmoved;
-    private long pause = SHORTEST_PAUSE;
+    private long pause = MIN_PAUSE;
     private long tookBefore = Long.MAX_VALUE;
 
     /**
@@ -66,8 +66,8 @@ public final class PassiveChecks implements Stage {
         this.responses = new BackendResponseCounter(listener);
         this.worker = new PeriodicWorker(
                 "haproxy-passive-checks",
-                LONGEST_TURN,
-                Duration.ofNanos(LONGEST_PAUSE),
+                MAX_TURN,
+                Duration.ofNanos(MAX_PAUSE),
                 LAST_READING,
                 this::turn,
                 bug -> events.emit(Event.error("haproxy_traffic_fault").reason(bug.toString())));
@@ -98,7 +98,7 @@ public final class PassiveChecks implements Stage {
         long quicker = Math.min(took, tookBefore);
         tookBefore = took;
         int share = observer.awaitsConfirmation() ? SHARE_WHILE_TIMING : SHARE;
-        pause = Math.clamp(quicker * share, unmoved < IDLE_READINGS ? SHORTEST_PAUSE : IDLE_PAUSE, LONGEST_PAUSE);
+        pause = Math.clamp(quicker * share, unmoved < IDLE_READINGS ? MIN_PAUSE : IDLE_PAUSE, MAX_PAUSE);
         applier.workerWatch().saw(pause <= IDLE_PAUSE ? answering : Optional.empty());
         return pause == IDLE_PAUSE ? TimerCoalescer.pause(Duration.ofNanos(pause)) : Duration.ofNanos(pause);
     }
@@ -110,8 +110,7 @@ public final class PassiveChecks implements Stage {
             return Optional.empty();
         }
         Map<String, ServerCounters> earlier = before;
-        Optional<CombinedPoll.Order> order =
-                applier.sharedReading().dueBy(now + pause / 2);
+        Optional<CombinedPoll.Order> order = applier.sharedReading().dueBy(now + pause / 2);
         before = order.isPresent() ? reader.readFor(order.get()) : reader.read(bound.keySet());
         before.forEach((server, counters) -> {
             ServerCounters then = earlier.get(server);

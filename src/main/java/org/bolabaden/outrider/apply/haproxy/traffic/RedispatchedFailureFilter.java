@@ -13,9 +13,10 @@ import java.util.stream.Collectors;
 /**
  * Keeps a server from being blamed for requests that had failed at its peers before.
  *
- * <p>With {@code retry-on} and {@code option redispatch}, HAProxy counts a page that fails everywhere at the server of the last attempt,
- * with the latency of all attempts. A server with little weight gets hardly any other request, and would look broken for good. So such
- * errors count against no server, as long as they are few among the backend's requests. Not thread-safe.
+ * <p>With {@code retry-on} and {@code option redispatch}, HAProxy counts a page that fails everywhere at the server of
+ * the last attempt, with the latency of all attempts. A server with little weight gets hardly any other request, and
+ * would look broken for good. So such errors count against no server, as long as they are few among the backend's
+ * requests. Not thread-safe.
  */
 final class RedispatchedFailureFilter {
     private static final Duration ONE_REQUEST = Duration.ofSeconds(3);
@@ -25,7 +26,7 @@ final class RedispatchedFailureFilter {
     // A server with under a fifth of its peer's weight cannot cause that share. Its errors count again once most
     // requests fail.
     private static final int LITTLE_WEIGHT = 5;
-    private static final double MOST = 0.5;
+    private static final double MAX = 0.5;
 
     private final Map<String, Instant> redispatchedAt = new HashMap<>();
     private final Map<String, Double> failedShares = new HashMap<>();
@@ -36,7 +37,10 @@ final class RedispatchedFailureFilter {
         ERRORS_AND_LATENCY
     }
 
-    /** Takes the growth of the counters by {@code backend/server}, and returns the servers whose latest errors may not be their own. */
+    /**
+     * Takes the growth of the counters by {@code backend/server}, and returns the servers whose latest errors may not
+     * be their own.
+     */
     Map<String, Excuse> excused(Map<String, HttpCounters> grown, ToLongFunction<String> weight, Instant now) {
         redispatchedAt.values().removeIf(at -> Duration.between(at, now).abs().compareTo(ONE_REQUEST) > 0);
         Map<String, List<String>> backends =
@@ -65,7 +69,7 @@ final class RedispatchedFailureFilter {
     }
 
     private static Optional<Excuse> excuse(long weight, long peersWeight, double failedShare) {
-        if (failedShare >= (LITTLE_WEIGHT * weight < peersWeight ? MOST : USUAL_SHARE)) {
+        if (failedShare >= (LITTLE_WEIGHT * weight < peersWeight ? MAX : USUAL_SHARE)) {
             return Optional.empty();
         }
         // Servers of similar weight get a similar share of these requests, so their latencies stay comparable.

@@ -38,12 +38,12 @@ public record ServerCounters(
             0, 0, 0, 0, 0, 0, 0, HttpCounters.NONE, ResponseTimeMovingAverage.NONE, ServerErrorStats.NONE);
 
     /** The command that asks for the statistics of the servers (type 4) of all proxies. */
-    static final String QUESTION = "show stat -1 4 -1";
+    static final String REQUEST = "show stat -1 4 -1";
 
     /** Reads the servers' rows of a table of statistics, by {@code backend/server}. */
-    public static Map<String, ServerCounters> parse(List<String> answer) throws UnreadableReplyException {
+    public static Map<String, ServerCounters> parse(List<String> response) throws UnreadableReplyException {
         ResponseTableCursor row = ResponseTableCursor.before(
-                answer, ',', "pxname", "svname", "scur", "stot", "bin", "bout", "econ", "eresp", "wretr");
+                response, ',', "pxname", "svname", "scur", "stot", "bin", "bout", "econ", "eresp", "wretr");
         Map<String, ServerCounters> counters = new HashMap<>();
         while (row.next()) {
             if (row.has("wretr") && row.number("type") != ProxyStats.BACKEND_ROW) {
@@ -62,8 +62,7 @@ public record ServerCounters(
                 row.number("bin"),
                 row.number("bout"),
                 row.number("econ") + row.number("wretr"),
-                row.number("eresp")
-                        + (HopBackendNames.isOne(row.text("pxname")) ? row.number("hrsp_5xx") : 0),
+                row.number("eresp") + (HopBackendNames.isOne(row.text("pxname")) ? row.number("hrsp_5xx") : 0),
                 weight(row),
                 http ? HttpCounters.of(row) : HttpCounters.NONE,
                 http
@@ -89,8 +88,8 @@ public record ServerCounters(
     /**
      * Returns the server's totals with what has happened since an earlier reading of the same worker.
      *
-     * <p>HAProxy has no figure for the requests that wait for a response, and some requests end without a trace in the server's row. So
-     * no more can wait than the server has sessions.
+     * <p>HAProxy has no figure for the requests that wait for a response, and some requests end without a trace in the
+     * server's row. So no more can wait than the server has sessions.
      *
      * @param hop true for the PROXY hop, which retries only failures: there a retried request stays unanswered
      */

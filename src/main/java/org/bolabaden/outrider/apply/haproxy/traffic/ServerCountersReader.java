@@ -16,11 +16,12 @@ import org.bolabaden.outrider.apply.haproxy.socket.WorkerInfo;
 import org.bolabaden.outrider.apply.haproxy.sync.CombinedPoll;
 
 /**
- * Reads the counters of HAProxy's servers. With many servers, it first reads those of the backends, and then only the servers of the
- * backends whose counters have moved: a backend's counters are the sums of its servers'. Confined to one thread.
+ * Reads the counters of HAProxy's servers. With many servers, it first reads those of the backends, and then only the
+ * servers of the backends whose counters have moved: a backend's counters are the sums of its servers'. Confined to one
+ * thread.
  */
 final class ServerCountersReader {
-    // With more moved backends than this, all servers are read in one table, which also keeps the question short.
+    // With more moved backends than this, all servers are read in one table, which also keeps the request short.
     private static final int MAX_BACKENDS = 100;
     private static final Pattern THREAD_GROUPS = Pattern.compile("\nNbThreadGroups: (\\d{1,4})");
 
@@ -40,20 +41,20 @@ final class ServerCountersReader {
     /**
      * Returns the counters by {@code backend/server}.
      *
-     * @param wanted the servers that the result must have, if HAProxy has them
+     * @param desired the servers that the result must have, if HAProxy has them
      */
-    Map<String, ServerCounters> read(Set<String> wanted) throws IOException {
-        Map<String, Backend> before = wanted.equals(servers) ? backends : Map.of();
+    Map<String, ServerCounters> read(Set<String> desired) throws IOException {
+        Map<String, Backend> before = desired.equals(servers) ? backends : Map.of();
         // If an exchange fails, the next reading is a whole one.
         backends = Map.of();
-        Map<String, Backend> now = wanted.size() > CombinedPoll.FEW_SERVERS ? readBackends() : Map.of();
+        Map<String, Backend> now = desired.size() > CombinedPoll.FEW_SERVERS ? readBackends() : Map.of();
         String[] ofMoved = now.entrySet().stream()
                 .filter(backend -> !backend.getValue().equals(before.get(backend.getKey())))
                 .limit(MAX_BACKENDS + 1L)
                 .map(backend -> "show stat " + backend.getValue().id() + " 4 -1")
                 .toArray(String[]::new);
         if (before.isEmpty() || ofMoved.length > MAX_BACKENDS) {
-            last = ServerCounters.parse(table(ServerCounters.QUESTION));
+            last = ServerCounters.parse(table(ServerCounters.REQUEST));
         } else if (ofMoved.length > 0) {
             Map<String, ServerCounters> all = new HashMap<>(last);
             for (List<String> table : socket.tables(ofMoved)) {
@@ -62,7 +63,7 @@ final class ServerCountersReader {
             last = all;
         }
         backends = now;
-        servers = wanted;
+        servers = desired;
         return last;
     }
 
@@ -70,9 +71,9 @@ final class ServerCountersReader {
     Map<String, ServerCounters> readFor(CombinedPoll.Order order) throws IOException {
         backends = Map.of();
         long askedAt = System.nanoTime();
-        List<List<String>> answers = ActualState.ask(socket);
-        last = ServerCounters.parse(statistics(answers));
-        order.deliver(new CombinedPoll.Answers(answers, askedAt));
+        List<List<String>> responses = ActualState.ask(socket);
+        last = ServerCounters.parse(statistics(responses));
+        order.deliver(new CombinedPoll.Answers(responses, askedAt));
         return last;
     }
 
@@ -86,16 +87,16 @@ final class ServerCountersReader {
         return threadGroups;
     }
 
-    private List<String> table(String question) throws IOException {
-        return statistics(socket.tables("show info", question));
+    private List<String> table(String request) throws IOException {
+        return statistics(socket.tables("show info", request));
     }
 
-    private List<String> statistics(List<List<String>> answers) throws UnreadableReplyException {
-        String info = String.join("\n", answers.getFirst());
+    private List<String> statistics(List<List<String>> responses) throws UnreadableReplyException {
+        String info = String.join("\n", responses.getFirst());
         worker = Optional.of(WorkerInfo.parse(info));
         Matcher groups = THREAD_GROUPS.matcher(info);
         threadGroups = groups.find() ? Integer.parseInt(groups.group(1)) : 1;
-        return answers.getLast();
+        return responses.getLast();
     }
 
     private Map<String, Backend> readBackends() throws IOException {

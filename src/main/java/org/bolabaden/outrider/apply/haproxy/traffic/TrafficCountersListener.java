@@ -8,7 +8,7 @@ public interface TrafficCountersListener {
     /** Called when clients' requests to the backend give a sign of trouble. */
     void suspected(BackendId backend, PassiveCheckSignal signal);
 
-    /** Called when the backend has answered a visitor at some time after the given one. */
+    /** Called when the backend has answered a client at some time after the given one. */
     default void answered(BackendId backend, Instant after) {}
 
     /** Called after each reading. */

@@ -16,9 +16,9 @@ import org.bolabaden.outrider.support.observe.PrometheusLabelSet;
 
 /**
  * Exports HAProxy's traffic counters to Prometheus: {@code outrider_service_sessions} and
- * {@code outrider_upstream_queue} of a service; {@code outrider_upstream_requests_total}, {@code outrider_upstream_errors_total{kind}},
- * {@code outrider_upstream_sessions}, {@code outrider_upstream_connect_seconds} and
- * {@code outrider_upstream_response_seconds} of a backend.
+ * {@code outrider_upstream_queue} of a service; {@code outrider_upstream_requests_total},
+ * {@code outrider_upstream_errors_total{kind}}, {@code outrider_upstream_sessions},
+ * {@code outrider_upstream_connect_seconds} and {@code outrider_upstream_response_seconds} of a backend.
  *
  * <p>Written at a scrape from what the applier read last, which it does every two seconds anyway: a scrape neither asks
  * HAProxy nor waits. Counters are HAProxy's own and begin at 0 with each worker. A server that is not in the plan has

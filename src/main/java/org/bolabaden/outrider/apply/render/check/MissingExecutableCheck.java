@@ -31,7 +31,10 @@ public final class MissingExecutableCheck {
         return List.copyOf(lines);
     }
 
-    /** Returns one line for each reload command of a file for Traefik that is sure to fail. Such a file is served anyway. */
+    /**
+     * Returns one line for each reload command of a file for Traefik that is sure to fail. Such a file is served
+     * anyway.
+     */
     public static List<String> ofTraefik(List<Template> templates, String path) {
         return templates.stream()
                 .filter(template -> ProxyKind.of(template) == ProxyKind.TRAEFIK

@@ -15,7 +15,7 @@ import org.bolabaden.outrider.support.process.ProcessRunner;
  *
  * @param limit the time after which the command is killed
  */
-public record ValidateCommand(ProcessRunner commands, Duration limit) {
+public record ValidateCommand(ProcessRunner runner, Duration limit) {
     /** Starts the command on a thread of its own. The candidate's file must stay until the result is there. */
     public CompletableFuture<ValidateResult> begin(CandidateOutput candidate) {
         if (candidate.template().validate().isEmpty()) {
@@ -32,7 +32,7 @@ public record ValidateCommand(ProcessRunner commands, Duration limit) {
                 "OUTRIDER_CANDIDATE", candidate.file().toString(),
                 "OUTRIDER_OUTPUT", template.output().toString());
         String name = "validate (" + MissingExecutableCheck.program(template.validate()) + ")";
-        return switch (commands.run(words(template, candidate.file()), environment, limit)) {
+        return switch (runner.run(words(template, candidate.file()), environment, limit)) {
             case ProcessRunner.Result.Ended ended when ended.exit() == 0 -> new ValidateResult.Passed();
             case ProcessRunner.Result.Ended ended ->
                 new ValidateResult.Refused(

@@ -5,7 +5,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Reads {@code {#include file /}} and {@code {#include file$fragment /}}, so that the file is one beside the template. */
+/**
+ * Reads {@code {#include file /}} and {@code {#include file$fragment /}}, so that the file is one beside the template.
+ */
 final class IncludeSyntax extends IncludeSectionHelper.Factory {
     private static final Pattern WITH_FRAGMENT = Pattern.compile("(.*)(\\$[a-zA-Z0-9_]+)");
 

@@ -16,8 +16,8 @@ import org.bolabaden.outrider.apply.render.text.ErrorText;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 
 /**
- * The files that one template includes. Each may include what lies in its own directory or below it, and nothing else; Qute
- * knows them by their path from the directory of the template that includes them all.
+ * The files that one template includes. Each may include what lies in its own directory or below it, and nothing else;
+ * Qute knows them by their path from the directory of the template that includes them all.
  */
 final class IncludedTemplateFiles implements TemplateLocator {
     private final String input;

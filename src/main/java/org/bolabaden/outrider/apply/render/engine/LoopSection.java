@@ -25,15 +25,15 @@ import org.bolabaden.outrider.apply.render.model.ServiceModel;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Qute's {@code {#for}} and {@code {#each}}, within a {@link RenderLimitTracker}. Qute's own loop reserves a list as long as
- * the number that it counts to, and keeps the nodes of every iteration to the end.
+ * Qute's {@code {#for}} and {@code {#each}}, within a {@link RenderLimitTracker}. Qute's own loop reserves a list as
+ * long as the number that it counts to, and keeps the nodes of every iteration to the end.
  *
  * @param kept each service's text from the last rendering; empty if nothing is kept
  * @param alias the name of the loop's variable
  * @param otherwise the block of {@code {#else}}; null if there is none
  */
 record LoopSection(
-        RenderLimitTracker budget,
+        RenderLimitTracker limits,
         Optional<PerServiceRenderedTextCache> kept,
         String alias,
         Expression iterable,
@@ -43,9 +43,9 @@ record LoopSection(
 
     /** Creates the loop from the parameters that Qute has parsed. */
     static LoopSection of(
-            RenderLimitTracker budget, Optional<PerServiceRenderedTextCache> kept, SectionInitContext context) {
+            RenderLimitTracker limits, Optional<PerServiceRenderedTextCache> kept, SectionInitContext context) {
         return new LoopSection(
-                budget,
+                limits,
                 kept,
                 context.getParameterOrDefault("alias", "it"),
                 context.getExpression("iterable"),
@@ -59,14 +59,14 @@ record LoopSection(
     }
 
     private ResultNode text(SectionResolutionContext context) {
-        RenderedSectionText text = budget.text(origin);
+        RenderedSectionText text = limits.text(origin);
         Object over = RenderLimitTracker.now(context.evaluate(iterable));
         Iterator<?> elements = over == null ? Collections.emptyIterator() : elements(over);
         if (over != null && otherwise != null && !elements.hasNext()) {
             text.add(RenderLimitTracker.now(context.execute(otherwise, context.resolutionContext())));
         }
         for (int index = 0; elements.hasNext(); index++) {
-            budget.step(origin);
+            limits.step(origin);
             Element element = new Element(alias, elements.next(), index, elements.hasNext());
             if (kept.isPresent() && element.value() instanceof ServiceModel service) {
                 text.append(kept.get().of(origin.getLine(), service, () -> textOf(context, element)));

@@ -18,15 +18,15 @@ import org.bolabaden.outrider.support.observe.ProgramOutputRedactor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A template that is parsed at its first rendering. It has an engine of its own, so that one template's definitions do not reach
- * another. Not thread-safe.
+ * A template that is parsed at its first rendering. It has an engine of its own, so that one template's definitions do
+ * not reach another. Not thread-safe.
  */
 final class ParsedTemplate {
     private final String input;
     private final String source;
     private final IncludedTemplateFiles files;
     private final UndefinedTemplateVariableTracker misses = new UndefinedTemplateVariableTracker();
-    private final RenderLimitTracker budget;
+    private final RenderLimitTracker tracker;
     private final Engine engine;
     private @Nullable Template template;
 
@@ -34,7 +34,7 @@ final class ParsedTemplate {
         this.input = input;
         this.source = source;
         this.files = new IncludedTemplateFiles(input);
-        this.budget = new RenderLimitTracker(limits);
+        this.tracker = new RenderLimitTracker(limits);
         this.engine = engine(limits, kept);
     }
 
@@ -43,13 +43,13 @@ final class ParsedTemplate {
             if (template == null) {
                 template = engine.parse(source, null, input);
             } else {
-                budget.renew();
+                tracker.renew();
             }
-            RenderedSectionText text = budget.whole(template.getRootNode().getOrigin());
+            RenderedSectionText text = tracker.whole(template.getRootNode().getOrigin());
             RenderLimitTracker.now(template.data(model).consume(text::append));
             return text.text();
-        } catch (RuntimeException | OutOfMemoryError | StackOverflowError mistake) {
-            throw new TemplateErrorText(files, misses, ProgramOutputRedactor.about(source)).of(input, mistake);
+        } catch (RuntimeException | OutOfMemoryError | StackOverflowError error) {
+            throw new TemplateErrorText(files, misses, ProgramOutputRedactor.about(source)).of(input, error);
         } finally {
             misses.forget();
         }
@@ -63,13 +63,13 @@ final class ParsedTemplate {
     private Engine engine(RenderLimits limits, Optional<PerServiceRenderedTextCache> kept) {
         EngineBuilder builder = Engine.builder().addDefaults();
         builder.addSectionHelper(new RenderLimitQuteSectionFactory(
-                new LoopSectionHelper.Factory(), context -> LoopSection.of(budget, kept, context)));
-        builder.addSectionHelper(RenderLimitQuteSectionFactory.nested(new IncludeSyntax(files), budget));
-        builder.addSectionHelper(RenderLimitQuteSectionFactory.nested(new EvalSectionHelper.Factory(), budget));
+                new LoopSectionHelper.Factory(), context -> LoopSection.of(tracker, kept, context)));
+        builder.addSectionHelper(RenderLimitQuteSectionFactory.nested(new IncludeSyntax(files), tracker));
+        builder.addSectionHelper(RenderLimitQuteSectionFactory.nested(new EvalSectionHelper.Factory(), tracker));
         builder.addLocator(files);
         builder.addValueResolver(new TemplateVariableLookup());
         ValueResolver methods = new ReflectionValueResolver();
-        builder.addValueResolver(new StringSizeGuard(methods, limits, budget));
+        builder.addValueResolver(new StringSizeGuard(methods, limits, tracker));
         builder.addValueResolver(methods);
         builder.addValueResolver(quoting("haproxy", ProxyConfigQuoting::haproxy));
         builder.addValueResolver(quoting("yaml", ProxyConfigQuoting::yaml));

@@ -10,8 +10,8 @@ import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.support.observe.KeyedMemoizer;
 
 /**
- * Caches the text that each loop of one built-in template rendered for each service and discovered route, so that a change
- * costs only those that it touches. Not thread-safe.
+ * Caches the text that each loop of one built-in template rendered for each service and discovered route, so that a
+ * change costs only those that it touches. Not thread-safe.
  *
  * <p>That is correct because such a loop reads only its element and what {@link #begin} lists. This is not known of a
  * user's template.

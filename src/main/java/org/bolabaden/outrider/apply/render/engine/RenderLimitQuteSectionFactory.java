@@ -17,12 +17,12 @@ import java.util.function.Function;
 record RenderLimitQuteSectionFactory(SectionHelperFactory<?> syntax, Function<SectionInitContext, SectionHelper> make)
         implements SectionHelperFactory<SectionHelper> {
     /** Wraps a section that contains another template, such as an include, so that its nesting is limited. */
-    static RenderLimitQuteSectionFactory nested(SectionHelperFactory<?> section, RenderLimitTracker budget) {
+    static RenderLimitQuteSectionFactory nested(SectionHelperFactory<?> section, RenderLimitTracker limits) {
         return new RenderLimitQuteSectionFactory(section, context -> {
             SectionHelper helper = section.initialize(context);
             Origin origin = context.getOrigin();
             return resolution ->
-                    RenderLimitTracker.stage(() -> budget.nested(origin, () -> helper.resolve(resolution)));
+                    RenderLimitTracker.stage(() -> limits.nested(origin, () -> helper.resolve(resolution)));
         });
     }
 

@@ -15,7 +15,7 @@ final class RenderedSectionText extends ResultNode {
     private static final int LARGE = 1 << 10;
     private static final int PART = 64 << 10;
 
-    private final RenderLimitTracker budget;
+    private final RenderLimitTracker limits;
     private final Origin origin;
     private final long before;
     private final List<String> parts = new ArrayList<>();
@@ -27,8 +27,8 @@ final class RenderedSectionText extends ResultNode {
      *
      * @param before how many bytes the rendering already held when this text began
      */
-    RenderedSectionText(RenderLimitTracker budget, Origin origin, long before) {
-        this.budget = budget;
+    RenderedSectionText(RenderLimitTracker limits, Origin origin, long before) {
+        this.limits = limits;
         this.origin = origin;
         this.before = before;
     }
@@ -36,12 +36,12 @@ final class RenderedSectionText extends ResultNode {
     void add(ResultNode node) {
         node.process(this::append);
         // Update the rendering's size budget: the text of inner template sections now counts as part of this text.
-        budget.hold(origin, before + bytes);
+        limits.hold(origin, before + bytes);
     }
 
     void append(String piece) {
         bytes += utf8(piece);
-        budget.hold(origin, before + bytes);
+        limits.hold(origin, before + bytes);
         if (piece.length() >= LARGE) {
             flush();
             parts.add(piece);

@@ -32,7 +32,7 @@ import org.bolabaden.outrider.support.observe.ConfigExcerptRedactor;
  */
 public final class Renderer {
     // A template's source may be as long as a rendered text. It is limited because the path may name a device.
-    private static final int LONGEST_SOURCE = 16 << 20;
+    private static final int MAX_SOURCE = 16 << 20;
     // A parsed tag takes up to a kilobyte.
     private static final int MAX_TAGS = 50_000;
     private static final String FOR_TRAEFIK = NodeSettings.Template.BUILTIN + "traefik-http";
@@ -70,7 +70,7 @@ public final class Renderer {
         ParsedTemplate template = earlier.isPresent()
                 ? earlier.get()
                 : new ParsedTemplate(input, source(input), limits, Optional.of(kept));
-        // A parsed template takes memory. Only this one is kept, because the visitors of a stopped copy fail until its
+        // A parsed template takes memory. Only this one is kept, because the clients of a stopped copy fail until its
         // text is ready.
         boolean awaited = input.equals(FOR_TRAEFIK) && !model.edgeRouters().isEmpty();
         kept.keep(awaited ? Optional.of(template) : Optional.empty());
@@ -118,7 +118,7 @@ public final class Renderer {
     public static String source(String input) throws TemplateException {
         try {
             byte[] source = input.startsWith(NodeSettings.Template.BUILTIN) ? builtin(input) : file(input);
-            if (source.length > LONGEST_SOURCE) {
+            if (source.length > MAX_SOURCE) {
                 throw new TemplateException(input + ": exceeds 16 MiB, expected a template");
             }
             if (IntStream.range(0, source.length)
@@ -146,7 +146,7 @@ public final class Renderer {
 
     private static byte[] file(String input) throws IOException {
         try (InputStream in = Files.newInputStream(Path.of(input))) {
-            return in.readNBytes(LONGEST_SOURCE + 1);
+            return in.readNBytes(MAX_SOURCE + 1);
         }
     }
 

@@ -7,12 +7,13 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Refuses a call such as {@code name.repeat(100000000)} before it is made. Catching the error would be too late, because the process
- * ends when its heap is full.
+ * Refuses a call such as {@code name.repeat(100000000)} before it is made. Catching the error would be too late,
+ * because the process ends when its heap is full.
  *
  * @param methods makes the calls that are within the limit
  */
-record StringSizeGuard(ValueResolver methods, RenderLimits limits, RenderLimitTracker budget) implements ValueResolver {
+record StringSizeGuard(ValueResolver methods, RenderLimits limits, RenderLimitTracker tracker)
+        implements ValueResolver {
     private static final Set<String> GROWING = Set.of("repeat", "indent", "concat", "replace", "replaceAll");
 
     @Override
@@ -38,7 +39,7 @@ record StringSizeGuard(ValueResolver methods, RenderLimits limits, RenderLimitTr
                             + " expected it to return a string of at most " + limits.size());
         }
         CompletionStage<Object> result = methods.resolve(call);
-        budget.make(
+        tracker.make(
                 last.getOrigin(), String.valueOf(RenderLimitTracker.now(result)).length());
         return result;
     }

@@ -13,7 +13,7 @@ import org.bolabaden.outrider.support.observe.ProgramOutputRedactor;
  */
 record TemplateErrorText(
         IncludedTemplateFiles files, UndefinedTemplateVariableTracker misses, ProgramOutputRedactor said) {
-    private static final int LONGEST = 600;
+    private static final int MAX = 600;
     private static final Pattern QUTES_PLACE =
             Pattern.compile("^(?:Rendering|Parser) error(?: in template \\[[^]]*])?(?: line \\d+)?: ?");
 
@@ -38,7 +38,7 @@ record TemplateErrorText(
             runaway |= next instanceof RenderLimitException || next instanceof VirtualMachineError;
         }
         return new TemplateException(
-                origin.map(this::place).orElse(input + ": ") + PrintableText.line(said.shown(describe(cause)), LONGEST),
+                origin.map(this::place).orElse(input + ": ") + PrintableText.line(said.shown(describe(cause)), MAX),
                 runaway);
     }
 
@@ -54,9 +54,9 @@ record TemplateErrorText(
             case OutOfMemoryError full ->
                 "rendering needs more memory than there is; look for a runaway loop" + " or string";
             case StackOverflowError deep -> "its expressions or sections are nested too deep";
-            case io.quarkus.qute.TemplateException mistake
-            when mistake.getCodeName().equals(Optional.of("EVALUATOR_PROPERTY_NOT_FOUND")) ->
-                misses.words(String.valueOf(mistake.getArguments().get("expression")));
+            case io.quarkus.qute.TemplateException error
+            when error.getCodeName().equals(Optional.of("EVALUATOR_PROPERTY_NOT_FOUND")) ->
+                misses.words(String.valueOf(error.getArguments().get("expression")));
             default -> {
                 String text = cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
                 String line = text.replaceAll("\\s+", " ").strip();

@@ -23,7 +23,7 @@ import org.bolabaden.outrider.support.secret.SecretFile;
 public record BasicAuthFile(Map<String, String> hashes, List<String> faults) {
     static final BasicAuthFile NOBODY = new BasicAuthFile(Map.of(), List.of());
 
-    private static final int LONGEST = 1 << 20;
+    private static final int MAX = 1 << 20;
     private static final int MAX_FAULTS = 5;
     private static final String BCRYPT = "\\$2[aby]\\$(0[4-9]|1[0-9])\\$[./A-Za-z0-9]{53}";
     private static final Pattern OF_HAPROXY =
@@ -55,7 +55,7 @@ public record BasicAuthFile(Map<String, String> hashes, List<String> faults) {
 
     private static BasicAuthFile read(Path file, ProxyKind proxy) {
         try {
-            return parse(file, SecretFile.read(file, LONGEST), proxy);
+            return parse(file, SecretFile.read(file, MAX), proxy);
         } catch (IOException unreadable) {
             return new BasicAuthFile(
                     Map.of(),

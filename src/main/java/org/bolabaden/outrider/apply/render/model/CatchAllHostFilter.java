@@ -11,27 +11,27 @@ import org.bolabaden.outrider.fleet.traefik.model.EntryPointTls;
 import org.bolabaden.outrider.fleet.traefik.model.HostToRegexpRewriter;
 import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
 import org.bolabaden.outrider.plan.Plan;
-import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.names.ClaimedHost;
+import org.bolabaden.outrider.support.names.HostName;
 
 /**
- * The hosts for which Outrider's catch-all answers. A newer Traefik answers 421 for a router whose TLS options are not those of the
- * connection, so there the catch-all leaves such requests to Traefik's own 404. Pure.
+ * The hosts for which Outrider's catch-all answers. A newer Traefik answers 421 for a router whose TLS options are not
+ * those of the connection, so there the catch-all leaves such requests to Traefik's own 404. Pure.
  *
  * @param any false if there is no catch-all
  * @param except the matcher for the hosts that it leaves out; empty if there are none
  */
 record CatchAllHostFilter(boolean any, String except) {
-    static CatchAllHostFilter of(NodeSettings.Traefik settings, RouterCoexistenceRules routers, Plan plan) {
-        Optional<EntryPointTls> secure = settings.httpsEntryPoint()
-                .or(settings::httpEntryPoint)
-                .or(() -> plan.forwarding().here().of(EntryPointScheme.HTTPS))
-                .flatMap(routers.forms()::tlsAt);
-        if (secure.isEmpty() || !routers.catchAll() || !routers.checksTlsOptionsByRouter(settings)) {
+    static CatchAllHostFilter of(NodeSettings.Traefik traefik, RouterCoexistenceRules routers, Plan plan) {
+        Optional<EntryPointTls> secure = traefik.httpsEntryPoint()
+                .or(traefik::httpEntryPoint)
+                .or(() -> plan.hopConfig().here().of(EntryPointScheme.HTTPS))
+                .flatMap(routers.syntax()::tlsAt);
+        if (secure.isEmpty() || !routers.catchAll() || !routers.checksTlsOptionsByRouter(traefik)) {
             return new CatchAllHostFilter(routers.catchAll(), "");
         }
         EntryPointTls at = secure.get();
-        if (settings.httpsEntryPoint().isEmpty() && !at.options().equals(TlsOptions.DEFAULT)) {
+        if (traefik.httpsEntryPoint().isEmpty() && !at.options().equals(TlsOptions.DEFAULT)) {
             // It would inherit these options, and the connections of unknown hosts have the default ones.
             return new CatchAllHostFilter(false, "");
         }
@@ -48,12 +48,12 @@ record CatchAllHostFilter(boolean any, String except) {
                         plan.services().values().stream()
                                 .flatMap(one -> one.service().route().stream())
                                 .filter(route -> route.variants().stream()
-                                        .anyMatch(variant -> variant.scheme() == EntryPointScheme.HTTPS
-                                                && !variant.tlsOptions()
+                                        .anyMatch(router -> router.scheme() == EntryPointScheme.HTTPS
+                                                && !router.tlsOptions()
                                                         .orElse(at.options())
                                                         .equals(TlsOptions.DEFAULT)))
                                 .map(DiscoveredRoute::host),
-                        plan.forwarding().closed().stream()
+                        plan.hopConfig().closed().stream()
                                 .filter(one -> one.tlsOptions().isPresent())
                                 .map(HopConfig.Closed::host))
                 .map(ClaimedHost::text);

@@ -1,11 +1,14 @@
 package org.bolabaden.outrider.apply.render.model;
 
 import java.util.stream.IntStream;
-import org.bolabaden.outrider.config.registry.routes.HopRouterSettings;
 import org.bolabaden.outrider.config.registry.routes.HopConfig;
+import org.bolabaden.outrider.config.registry.routes.HopRouterSettings;
 import org.bolabaden.outrider.plan.Plan;
 
-/** Finds the priority of Outrider's routers for hosts that no other router takes. It is 1, unless another router is as low. Pure. */
+/**
+ * Finds the priority of Outrider's routers for hosts that no other router takes. It is 1, unless another router is as
+ * low. Pure.
+ */
 final class CatchAllPriority {
     private static final int USUAL = 1;
     // A priority below that of every router from labels, which are clamped at half of this value. A 32-bit Traefik
@@ -19,7 +22,7 @@ final class CatchAllPriority {
                 .flatMap(service -> service.service().route().stream())
                 .flatMap(route -> route.variants().stream())
                 .mapToInt(HopRouterSettings::priority);
-        IntStream refusing = plan.forwarding().closed().stream().mapToInt(HopConfig.Closed::priority);
+        IntStream refusing = plan.hopConfig().closed().stream().mapToInt(HopConfig.Closed::priority);
         int lowest = IntStream.concat(passing, refusing).reduce(routers.lowestOfUser(), Math::min);
         return lowest > USUAL ? USUAL : BELOW_LABELS;
     }

@@ -16,7 +16,8 @@ import org.bolabaden.outrider.config.registry.checks.HttpStatusRanges;
  * @param usual true if codes outside 200 to 399 pass, but no backend is known to answer with one
  * @param intervalMillis from the start of one check to the start of the next
  * @param timeoutMillis for the whole check
- * @param busy true while a backend is alive but too busy to answer in time, so that a proxy's own check should wait longer
+ * @param busy true while a backend is alive but too busy to answer in time, so that a proxy's own check should wait
+ *     longer
  */
 @RegisterForReflection
 public record CheckModel(

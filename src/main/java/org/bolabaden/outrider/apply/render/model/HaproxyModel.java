@@ -15,7 +15,8 @@ import org.bolabaden.outrider.support.files.FileContent;
  * @param httpBind the bind of plain HTTP, such as {@code :80}
  * @param httpsBind the bind of HTTPS
  * @param certificate the certificate of HTTPS: a file or a directory; without it there is no HTTPS
- * @param tcpAddresses the addresses to bind tcp services on, {@code *} for all of IPv4; one empty text for all addresses
+ * @param tcpAddresses the addresses to bind tcp services on, {@code *} for all of IPv4; one empty text for all
+ *     addresses
  * @param publicPorts the ports of tcp services that are bound on all addresses instead, in ascending order
  * @param log where the access log goes, as {@code log} takes it: {@code stdout format raw}, {@code /dev/log}
  * @param ipv6 where IPv6 is bound besides IPv4

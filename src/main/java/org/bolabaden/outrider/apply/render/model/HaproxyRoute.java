@@ -12,7 +12,8 @@ import org.bolabaden.outrider.support.files.ProxyConfigQuoting;
 @RegisterForReflection
 public record HaproxyRoute(ServiceModel service, SiteModel.Claim claim) {
     /**
-     * Returns the routes of these services in the order in which HAProxy tries them, which {@link HostPathRoute} defines.
+     * Returns the routes of these services in the order in which HAProxy tries them, which {@link HostPathRoute}
+     * defines.
      */
     static Stream<HaproxyRoute> of(List<ServiceModel> services) {
         return services.stream()

@@ -7,8 +7,8 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.RegistrySection;
+import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.Site;
 import org.bolabaden.outrider.support.files.ProxyConfigQuoting;
 
@@ -36,7 +36,7 @@ final class HaproxySiteRules {
         boolean http = service.section() == RegistrySection.HTTP;
         site.timeout().ifPresent(time -> builder.timeout(time, http));
         builder.allow(http ? "http-request deny" : "tcp-request content reject");
-        if (site.entrance().options().isPresent()) {
+        if (site.entryPoint().options().isPresent()) {
             // HAProxy refuses a site with Traefik's TLS options, since these may ask for a client certificate.
             builder.rules.add("http-request deny deny_status 503 if TRUE");
         }
@@ -44,7 +44,7 @@ final class HaproxySiteRules {
         Redirect.of(site).forEach(builder::redirect);
         site.access().users().ifPresent(file -> builder.login(users));
         site.access().forward().ifPresent(builder::ask);
-        site.access().largestBody().ifPresent(builder::bound);
+        site.access().maxBody().ifPresent(builder::bound);
         builder.change();
         site.errorPages().forEach(builder::answerWith);
         if (!cookie.isEmpty()) {
@@ -60,9 +60,9 @@ final class HaproxySiteRules {
                 List.copyOf(builder.rules),
                 List.copyOf(builder.sections),
                 (options.isEmpty() ? "" : options + " check-send-proxy")
-                        + site.maxSessions().map(most -> " maxconn " + most).orElse(""),
-                site.entrance().certificate().map(Path::toString).orElse(""),
-                site.entrance().proxies(),
+                        + site.maxSessions().map(max -> " maxconn " + max).orElse(""),
+                site.entryPoint().certificate().map(Path::toString).orElse(""),
+                site.entryPoint().proxies(),
                 site.timeout().map(Duration::toMillis).orElse(0L));
     }
 
@@ -135,7 +135,7 @@ final class HaproxySiteRules {
     }
 
     /**
-     * Adds HAProxy rules that delete these headers from a visitor's request, including variants such as
+     * Adds HAProxy rules that delete these headers from a client's request, including variants such as
      * {@code Remote_User} for {@code Remote-User}.
      */
     private void remove(Collection<String> headers) {

@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.ClientIpRequirements;
-import org.bolabaden.outrider.config.registry.routes.HopRouterSettings;
 import org.bolabaden.outrider.config.registry.routes.HopHeaders;
+import org.bolabaden.outrider.config.registry.routes.HopRouterSettings;
 import org.bolabaden.outrider.config.registry.routes.HopSecret;
 import org.bolabaden.outrider.config.registry.routes.HopSecrets;
 import org.bolabaden.outrider.config.registry.values.AddressRange;
@@ -16,13 +16,13 @@ import org.bolabaden.outrider.support.files.ProxyConfigQuoting;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
- * The rules of the routers for one discovered route, by the {@link HopHeaders} that a request has made. Each request that the
- * route takes matches exactly one of {@link #first}, {@link #second} and {@link #last}, whatever a visitor writes into
- * the headers.
+ * The rules of the routers for one discovered route, by the {@link HopHeaders} that a request has made. Each request
+ * that the route takes matches exactly one of {@link #first}, {@link #second} and {@link #last}, whatever a client
+ * writes into the headers.
  *
- * <p>A hop counts only if the request {@linkplain #fromNode looks like a node's}. That test is wide, so that a node with
- * a mark that is not known yet still meets the limit of hops and the guards. To pass it gains a visitor nothing but a
- * refusal: the one thing that a hop opens, a container that is passed over, takes a known mark ({@link #forged}).
+ * <p>A hop counts only if the request {@linkplain #fromNode looks like a node's}. That test is wide, so that a node
+ * with a mark that is not known yet still meets the limit of hops and the guards. To pass it gains a client nothing but
+ * a refusal: the one thing that a hop opens, a container that is passed over, takes a known mark ({@link #forged}).
  *
  * @param rule the route's own rule
  * @param except rules of requests that belong to other routes
@@ -53,7 +53,7 @@ public record HopCountRouterRules(
         peers = List.copyOf(peers);
     }
 
-    /** The rule for requests that come from visitors, or whose hops were counted for another host. */
+    /** The rule for requests that come from clients, or whose hops were counted for another host. */
     public String first() {
         return "(" + taken() + ") && !(" + HOPPED + " && " + counted() + ")";
     }
@@ -66,7 +66,8 @@ public record HopCountRouterRules(
 
     /**
      * The Traefik rule for requests that must not be forwarded again: health checks, requests that have made two hops,
-     * those that the copy in turn has {@linkplain #handedOver handed over}, and those from a node that did not pass on or check the visitor's address as the route requires.
+     * those that the copy in turn has {@linkplain #handedOver handed over}, and those from a node that did not pass on
+     * or check the client's address as the route requires.
      */
     public String last() {
         String early = Stream.concat(
@@ -78,20 +79,19 @@ public record HopCountRouterRules(
     }
 
     /**
-     * Returns the Traefik condition that a request comes from the node whose copy has the turn. That node passes requests on only when
-     * its copy has stopped, and knows so before this node does. Sent back, they would have no hop left, and get 418.
+     * Returns the Traefik condition that a request comes from the node whose copy has the turn. That node passes
+     * requests on only when its copy has stopped, and knows so before this node does. Sent back, they would have no hop
+     * left, and get 418.
      */
     private Optional<String> handedOver() {
         return inTurn.map(mark -> "(" + header(HopHeaders.MARK, mark.header())
-                + (peers.isEmpty()
-                        ? ""
-                        : " || (" + header(HopHeaders.NODE, mark.tag()) + " && " + from(peers) + ")")
+                + (peers.isEmpty() ? "" : " || (" + header(HopHeaders.NODE, mark.tag()) + " && " + from(peers) + ")")
                 + ")");
     }
 
     /**
      * The rule for requests that must not reach the router of this node's own container, because it would take the
-     * sending node's address for the visitor's.
+     * sending node's address for the client's.
      */
     public String refused() {
         return guard.map(own -> "(" + rule + ") && " + HOPPED + " && " + counted() + " && !" + accepted(own.terms())
@@ -106,8 +106,7 @@ public record HopCountRouterRules(
         }
         return last() + " && !"
                 + any(Stream.concat(
-                        marks.all().stream().map(mark -> header(HopHeaders.MARK, mark.header())),
-                        fromPeers()));
+                        marks.all().stream().map(mark -> header(HopHeaders.MARK, mark.header())), fromPeers()));
     }
 
     /** Returns the route's Traefik rule, narrowed to exclude the requests that belong to other routes. */
@@ -120,8 +119,8 @@ public record HopCountRouterRules(
     }
 
     /**
-     * The host for which a request's hops are counted, sent in the header {@link HopHeaders#FOR}. It is empty for a pattern, and if several
-     * hosts share the routers, which then remove the header.
+     * The host for which a request's hops are counted, sent in the header {@link HopHeaders#FOR}. It is empty for a
+     * pattern, and if several hosts share the routers, which then remove the header.
      */
     public String host() {
         return hosts.size() == 1 && !new ClaimedHost(hosts.getFirst()).isPattern() ? hosts.getFirst() : "";
@@ -137,8 +136,7 @@ public record HopCountRouterRules(
                 : hosts.stream()
                         .map(ClaimedHost::new)
                         .map(one -> (one.isPattern() ? ".+[.]" : "") + ProxyConfigQuoting.regex(one.domain()))
-                        .collect(Collectors.joining(
-                                "|", "HeaderRegexp(`" + HopHeaders.FOR + "`, `^(", ")$`)"));
+                        .collect(Collectors.joining("|", "HeaderRegexp(`" + HopHeaders.FOR + "`, `^(", ")$`)"));
         return "(" + named + " || !HeaderRegexp(`" + HopHeaders.FOR + "`, `.`))"
                 + (marks.areWhole() ? " && " + fromNode() : "");
     }
@@ -148,8 +146,7 @@ public record HopCountRouterRules(
         String tags = marks.all().stream().map(HopSecret::tag).collect(Collectors.joining("|"));
         return any(Stream.concat(
                 Stream.of(
-                        "HeaderRegexp(`" + HopHeaders.MARK + "`, `^" + HopHeaders.MARK_PREFIX
-                                + "`)",
+                        "HeaderRegexp(`" + HopHeaders.MARK + "`, `^" + HopHeaders.MARK_PREFIX + "`)",
                         "HeaderRegexp(`" + HopHeaders.NODE + "`, `^(" + tags + ")$`)"),
                 fromPeers()));
     }
@@ -159,15 +156,15 @@ public record HopCountRouterRules(
     }
 
     /**
-     * Returns the Traefik condition for accepting a request from another node on a route that depends on the visitor's
+     * Returns the Traefik condition for accepting a request from another node on a route that depends on the client's
      * address. X-Outrider-List must say that the sender passed on or checked that address, and must fit the client
      * address that Traefik sees.
      *
      * <p>Traefik ignores the PROXY header and X-Forwarded-For of a sender that it does not trust, as when NAT changes
      * the sender's address. So the condition fails if X-Outrider-List announces a public address and Traefik sees a
-     * private one, or announces a visitor's and Traefik sees a node's.
+     * private one, or announces a client's and Traefik sees a node's.
      */
-    private String accepted(ClientIpRequirements wanted) {
+    private String accepted(ClientIpRequirements desired) {
         List<String> notPublic = Stream.concat(
                         AddressRange.PRIVATE.stream(),
                         peers.stream()
@@ -175,21 +172,20 @@ public record HopCountRouterRules(
                                         !AddressRange.areWith(InetAddress.ofLiteral(peer), AddressRange.PRIVATE)))
                 .toList();
         return Stream.of(
-                        byHeaders(wanted),
+                        byHeaders(desired),
                         header(HopHeaders.LIST, HopHeaders.OF_NODE),
-                        "(" + header(HopHeaders.LIST, HopHeaders.OF_VISITOR) + " && !"
-                                + from(notPublic) + ")",
+                        "(" + header(HopHeaders.LIST, HopHeaders.OF_CLIENT) + " && !" + from(notPublic) + ")",
                         "(" + header(HopHeaders.LIST, HopHeaders.OF_PRIVATE)
                                 + (peers.isEmpty() ? "" : " && !" + from(peers)) + ")")
                 .distinct()
                 .collect(Collectors.joining(" || ", "(", ")"));
     }
 
-    private String byHeaders(ClientIpRequirements wanted) {
-        String ticket = wanted.ticket().isEmpty()
+    private String byHeaders(ClientIpRequirements desired) {
+        String ticket = desired.ticket().isEmpty()
                 ? "!HeaderRegexp(`" + HopHeaders.LIST + "`, `.`)"
-                : header(HopHeaders.LIST, wanted.ticket());
-        return wanted.forwarded() && !peers.isEmpty() ? "(" + ticket + " && " + from(peers) + ")" : ticket;
+                : header(HopHeaders.LIST, desired.ticket());
+        return desired.forwarded() && !peers.isEmpty() ? "(" + ticket + " && " + from(peers) + ")" : ticket;
     }
 
     private static String from(List<String> ranges) {

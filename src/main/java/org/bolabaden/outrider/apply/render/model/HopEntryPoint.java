@@ -13,13 +13,16 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
  */
 record HopEntryPoint(String entryPoint, boolean tls) {
 
-    /** Finds the entry point for that scheme; empty if this node has none. Until Traefik was read, it has the usual name. */
+    /**
+     * Finds the entry point for that scheme; empty if this node has none. Until Traefik was read, it has the usual
+     * name.
+     */
     static Optional<HopEntryPoint> of(
-            EntryPointScheme scheme, TraefikEntryPointNames here, NodeSettings.Traefik settings) {
+            EntryPointScheme scheme, TraefikEntryPointNames here, NodeSettings.Traefik traefik) {
         boolean secure = scheme == EntryPointScheme.HTTPS;
         Optional<String> usual = here.isKnown() ? Optional.empty() : Optional.of(secure ? "websecure" : "web");
         // The settings come first: after a restart, the stored name may be one that Traefik no longer has.
-        return (secure ? settings.httpsEntryPoint() : settings.httpEntryPoint())
+        return (secure ? traefik.httpsEntryPoint() : traefik.httpEntryPoint())
                 .or(() -> here.of(scheme))
                 .or(() -> usual)
                 .map(name -> new HopEntryPoint(name, secure && !here.certified()));

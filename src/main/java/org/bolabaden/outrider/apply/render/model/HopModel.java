@@ -97,7 +97,10 @@ public record HopModel(
         return String.join(" ", AddressRange.PRIVATE);
     }
 
-    /** The milliseconds for which a stream waits for its client's first connection, in copies of an earlier release's template. */
+    /**
+     * The milliseconds for which a stream waits for its client's first connection, in copies of an earlier release's
+     * template.
+     */
     public List<Integer> pauses() {
         return List.of(50, 100, 200, 400, 800, 1600);
     }
@@ -118,7 +121,7 @@ public record HopModel(
      *
      * @param tls whether its servers are asked by TLS
      * @param http2 whether they are asked by HTTP/2
-     * @param cookie the name of the cookie that keeps a visitor with one node; empty: visitors are spread
+     * @param cookie the name of the cookie that keeps a client with one node; empty: clients are spread
      * @param connectMillis how long HAProxy waits for a connection, TLS included
      */
     public record Backend(
@@ -157,7 +160,7 @@ public record HopModel(
      * @param address IP address and port
      * @param watch the server in the backend {@code outrider:hop:watch} whose health check this one tracks
      * @param cookie the node's value in the sticky cookie; Traefik uses the same on the hop by headers, so that a
-     *     visitor stays with the node on either kind of hop
+     *     client stays with the node on either kind of hop
      */
     public record Server(String name, String address, String watch, String cookie, int weight) {
         Server weighing(int other) {

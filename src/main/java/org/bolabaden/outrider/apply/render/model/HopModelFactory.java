@@ -7,9 +7,9 @@ import org.bolabaden.outrider.config.registry.BalanceAlgorithm;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.HopRouterSettings;
 import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
 import org.bolabaden.outrider.config.registry.routes.HopConfig;
+import org.bolabaden.outrider.config.registry.routes.HopRouterSettings;
 import org.bolabaden.outrider.config.registry.routes.HopSecret;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
@@ -32,26 +32,24 @@ final class HopModelFactory {
 
     private HopModelFactory() {}
 
-    static HopModel of(Plan plan, NodeSettings.Traefik settings, RouterCoexistenceRules routers) {
-        HopConfig forwarding = plan.forwarding();
-        Optional<HopConfig.Listener> listener = forwarding.listener().or(() -> forHolds(plan));
+    static HopModel of(Plan plan, NodeSettings.Traefik traefik, RouterCoexistenceRules routers) {
+        HopConfig hopConfig = plan.hopConfig();
+        Optional<HopConfig.Listener> listener = hopConfig.listener().or(() -> forHolds(plan));
         List<HopConfig.Target> targets =
                 listener.map(HopConfig.Listener::targets).orElse(List.of());
         List<HopModel.Backend> pools = plan.services().values().stream()
                 .flatMap(service -> pools(service, targets))
                 .toList();
         List<HopModel.Backend> shares = plan.services().values().stream()
-                .flatMap(service -> SpilloverPool.of(service, forwarding).map(pool -> share(service, pool)))
+                .flatMap(service -> SpilloverPool.of(service, hopConfig).map(pool -> share(service, pool)))
                 .toList();
         return new HopModel(
                 listener.map(own -> own.bind().toString()).orElse(""),
                 listener.map(HopConfig.Listener::key).orElse(""),
-                forwarding.marks().own().map(HopSecret::header).orElse(""),
-                forwarding.marks().own().map(HopSecret::tag).orElse(""),
-                listener.flatMap(HopConfig.Listener::ca)
-                        .map(Object::toString)
-                        .orElse(""),
-                forwarding.authorities(),
+                hopConfig.marks().own().map(HopSecret::header).orElse(""),
+                hopConfig.marks().own().map(HopSecret::tag).orElse(""),
+                listener.flatMap(HopConfig.Listener::ca).map(Object::toString).orElse(""),
+                hopConfig.authorities(),
                 listener.map(HopConfig.Listener::nodes).orElse(List.of()),
                 targets.stream()
                         .flatMap(target -> Stream.of(direct(target, false), direct(target, true)))
@@ -66,7 +64,7 @@ final class HopModelFactory {
                         ? List.of()
                         : targets.stream().map(target -> server(target, false)).toList(),
                 listener.map(own -> turns(plan, own)).orElse(OneAtATimeModel.NONE),
-                refusals(plan, settings, routers));
+                refusals(plan, traefik, routers));
     }
 
     /** A node without a hop to other nodes listens only while it has a hold. */
@@ -85,7 +83,7 @@ final class HopModelFactory {
                 own.stream().map(target -> direct(target, false)).toList(),
                 plan.services().values().stream()
                         .map(ServicePlan::service)
-                        .filter(service -> service.copies().standsIn())
+                        .filter(service -> service.copyPolicy().standsIn())
                         .flatMap(service -> webSockets(service, listener))
                         .toList(),
                 PlannedRouting.of(plan).relays().stream()
@@ -134,36 +132,33 @@ final class HopModelFactory {
     private static Stream<HopModel.Backend> pools(ServicePlan plan, List<HopConfig.Target> targets) {
         return plan.service().route().stream()
                 .flatMap(route -> route.variants().stream()
-                        .filter(variant -> variant.hopKind() == HopRouterSettings.HopKind.PROXY_POOL)
-                        .map(variant -> pool(plan, route, variant, targets)));
+                        .filter(router -> router.hopKind() == HopRouterSettings.HopKind.PROXY_POOL)
+                        .map(router -> pool(plan, route, router, targets)));
     }
 
     private static HopModel.Backend pool(
-            ServicePlan plan,
-            DiscoveredRoute route,
-            HopRouterSettings variant,
-            List<HopConfig.Target> targets) {
+            ServicePlan plan, DiscoveredRoute route, HopRouterSettings router, List<HopConfig.Target> targets) {
         Service service = plan.service();
         long checkMillis =
                 service.backends().getFirst().check().schedule().timeout().toMillis();
         return new HopModel.Backend(
-                HopBackendNames.ofPool(service.name(), variant.scheme()),
-                variant.scheme() == EntryPointScheme.HTTPS,
+                HopBackendNames.ofPool(service.name(), router.scheme()),
+                router.scheme() == EntryPointScheme.HTTPS,
                 route.http2(),
                 service.balance().key(),
-                route.sticky() ? cookieName(service, route, variant) : "",
+                route.sticky() ? cookieName(service, route, router) : "",
                 Math.clamp(checkMillis, MIN_CONNECT_MILLIS, DIRECT_CONNECT_MILLIS),
                 targets.stream()
-                        .filter(target -> target.scheme() == variant.scheme())
+                        .filter(target -> target.scheme() == router.scheme())
                         .map(target -> server(target, route.http2())
-                                .weighing(HopWeight.of(target.node(), plan, variant)
+                                .weighing(HopWeight.of(target.node(), plan, router)
                                         .weight()
                                         .value()))
                         .toList());
     }
 
     private static HopModel.Backend share(ServicePlan plan, SpilloverPool share) {
-        HopModel.Backend like = pool(plan, plan.service().route().orElseThrow(), share.variant(), List.of());
+        HopModel.Backend like = pool(plan, plan.service().route().orElseThrow(), share.router(), List.of());
         return new HopModel.Backend(
                 share.name(),
                 like.tls(),
@@ -181,10 +176,10 @@ final class HopModelFactory {
     private static Stream<HopModel.Backend> sticky(ServicePlan plan, HopConfig.Listener listener) {
         return plan.service().route().stream()
                 .flatMap(route -> route.variants().stream()
-                        .filter(variant -> StickyRouter.isNeeded(route, variant))
-                        .flatMap(variant -> listener.own(variant.scheme()).stream()
+                        .filter(router -> StickyRouter.isNeeded(route, router))
+                        .flatMap(router -> listener.own(router.scheme()).stream()
                                 .map(own ->
-                                        sticky(plan.service(), own, pool(plan, route, variant, listener.targets())))));
+                                        sticky(plan.service(), own, pool(plan, route, router, listener.targets())))));
     }
 
     private static HopModel.Backend sticky(Service service, HopConfig.Target own, HopModel.Backend pool) {
@@ -210,8 +205,8 @@ final class HopModelFactory {
                 1);
     }
 
-    static String cookieName(Service service, DiscoveredRoute route, HopRouterSettings variant) {
-        return HopRouter.cookieOf(HopRouterFactory.name(service, route, variant));
+    static String cookieName(Service service, DiscoveredRoute route, HopRouterSettings router) {
+        return HopRouter.cookieOf(HopRouterFactory.name(service, route, router));
     }
 
     static String cookieValue(HopConfig.Target target, boolean http2) {
@@ -221,17 +216,20 @@ final class HopModelFactory {
     }
 
     private static List<HopModel.Refusal> refusals(
-            Plan plan, NodeSettings.Traefik settings, RouterCoexistenceRules routers) {
-        HopConfig forwarding = plan.forwarding();
-        boolean byRouter = routers.checksTlsOptionsByRouter(settings);
-        return Stream.concat(forwarding.closed().stream(), withheld(plan))
-                .flatMap(closed -> HopEntryPoint.of(closed.scheme(), forwarding.here(), settings)
-                        .map(entryPoint -> refusal(closed, entryPoint, byRouter, routers.forms()))
+            Plan plan, NodeSettings.Traefik traefik, RouterCoexistenceRules routers) {
+        HopConfig hopConfig = plan.hopConfig();
+        boolean byRouter = routers.checksTlsOptionsByRouter(traefik);
+        return Stream.concat(hopConfig.closed().stream(), withheld(plan))
+                .flatMap(closed -> HopEntryPoint.of(closed.scheme(), hopConfig.here(), traefik)
+                        .map(entryPoint -> refusal(closed, entryPoint, byRouter, routers.syntax()))
                         .stream())
                 .toList();
     }
 
-    /** While this node's copy of a pattern must get no visitors, it gets none of those that may not go to another node either. */
+    /**
+     * While this node's copy of a pattern must get no clients, it gets none of those that may not go to another node
+     * either.
+     */
     private static Stream<HopConfig.Closed> withheld(Plan plan) {
         return plan.services().values().stream()
                 .filter(one -> one.service().route().isPresent()
@@ -242,30 +240,28 @@ final class HopModelFactory {
 
     private static Stream<HopConfig.Closed> withheld(DiscoveredRoute route) {
         return route.variants().stream()
-                .filter(variant ->
-                        variant.above().isPresent() && !variant.withheld().isEmpty())
-                .map(variant -> new HopConfig.Closed(
+                .filter(router ->
+                        router.above().isPresent() && !router.withheld().isEmpty())
+                .map(router -> new HopConfig.Closed(
                         route.host(),
-                        route.rule() + " && (" + String.join(" || ", variant.withheld()) + ")",
-                        variant.scheme(),
-                        variant.above().getAsInt()));
+                        route.rule() + " && (" + String.join(" || ", router.withheld()) + ")",
+                        router.scheme(),
+                        router.above().getAsInt()));
     }
 
     /**
      * Makes a refusing router. Its rule uses HostRegexp, so that Traefik orders no certificate for it and its TLS
      * options cannot conflict with a label's.
      *
-     * @param byRouter true for a Traefik that keeps catch-alls away from a host with other TLS options. There the router gives the host
-     *     its owner's options, as a forwarding one does. It inherits none, which that Traefik would take for a conflict
+     * @param byRouter true for a Traefik that keeps catch-alls away from a host with other TLS options. There the
+     *     router gives the host its owner's options, as a forwarding one does. It inherits none, which that Traefik
+     *     would take for a conflict
      */
     private static HopModel.Refusal refusal(
-            HopConfig.Closed closed,
-            HopEntryPoint entryPoint,
-            boolean byRouter,
-            HostMatcherSyntaxSelector forms) {
+            HopConfig.Closed closed, HopEntryPoint entryPoint, boolean byRouter, HostMatcherSyntaxSelector syntax) {
         Optional<HostMatcherSyntaxSelector.OfRoute> tls = byRouter
                 ? closed.tlsOptions()
-                        .map(options -> forms.ofRefusal(closed.host().text(), options, entryPoint))
+                        .map(options -> syntax.ofRefusal(closed.host().text(), options, entryPoint))
                 : Optional.empty();
         String mark =
                 FileContent.of(closed.rule() + closed.scheme()).fingerprint().substring(0, 8);

@@ -2,12 +2,12 @@ package org.bolabaden.outrider.apply.render.model;
 
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.util.List;
-import org.bolabaden.outrider.config.registry.routes.HopRouterSettings;
 import org.bolabaden.outrider.config.registry.routes.HopHeaders;
+import org.bolabaden.outrider.config.registry.routes.HopRouterSettings;
 
 /**
  * How this node's Traefik passes on the requests of a discovered route, at one entry point. There are three routers for
- * it, by the number of hops that a request has made, and a fourth where this node's own label depends on the visitor's
+ * it, by the number of hops that a request has made, and a fourth where this node's own label depends on the client's
  * address.
  *
  * <p>The built-in template takes their rules from {@link #rules}. {@link #first}, {@link #second}, {@link #last} and
@@ -26,11 +26,11 @@ import org.bolabaden.outrider.config.registry.routes.HopHeaders;
  * @param to the destination that Traefik names to HAProxy on the PROXY hop; empty: the hop is by headers
  * @param http2 whether the owner is asked by HTTP/2
  * @param balance how requests are spread: {@code leastconn}, for example
- * @param sticky whether Traefik keeps a visitor with one node
+ * @param sticky whether Traefik keeps a client with one node
  * @param sessions the router that does so on the PROXY hop while this node's own container serves
  * @param webSockets the router for the WebSockets of this node's own container, while that has the turn
- * @param share the router that spreads the visitors of this node's own container over all copies, while that is busy
- * @param dead whether all nodes that have the container are dead, so that a visitor is not kept waiting for them
+ * @param share the router that spreads the clients of this node's own container over all copies, while that is busy
+ * @param dead whether all nodes that have the container are dead, so that a client is not kept waiting for them
  * @param places where Traefik sends the requests; empty: no other node has the container
  */
 @RegisterForReflection(ignoreNested = false)
@@ -121,14 +121,14 @@ public record HopRouter(
         return to.isEmpty() ? rules.terms().allowed() : List.of();
     }
 
-    /** The header value that tells the next node how the visitor's address was handled; empty if none is sent. */
+    /** The header value that tells the next node how the client's address was handled; empty if none is sent. */
     public String list() {
-        return to.isEmpty() ? HopHeaders.list(allowed()) : HopHeaders.OF_VISITOR;
+        return to.isEmpty() ? HopHeaders.list(allowed()) : HopHeaders.OF_CLIENT;
     }
 
     /**
-     * The priority of the router that keeps other nodes' requests from the local container if it would mistake the
-     * node's address for the visitor's; 0 if there is no such router.
+     * The priority of the router that keeps other nodes' requests from the local container if it would error the
+     * node's address for the client's; 0 if there is no such router.
      */
     public int guard() {
         return rules.guard().map(HopRouterSettings.Guard::priority).orElse(0);
@@ -147,7 +147,7 @@ public record HopRouter(
         return rules.guard().map(own -> own.terms().allowed()).orElse(List.of());
     }
 
-    /** The name of the cookie that keeps a visitor with one node. Each route of a host has its own. */
+    /** The name of the cookie that keeps a client with one node. Each route of a host has its own. */
     public String cookie() {
         return cookieOf(name);
     }
@@ -163,8 +163,8 @@ public record HopRouter(
     }
 
     /**
-     * The rule of the {@link SpilloverRouter}. A WebSocket would outlast the peak, so it stays on the direct way. The rule is free text, so a
-     * template must quote it.
+     * The rule of the {@link SpilloverRouter}. A WebSocket would outlast the peak, so it stays on the direct way. The
+     * rule is free text, so a template must quote it.
      */
     public String withoutUpgrade() {
         return rules.first() + " && !HeaderRegexp(`Upgrade`, `(?i)^websocket$`)";

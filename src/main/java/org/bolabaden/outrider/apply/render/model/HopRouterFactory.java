@@ -11,12 +11,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
-import org.bolabaden.outrider.config.registry.ServiceTurn;
 import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.ServiceTurn;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
-import org.bolabaden.outrider.config.registry.routes.HopRouterSettings;
 import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
 import org.bolabaden.outrider.config.registry.routes.HopConfig;
+import org.bolabaden.outrider.config.registry.routes.HopRouterSettings;
 import org.bolabaden.outrider.config.registry.routes.HopSecret;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
@@ -34,10 +34,10 @@ final class HopRouterFactory {
     private static final int FEW = 100;
     private static final int NAMES_IN_A_ROUTER = 50;
 
-    private final HopConfig forwarding;
-    private final NodeSettings.Traefik settings;
+    private final HopConfig hopConfig;
+    private final NodeSettings.Traefik traefik;
     private final Set<String> takenNames;
-    private final HostMatcherSyntaxSelector forms;
+    private final HostMatcherSyntaxSelector syntax;
     private final GoneServices gone;
     private final Map<ServiceName, NodeName> heldAt = new HashMap<>();
 
@@ -48,12 +48,12 @@ final class HopRouterFactory {
      */
     record Made(HopRouter router, Optional<HopRouter> form) {}
 
-    private HopRouterFactory(Plan plan, NodeSettings.Traefik settings, RouterCoexistenceRules beside) {
-        this.forwarding = plan.forwarding();
+    private HopRouterFactory(Plan plan, NodeSettings.Traefik traefik, RouterCoexistenceRules beside) {
+        this.hopConfig = plan.hopConfig();
         this.gone = PlannedRouting.of(plan).gone();
-        this.settings = settings;
+        this.traefik = traefik;
         this.takenNames = beside.takenNames();
-        this.forms = beside.forms();
+        this.syntax = beside.syntax();
         plan.holds().forEach(hold -> hold.held().forEach(service -> heldAt.put(service, hold.by())));
     }
 
@@ -70,26 +70,26 @@ final class HopRouterFactory {
      */
     static List<HopRouter> of(
             Plan plan,
-            NodeSettings.Traefik settings,
+            NodeSettings.Traefik traefik,
             RouterCoexistenceRules beside,
             KeyedMemoizer<ServiceName, List<Made>> last) {
-        HopRouterFactory maker = new HopRouterFactory(plan, settings, beside);
+        HopRouterFactory maker = new HopRouterFactory(plan, traefik, beside);
         List<ServicePlan> discovered = plan.services().values().stream()
                 .filter(service -> service.service().route().isPresent())
                 .toList();
         // With a certificate resolver, hosts do not share routers: it would order one certificate for all hosts of a
         // router.
-        boolean many = settings.certificateResolver().isEmpty() && discovered.size() > FEW;
+        boolean many = traefik.certificateResolver().isEmpty() && discovered.size() > FEW;
         List<HopRouter> all = new ArrayList<>();
         Map<HopRouter, List<HopRouter>> alike = new LinkedHashMap<>();
         last.begin(List.of(
                 many,
-                maker.forwarding,
+                maker.hopConfig,
                 maker.gone.dead(),
                 maker.gone.unanswered(),
-                settings,
+                traefik,
                 maker.takenNames,
-                maker.forms));
+                maker.syntax));
         for (ServicePlan service : discovered) {
             for (Made made : last.of(
                     service.service().name(),
@@ -112,10 +112,10 @@ final class HopRouterFactory {
     private List<Made> routers(ServicePlan service, boolean joins) {
         DiscoveredRoute route = service.service().route().orElseThrow();
         return route.variants().stream()
-                .flatMap(variant -> router(service, route, variant)
+                .flatMap(hopRouter -> router(service, route, hopRouter)
                         .map(router -> new Made(
                                 router,
-                                joins && isOrdinary(service, route, variant)
+                                joins && isOrdinary(service, route, hopRouter)
                                         ? Optional.of(router.as("", "", List.of(), ""))
                                         : Optional.empty()))
                         .stream())
@@ -123,21 +123,21 @@ final class HopRouterFactory {
     }
 
     /**
-     * Returns true if a route may share its routers with others: it takes a whole host and lets in every visitor. A
+     * Returns true if a route may share its routers with others: it takes a whole host and lets in every client. A
      * drained route keeps its own router, since Outrider looks that up by name to confirm the drain.
      */
-    private static boolean isOrdinary(ServicePlan plan, DiscoveredRoute route, HopRouterSettings variant) {
+    private static boolean isOrdinary(ServicePlan plan, DiscoveredRoute route, HopRouterSettings router) {
         return route.rule().equals("Host(`" + route.host() + "`)")
-                && !variant.terms().matter()
-                && variant.guard().isEmpty()
-                && variant.except().isEmpty()
+                && !router.requirements().matter()
+                && router.guard().isEmpty()
+                && router.except().isEmpty()
                 && !route.sticky()
-                && !(plan.service().hasLocal() && plan.service().copies().standsIn())
+                && !(plan.service().hasLocal() && plan.service().copyPolicy().standsIn())
                 && !plan.options().countedApart()
                 && !plan.options().shared()
                 && !(plan.service().hasLocal() && isPassedOver(plan))
-                && (variant.hopKind() != HopRouterSettings.HopKind.HEADERS
-                        || hasProvenCertificates(others(plan, variant)));
+                && (router.hopKind() != HopRouterSettings.HopKind.HEADERS
+                        || hasProvenCertificates(others(plan, router)));
     }
 
     /**
@@ -146,7 +146,7 @@ final class HopRouterFactory {
      */
     private static boolean hasProvenCertificates(List<ServerPlan> others) {
         return (others.isEmpty() || others.stream().anyMatch(HopRouterFactory::isUp))
-                && others.stream().noneMatch(server -> server.handling().servesUnproven());
+                && others.stream().noneMatch(server -> server.options().servesUnproven());
     }
 
     private static HopRouter joined(List<HopRouter> routers) {
@@ -161,84 +161,82 @@ final class HopRouterFactory {
     }
 
     /**
-     * Returns the name of the route's Traefik service for one scheme (HTTP or HTTPS), which its router for visitors has
+     * Returns the name of the route's Traefik service for one scheme (HTTP or HTTPS), which its router for clients has
      * too.
      */
-    static String name(Service service, DiscoveredRoute route, HopRouterSettings variant) {
-        return service.name().value() + (variant.equals(route.variants().getFirst()) ? "" : ":http");
+    static String name(Service service, DiscoveredRoute route, HopRouterSettings router) {
+        return service.name().value() + (router.equals(route.variants().getFirst()) ? "" : ":http");
     }
 
     private String untaken(String name) {
         return takenNames.contains(name) ? name + DiscoveredRoute.BESIDE_THE_USERS : name;
     }
 
-    private Optional<HopRouter> router(
-            ServicePlan plan, DiscoveredRoute route, HopRouterSettings variant) {
-        return HopEntryPoint.of(variant.scheme(), route.here(), settings)
-                .map(entryPoint -> router(plan, route, variant, entryPoint));
+    private Optional<HopRouter> router(ServicePlan plan, DiscoveredRoute route, HopRouterSettings router) {
+        return HopEntryPoint.of(router.scheme(), route.here(), traefik)
+                .map(entryPoint -> router(plan, route, router, entryPoint));
     }
 
     private HopRouter router(
-            ServicePlan plan,
-            DiscoveredRoute route,
-            HopRouterSettings variant,
-            HopEntryPoint entryPoint) {
+            ServicePlan plan, DiscoveredRoute route, HopRouterSettings router, HopEntryPoint entryPoint) {
         Optional<ServerPlan> holder = holder(plan)
-                .filter(server -> variant.edges().containsKey(server.backend().node()));
-        List<ServerPlan> others = holder.map(List::of).orElseGet(() -> others(plan, variant));
-        Optional<HopConfig.Listener> listener = variant.hopKind() == HopRouterSettings.HopKind.HEADERS
+                .filter(server -> router.edges().containsKey(server.backend().node()));
+        List<ServerPlan> others = holder.map(List::of).orElseGet(() -> others(plan, router));
+        Optional<HopConfig.Listener> listener = router.hopKind() == HopRouterSettings.HopKind.HEADERS
                         || hasLostAllCopies(plan)
                         || (isOutOfTurn(plan) && others.isEmpty())
                 ? Optional.empty()
-                : forwarding.listener();
+                : hopConfig.listener();
         // HAProxy is asked by HTTP/1.1 for every route. On one connection by HTTP/2, an unread upload would stop all
-        // visitors.
+        // clients.
         List<HopRouter.Place> places = listener.map(
                         own -> List.of(new HopRouter.Place(own.url().toString(), 1, "")))
-                .or(() -> holder.map(server -> List.of(place(server, route, variant, 1, false))))
-                .orElseGet(() -> places(others, route, variant, plan.options().countedApart()));
+                .or(() -> holder.map(server -> List.of(place(server, route, router, 1, false))))
+                .orElseGet(() -> places(others, route, router, plan.options().countedApart()));
         boolean raised = isPassedOver(plan)
                 && (others.stream().anyMatch(HopRouterFactory::isUp)
                         || (isOutOfTurn(plan) && plan.service().hasLocal()));
         boolean dead = areDead(others);
-        boolean onlyHere = variant.edges().isEmpty() && !hasLostAllCopies(plan);
+        boolean onlyHere = router.edges().isEmpty() && !hasLostAllCopies(plan);
         HostMatcherSyntaxSelector.OfRoute tls =
-                forms.ofRoute(route.host(), variant, entryPoint, onlyHere, settings.certificateResolver());
+                syntax.ofRoute(route.host(), router, entryPoint, onlyHere, traefik.certificateResolver());
         return new HopRouter(
-                untaken(name(plan.service(), route, variant)),
+                untaken(name(plan.service(), route, router)),
                 new HopCountRouterRules(
                         route.rule(),
-                        variant.except(),
+                        router.except(),
                         List.of(route.host().text()),
-                        variant.terms(),
-                        variant.guard(),
-                        forwarding.peers(),
-                        forwarding.marks(),
+                        router.requirements(),
+                        router.guard(),
+                        hopConfig.peers(),
+                        hopConfig.marks(),
                         raised ? inTurn(plan, others) : Optional.empty()),
-                raised ? variant.above().orElse(variant.priority()) : variant.priority(),
-                variant.priority(),
+                raised ? router.above().orElse(router.priority()) : router.priority(),
+                router.priority(),
                 entryPoint.entryPoint(),
                 tls.own(),
                 tls.options(),
                 tls.form(),
                 places.stream().anyMatch(place -> place.url().startsWith("https:")) ? route.askedName() : "",
                 caFile(plan.service()),
-                listener.map(own -> holder.map(server -> request(own, server, route, variant))
-                                .orElseGet(() -> request(own, plan, route, variant, dead)))
+                listener.map(own -> holder.map(server -> request(own, server, route, router))
+                                .orElseGet(() -> request(own, plan, route, router, dead)))
                         .orElse(""),
                 route.http2(),
                 plan.service().balance().key(),
                 route.sticky() && listener.isEmpty(),
                 listener.isEmpty() || isPassedOver(plan)
                         ? StickyRouter.NONE
-                        : StickyRouter.of(listener.get(), plan.service(), route, variant),
-                isPassedOver(plan) ? WebSocketRouter.NONE : WebSocketRouter.of(forwarding, plan.service(), variant),
-                SpilloverRouter.of(forwarding, plan, route, variant),
+                        : StickyRouter.of(listener.get(), plan.service(), route, router),
+                isPassedOver(plan) ? WebSocketRouter.NONE : WebSocketRouter.of(hopConfig, plan.service(), router),
+                SpilloverRouter.of(hopConfig, plan, route, router),
                 dead,
                 places);
     }
 
-    /** Returns the other node that holds the service's requests, while its container is away. It gets them all the same. */
+    /**
+     * Returns the other node that holds the service's requests, while its container is away. It gets them all the same.
+     */
     private Optional<ServerPlan> holder(ServicePlan plan) {
         NodeName node = heldAt.get(plan.service().name());
         return node == null
@@ -252,11 +250,8 @@ final class HopRouterFactory {
 
     /** Returns the value of X-Outrider-To that leads to one node, whatever the service's pool has. */
     private static String request(
-            HopConfig.Listener listener,
-            ServerPlan server,
-            DiscoveredRoute route,
-            HopRouterSettings variant) {
-        String node = HopBackendNames.ofNode(server.backend().node(), variant.scheme(), route.http2());
+            HopConfig.Listener listener, ServerPlan server, DiscoveredRoute route, HopRouterSettings router) {
+        String node = HopBackendNames.ofNode(server.backend().node(), router.scheme(), route.http2());
         return HopBackendNames.request(listener.key(), node, node);
     }
 
@@ -269,34 +264,36 @@ final class HopRouterFactory {
             HopConfig.Listener listener,
             ServicePlan plan,
             DiscoveredRoute route,
-            HopRouterSettings variant,
+            HopRouterSettings router,
             boolean dead) {
         Service service = plan.service();
         String pool = service.name().value().equals(route.host().text())
-                ? HopBackendNames.byHost(variant.scheme())
-                : HopBackendNames.ofPool(service.name(), variant.scheme());
+                ? HopBackendNames.byHost(router.scheme())
+                : HopBackendNames.ofPool(service.name(), router.scheme());
         NodeName first = service.turn()
                 .flatMap(ServiceTurn::node)
-                .filter(variant.edges()::containsKey)
-                .or(() -> others(plan, variant).stream()
-                        .filter(server -> service.copies().standsIn() && isUp(server))
+                .filter(router.edges()::containsKey)
+                .or(() -> others(plan, router).stream()
+                        .filter(server -> service.copyPolicy().standsIn() && isUp(server))
                         .map(server -> server.backend().node())
                         .findFirst())
-                .orElseGet(() -> variant.edges().keySet().iterator().next());
-        String node = HopBackendNames.ofNode(first, variant.scheme(), route.http2());
-        return HopBackendNames.request(
-                listener.key(), dead ? HopBackendNames.whileDead(node) : node, pool);
+                .orElseGet(() -> router.edges().keySet().iterator().next());
+        String node = HopBackendNames.ofNode(first, router.scheme(), route.http2());
+        return HopBackendNames.request(listener.key(), dead ? HopBackendNames.whileDead(node) : node, pool);
     }
 
     /**
-     * Returns true if the route's other owners are all dead. They keep their servers, which get one short attempt now and then. So the
-     * name is served again without Outrider, and also if only this node takes them for dead.
+     * Returns true if the route's other owners are all dead. They keep their servers, which get one short attempt now
+     * and then. So the name is served again without Outrider, and also if only this node takes them for dead.
      */
     private boolean areDead(List<ServerPlan> others) {
         return !others.isEmpty() && others.stream().allMatch(this::isDead);
     }
 
-    /** It takes about ten seconds to prove a node dead. A check that has failed and an Outrider that is silent say so sooner. */
+    /**
+     * It takes about ten seconds to prove a node dead. A check that has failed and an Outrider that is silent say so
+     * sooner.
+     */
     private boolean isDead(ServerPlan server) {
         NodeName node = server.backend().node();
         if (gone.dead().contains(node)) {
@@ -304,20 +301,20 @@ final class HopRouterFactory {
         }
         return gone.unanswered().contains(node)
                 && server.admin() == ServerPlan.Admin.MAINT
-                && !server.handling().keptIfLast()
+                && !server.options().keptIfLast()
                 && !server.is(Order.OMIT);
     }
 
     /** Returns the mark of the node whose copy serves, if the copies serve one at a time and this node has one. */
     private Optional<HopSecret> inTurn(ServicePlan plan, List<ServerPlan> others) {
-        if (!plan.service().copies().takesTurns() || !plan.service().hasLocal()) {
+        if (!plan.service().copyPolicy().takesTurns() || !plan.service().hasLocal()) {
             return Optional.empty();
         }
         return others.stream()
                 .filter(server -> isUp(server) || isOutOfTurn(plan))
                 .findFirst()
                 .flatMap(server -> Optional.ofNullable(
-                        forwarding.marks().byNode().get(server.backend().node())));
+                        hopConfig.marks().byNode().get(server.backend().node())));
     }
 
     private static String caFile(Service service) {
@@ -328,9 +325,9 @@ final class HopRouterFactory {
                 .orElse("");
     }
 
-    private static List<ServerPlan> others(ServicePlan plan, HopRouterSettings variant) {
+    private static List<ServerPlan> others(ServicePlan plan, HopRouterSettings router) {
         return plan.servers().stream()
-                .filter(server -> variant.edges().containsKey(server.backend().node()))
+                .filter(server -> router.edges().containsKey(server.backend().node()))
                 .filter(server -> !server.is(Order.BLOCK))
                 .filter(server -> !isOutOfTurn(plan)
                         || plan.service()
@@ -340,7 +337,10 @@ final class HopRouterFactory {
                 .toList();
     }
 
-    /** Returns true if the fleet's turn is not with this node, which then passes requests to the copy in turn or to none. */
+    /**
+     * Returns true if the fleet's turn is not with this node, which then passes requests to the copy in turn or to
+     * none.
+     */
     private static boolean isOutOfTurn(ServicePlan plan) {
         return plan.service()
                 .turn()
@@ -351,17 +351,17 @@ final class HopRouterFactory {
 
     /**
      * Returns true if this node had a container of the route, and no node has one now. Its router then gets no server,
-     * and answers 503. Former twins would otherwise pass a request to each other until the limit of hops refuses it.
+     * and answers 503. Former copies would otherwise pass a request to each other until the limit of hops refuses it.
      */
     private static boolean hasLostAllCopies(ServicePlan plan) {
         return plan.service().hasLocal() && plan.servers().stream().allMatch(server -> server.is(Order.OMIT));
     }
 
-    /** Returns true if this node's container must get no visitors now, or there is none. */
+    /** Returns true if this node's container must get no clients now, or there is none. */
     static boolean isPassedOver(ServicePlan plan) {
         return plan.servers().stream()
                 .filter(server -> server.backend().local())
-                .allMatch(server -> server.handling().passedOver());
+                .allMatch(server -> server.options().passedOver());
     }
 
     /**
@@ -369,13 +369,12 @@ final class HopRouterFactory {
      * container. Of copies that take turns, that is the next one that stands by.
      */
     private static List<HopRouter.Place> places(
-            List<ServerPlan> others, DiscoveredRoute route, HopRouterSettings variant, boolean apart) {
-        List<ServerPlan> up =
-                others.stream().filter(HopRouterFactory::isUp).toList();
+            List<ServerPlan> others, DiscoveredRoute route, HopRouterSettings router, boolean apart) {
+        List<ServerPlan> up = others.stream().filter(HopRouterFactory::isUp).toList();
         List<ServerPlan> asked = up.isEmpty()
                 ? others.stream().filter(server -> !server.is(Order.OMIT)).toList()
                 : up;
-        if (route.copies().takesTurns() && up.isEmpty()) {
+        if (route.copyPolicy().takesTurns() && up.isEmpty()) {
             asked = others.stream()
                     .filter(server -> server.admin() == ServerPlan.Admin.READY)
                     .findFirst()
@@ -384,25 +383,23 @@ final class HopRouterFactory {
         }
         // Divide the weights by their greatest common divisor. A single owner then has weight 1 before and after its
         // first check, so that check changes no file.
-        int unit = up.stream()
-                .mapToInt(server -> server.weight().value())
-                .reduce(0, HopRouterFactory::commonDivisor);
+        int unit = up.stream().mapToInt(server -> server.weight().value()).reduce(0, HopRouterFactory::commonDivisor);
         return asked.stream()
                 .map(server -> place(
                         server,
                         route,
-                        variant,
+                        router,
                         up.isEmpty() ? 1 : server.weight().value() / unit,
                         apart))
                 .toList();
     }
 
     private static HopRouter.Place place(
-            ServerPlan server, DiscoveredRoute route, HopRouterSettings variant, int weight, boolean apart) {
+            ServerPlan server, DiscoveredRoute route, HopRouterSettings router, int weight, boolean apart) {
         return new HopRouter.Place(
                 written(
                         Objects.requireNonNull(
-                                variant.edges().get(server.backend().node())),
+                                router.edges().get(server.backend().node())),
                         route.http2()),
                 weight,
                 apart ? server.backend().id().serverName() : "");

@@ -20,10 +20,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Chooses the {@link TlsHostMatcherSyntax} of Outrider's routers. Pure.
  *
- * <p>A router that names a host would cancel the TLS options that a label gives this host later, perhaps while Outrider is stopped. So a
- * router names its host only where nothing else works: to give it TLS options, or to get its connections before a rival. It then adds
- * a final dot, which closes such a label's router instead. The plain name remains for a Traefik that does not check options by router, or
- * whose API has never shown the user's routers.
+ * <p>A router that names a host would cancel the TLS options that a label gives this host later, perhaps while Outrider
+ * is stopped. So a router names its host only where nothing else works: to give it TLS options, or to get its
+ * connections before a rival. It then adds a final dot, which closes such a label's router instead. The plain name
+ * remains for a Traefik that does not check options by router, or whose API has never shown the user's routers.
  */
 public final class HostMatcherSyntaxSelector {
     /** The forms for a Traefik whose API has never answered. */
@@ -77,29 +77,26 @@ public final class HostMatcherSyntaxSelector {
      */
     OfRoute ofRoute(
             ClaimedHost host,
-            HopRouterSettings variant,
+            HopRouterSettings router,
             HopEntryPoint entryPoint,
             boolean onlyHere,
             Optional<String> resolver) {
-        return host.isPattern() && variant.scheme() == EntryPointScheme.HTTPS
-                ? ofPattern(host, variant, entryPoint, resolver)
-                : ofName(host.text(), variant, entryPoint, onlyHere, resolver);
+        return host.isPattern() && router.scheme() == EntryPointScheme.HTTPS
+                ? ofPattern(host, router, entryPoint, resolver)
+                : ofName(host.text(), router, entryPoint, onlyHere, resolver);
     }
 
     /** A resolver is told the pattern's wildcard, or it would order the placeholder. */
     private OfRoute ofPattern(
-            ClaimedHost pattern,
-            HopRouterSettings variant,
-            HopEntryPoint entryPoint,
-            Optional<String> resolver) {
-        boolean own = entryPoint.tls() || variant.tlsOptions().isPresent();
+            ClaimedHost pattern, HopRouterSettings router, HopEntryPoint entryPoint, Optional<String> resolver) {
+        boolean own = entryPoint.tls() || router.tlsOptions().isPresent();
         Optional<EntryPointTls> inherited = tlsAt(entryPoint.entryPoint()).filter(_ -> !own);
         String orders =
                 inherited.map(tls -> tls.understood() ? tls.resolver() : "").orElse(own ? resolver.orElse("") : "");
         if (!own && orders.isEmpty()) {
             return new OfRoute(false, "", TlsHostMatcherSyntax.ofWildcard(pattern, INHERITED, ""));
         }
-        String options = variant.tlsOptions()
+        String options = router.tlsOptions()
                 .or(() -> inherited.map(EntryPointTls::options))
                 .orElse(TlsOptions.DEFAULT);
         return new OfRoute(
@@ -108,20 +105,20 @@ public final class HostMatcherSyntaxSelector {
 
     private OfRoute ofName(
             String host,
-            HopRouterSettings variant,
+            HopRouterSettings router,
             HopEntryPoint entryPoint,
             boolean onlyHere,
             Optional<String> resolver) {
-        boolean own = entryPoint.tls() || variant.tlsOptions().isPresent();
-        OfRoute byName = new OfRoute(own, variant.tlsOptions().orElse(""), TlsHostMatcherSyntax.BY_NAME);
+        boolean own = entryPoint.tls() || router.tlsOptions().isPresent();
+        OfRoute byName = new OfRoute(own, router.tlsOptions().orElse(""), TlsHostMatcherSyntax.BY_NAME);
         Place at = entryPoints.get(entryPoint.entryPoint());
-        if (variant.scheme() != EntryPointScheme.HTTPS || (!own && at == null)) {
+        if (router.scheme() != EntryPointScheme.HTTPS || (!own && at == null)) {
             return byName;
         }
         if (at == null) {
-            return variant.tlsOptions().isPresent() ? byName : withOwnTls(TlsOptions.DEFAULT, resolver);
+            return router.tlsOptions().isPresent() ? byName : withOwnTls(TlsOptions.DEFAULT, resolver);
         }
-        String options = variant.tlsOptions().orElse(own ? TlsOptions.DEFAULT : at.tls.options());
+        String options = router.tlsOptions().orElse(own ? TlsOptions.DEFAULT : at.tls.options());
         if (!own && !at.tls.understood()) {
             if (!at.optionsOf(host).orElse(options).equals(options)) {
                 // The name would cancel the user's options, and a tls of its own would drop the unknown key.
@@ -149,7 +146,10 @@ public final class HostMatcherSyntaxSelector {
                         : TlsHostMatcherSyntax.byPattern(inherits ? INHERITED : placeholder(options), orders));
     }
 
-    /** Chooses for a router that refuses a host, and gives it its owner's TLS options unless a router of the user's has others. */
+    /**
+     * Chooses for a router that refuses a host, and gives it its owner's TLS options unless a router of the user's has
+     * others.
+     */
     OfRoute ofRefusal(String host, String options, HopEntryPoint entryPoint) {
         return Optional.ofNullable(entryPoints.get(entryPoint.entryPoint()))
                 .flatMap(at -> followingTheUser(host, options, at, Optional.empty()))
@@ -159,7 +159,10 @@ public final class HostMatcherSyntaxSelector {
                         checksByRouter ? TlsHostMatcherSyntax.withFinalDots("") : TlsHostMatcherSyntax.BY_NAME));
     }
 
-    /** Returns the TLS beside a router of the user's that gives the host other options; empty if there is no such router. */
+    /**
+     * Returns the TLS beside a router of the user's that gives the host other options; empty if there is no such
+     * router.
+     */
     private Optional<OfRoute> followingTheUser(String host, String options, Place at, Optional<String> resolver) {
         if (checksByRouter && at.hasDefaultInsteadOf(options, host)) {
             return Optional.of(withOwnTls(TlsOptions.DEFAULT, resolver));
@@ -169,13 +172,18 @@ public final class HostMatcherSyntaxSelector {
                 .map(ofUser -> withOwnTls(at.tls.harmless().contains(ofUser) ? ofUser : options, resolver));
     }
 
-    /** Beside a router with the default options, the dot closes that router. Only a demand for client certificates is worth that. */
+    /**
+     * Beside a router with the default options, the dot closes that router. Only a demand for client certificates is
+     * worth that.
+     */
     private boolean mayHaveDot(String host, String options, Place at) {
         return checksByRouter
                 && !(at.hasDefaultInsteadOf(options, host) && at.tls.harmless().contains(options));
     }
 
-    /** An inherited resolver takes its names from the rule. ACME removes the dot, but Tailscale's resolver refuses it. */
+    /**
+     * An inherited resolver takes its names from the rule. ACME removes the dot, but Tailscale's resolver refuses it.
+     */
     private static boolean isOrderedWithDot(String host, Place at) {
         return at.tls.resolver().isEmpty() || !host.endsWith(".ts.net");
     }
@@ -200,14 +208,14 @@ public final class HostMatcherSyntaxSelector {
      * @param named the TLS options that they name; empty for none
      */
     TlsHostMatcherSyntax ofService(
-            List<String> hosts, String named, NodeSettings.Traefik settings, Optional<String> resolver) {
-        List<Place> places = places(settings.httpsEntryPoint().or(settings::httpEntryPoint));
+            List<String> hosts, String named, NodeSettings.Traefik traefik, Optional<String> resolver) {
+        List<Place> places = places(traefik.httpsEntryPoint().or(traefik::httpEntryPoint));
         if (places.isEmpty()) {
             return TlsHostMatcherSyntax.BY_NAME;
         }
         boolean needsName = !named.isEmpty()
                 || places.stream().anyMatch(at -> hosts.stream().anyMatch(at::hasRival));
-        if (settings.httpsEntryPoint().isEmpty()) {
+        if (traefik.httpsEntryPoint().isEmpty()) {
             return needsName || !places.stream().allMatch(Place::handsDownNothing)
                     ? inheritingByName(hosts, places)
                     : TlsHostMatcherSyntax.byPattern(INHERITED, "");
@@ -232,33 +240,37 @@ public final class HostMatcherSyntaxSelector {
     }
 
     /**
-     * Returns the TLS options of a service's routers, if a router of the user's gives the host the default ones instead.
+     * Returns the TLS options of a service's routers, if a router of the user's gives the host the default ones
+     * instead.
      *
      * @param named the TLS options that the service's routers name; empty for none
      */
-    public Optional<String> lackedByTheUser(String host, String named, NodeSettings.Traefik settings) {
-        return places(settings.httpsEntryPoint().or(settings::httpEntryPoint)).stream()
-                .flatMap(at -> Stream.of(settings.httpsEntryPoint().isPresent() ? fullName(named) : at.tls.options())
+    public Optional<String> lackedByTheUser(String host, String named, NodeSettings.Traefik traefik) {
+        return places(traefik.httpsEntryPoint().or(traefik::httpEntryPoint)).stream()
+                .flatMap(at -> Stream.of(traefik.httpsEntryPoint().isPresent() ? fullName(named) : at.tls.options())
                         .filter(options -> at.hasDefaultInsteadOf(options, host)))
                 .findFirst();
     }
 
-    /** Returns true if a router of the user's gives the host other TLS options than a service's routers have, which name those or none. */
-    boolean hasOtherOptions(String host, String named, NodeSettings.Traefik settings) {
+    /**
+     * Returns true if a router of the user's gives the host other TLS options than a service's routers have, which name
+     * those or none.
+     */
+    boolean hasOtherOptions(String host, String named, NodeSettings.Traefik traefik) {
         String own = fullName(named);
-        return places(settings.httpsEntryPoint()).stream()
+        return places(traefik.httpsEntryPoint()).stream()
                 .anyMatch(at -> at.optionsOf(host)
                         .filter(options ->
-                                !options.equals(settings.httpsEntryPoint().isPresent() ? own : at.tls.options()))
+                                !options.equals(traefik.httpsEntryPoint().isPresent() ? own : at.tls.options()))
                         .isPresent());
     }
 
     /**
-     * Returns the placeholder that the catch-all without {@code tls} names, so that it leaves {@code HostSNI(`*`)} its connections. It is
-     * empty if there is no such rival, and an inherited resolver would order a certificate for it.
+     * Returns the placeholder that the catch-all without {@code tls} names, so that it leaves {@code HostSNI(`*`)} its
+     * connections. It is empty if there is no such rival, and an inherited resolver would order a certificate for it.
      */
-    String ofCatchAll(NodeSettings.Traefik settings) {
-        List<Place> places = places(settings.httpEntryPoint());
+    String ofCatchAll(NodeSettings.Traefik traefik) {
+        List<Place> places = places(traefik.httpEntryPoint());
         boolean orders = places.stream().anyMatch(at -> !at.tls.resolver().isEmpty());
         return orders && places.stream().noneMatch(at -> at.hasRival(INHERITED)) ? "" : INHERITED;
     }

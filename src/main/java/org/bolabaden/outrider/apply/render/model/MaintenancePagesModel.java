@@ -12,7 +12,8 @@ import org.bolabaden.outrider.health.drain.SiteHold;
 import org.bolabaden.outrider.support.observe.HtmlEscaper;
 
 /**
- * The sites that are closed, as templates see them. Traefik answers 503 by itself, and takes the page's text from HAProxy.
+ * The sites that are closed, as templates see them. Traefik answers 503 by itself, and takes the page's text from
+ * HAProxy.
  *
  * @param bind where HAProxy serves the pages to Traefik; empty if it does not
  * @param held the routers whose requests wait in HAProxy while a redeploy replaces their container
@@ -69,7 +70,7 @@ public record MaintenancePagesModel(
     }
 
     /**
-     * What the visitors of a closed service get.
+     * What the clients of a closed service get.
      *
      * @param html one line of ASCII, which a template must quote
      * @param message the text alone, on one line, which a template must quote
@@ -86,7 +87,7 @@ public record MaintenancePagesModel(
             // A peer's message has not passed this node's limits.
             String text = message.orElse(USUAL)
                     .codePoints()
-                    .limit(DrainRequest.LONGEST_TEXT)
+                    .limit(DrainRequest.MAX_TEXT)
                     .filter(character ->
                             !Character.isISOControl(character) && Character.getType(character) != Character.SURROGATE)
                     .mapToObj(Character::toString)

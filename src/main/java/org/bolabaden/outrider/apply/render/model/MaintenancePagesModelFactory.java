@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.RegistrySection;
+import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.HopRouterSettings;
 import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
 import org.bolabaden.outrider.config.registry.routes.HopHeaders;
+import org.bolabaden.outrider.config.registry.routes.HopRouterSettings;
 import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
@@ -26,17 +26,17 @@ import org.bolabaden.outrider.health.drain.MaintenancePageSettings;
 import org.bolabaden.outrider.health.drain.SiteHold;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServicePlan;
-import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.names.ClaimedHost;
+import org.bolabaden.outrider.support.names.HostName;
 
 /**
  * Derives the pages and routers of the closed and the held sites from a plan. Pure.
  *
- * <p>A closing router stands above all others, so that a container which starts meanwhile gets no visitor. The site's own routers stay,
- * and with them its certificate.
+ * <p>A closing router stands above all others, so that a container which starts meanwhile gets no client. The site's
+ * own routers stay, and with them its certificate.
  *
- * <p>A holding router stands there too, and outlasts the container's own. It does not take the requests that HAProxy returns, which
- * are then routed as ever. So it needs no copy of the site's middlewares, and cannot bypass one.
+ * <p>A holding router stands there too, and outlasts the container's own. It does not take the requests that HAProxy
+ * returns, which are then routed as ever. So it needs no copy of the site's middlewares, and cannot bypass one.
  */
 record MaintenancePagesModelFactory(
         Plan plan, NodeSettings settings, RouterCoexistenceRules beside, TraefikRules rules, List<ServiceModel> http) {
@@ -58,10 +58,10 @@ record MaintenancePagesModelFactory(
         List<MaintenancePagesModel.ClosingRouter> routers = new ArrayList<>();
         plan.closed().forEach((service, closure) -> {
             pages.add(MaintenancePagesModel.Page.of(service, closure.message()));
-            List<Entrance> entrances =
-                    withOtherEntryPoints(entrances(service, closure).toList(), new ClaimedHost(closure.host()));
-            for (int index = 0; index < entrances.size(); index++) {
-                Entrance at = entrances.get(index);
+            List<Entrance> entryPoints =
+                    withOtherEntryPoints(entryPoints(service, closure).toList(), new ClaimedHost(closure.host()));
+            for (int index = 0; index < entryPoints.size(); index++) {
+                Entrance at = entryPoints.get(index);
                 String name = MaintenancePageSettings.router(service) + (index == 0 ? "" : ":" + index);
                 routers.add(new MaintenancePagesModel.ClosingRouter(
                         name, service.value(), at.rule(), at.entryPoint(), at.tls(), at.options()));
@@ -76,14 +76,14 @@ record MaintenancePagesModelFactory(
                 .map(ServicePlan::service)
                 .flatMap(service -> service.route().stream()
                         .flatMap(route -> route.variants().stream()
-                                .flatMap(variant -> holding(hold, service.name(), route, variant).stream())));
+                                .flatMap(router -> holding(hold, service.name(), route, router).stream())));
     }
 
     private Optional<MaintenancePagesModel.HoldingRouter> holding(
-            SiteHold hold, ServiceName service, DiscoveredRoute route, HopRouterSettings variant) {
-        String name = hold.traefikName() + ":" + variant.scheme().word() + ":" + service;
-        return destination(hold, variant.scheme(), route.http2())
-                .flatMap(to -> entrance(route, variant, heldRule(route, variant))
+            SiteHold hold, ServiceName service, DiscoveredRoute route, HopRouterSettings router) {
+        String name = hold.traefikName() + ":" + router.scheme().word() + ":" + service;
+        return destination(hold, router.scheme(), route.http2())
+                .flatMap(to -> entryPoint(route, router, heldRule(route, router))
                         .map(at -> new MaintenancePagesModel.HoldingRouter(
                                 new MaintenancePagesModel.ClosingRouter(
                                         name, service.value(), at.rule(), at.entryPoint(), at.tls(), at.options()),
@@ -91,17 +91,14 @@ record MaintenancePagesModelFactory(
     }
 
     /** Other containers' paths do not wait, and neither do the checks that tell when the new container serves. */
-    private String heldRule(DiscoveredRoute route, HopRouterSettings variant) {
+    private String heldRule(DiscoveredRoute route, HopRouterSettings router) {
         return narrowed(
                 route.rule(),
                 Stream.of(
-                                openAbove(route.host().text(), route.rule(), variant.scheme(), variant.priority()),
-                                variant.except().stream()
+                                openAbove(route.host().text(), route.rule(), router.scheme(), router.priority()),
+                                router.except().stream()
                                         .filter(_ -> route.host().isPattern()),
-                                Stream.of(
-                                        HopCountRouterRules.header(
-                                                HopHeaders.MARK, HopHeaders.RELEASED),
-                                        PROBE))
+                                Stream.of(HopCountRouterRules.header(HopHeaders.MARK, HopHeaders.RELEASED), PROBE))
                         .flatMap(others -> others));
     }
 
@@ -130,7 +127,7 @@ record MaintenancePagesModelFactory(
         Stream<Entrance> others = Stream.of(
                         beside.secureEntryPoints().stream(),
                         beside.entryPoints().stream(),
-                        plan.forwarding().here().of(EntryPointScheme.HTTP).stream())
+                        plan.hopConfig().here().of(EntryPointScheme.HTTP).stream())
                 .flatMap(names -> names)
                 .distinct()
                 .filter(name -> known.stream().map(Entrance::entryPoint).noneMatch(name::equals))
@@ -163,7 +160,7 @@ record MaintenancePagesModelFactory(
                 : "";
     }
 
-    private Stream<Entrance> entrances(ServiceName name, MaintenancePageSettings closure) {
+    private Stream<Entrance> entryPoints(ServiceName name, MaintenancePageSettings closure) {
         ServicePlan planned = plan.services().get(name);
         if (planned == null) {
             ClaimedHost host = new ClaimedHost(closure.host());
@@ -173,32 +170,32 @@ record MaintenancePagesModelFactory(
         }
         return planned.service()
                 .route()
-                .map(route -> route.variants().stream().flatMap(variant -> ofLabels(route, variant).stream()))
+                .map(route -> route.variants().stream().flatMap(router -> ofLabels(route, router).stream()))
                 .orElseGet(() -> http.stream()
                         .filter(model -> model.name().equals(name.value()))
                         .flatMap(model -> ofWritten(planned.service(), model.routers())));
     }
 
-    private Optional<Entrance> ofLabels(DiscoveredRoute route, HopRouterSettings variant) {
+    private Optional<Entrance> ofLabels(DiscoveredRoute route, HopRouterSettings router) {
         String rule = !route.host().isPattern()
                 ? whole(route.host())
                 : narrowed(
                         route.rule(),
                         Stream.concat(
-                                openAbove(route.host().text(), route.rule(), variant.scheme(), variant.priority()),
-                                variant.except().stream()));
-        return entrance(route, variant, rule);
+                                openAbove(route.host().text(), route.rule(), router.scheme(), router.priority()),
+                                router.except().stream()));
+        return entryPoint(route, router, rule);
     }
 
-    private Optional<Entrance> entrance(DiscoveredRoute route, HopRouterSettings variant, String rule) {
-        return HopEntryPoint.of(variant.scheme(), route.here(), settings.traefik())
+    private Optional<Entrance> entryPoint(DiscoveredRoute route, HopRouterSettings router, String rule) {
+        return HopEntryPoint.of(router.scheme(), route.here(), settings.traefik())
                 .map(at -> {
-                    HostMatcherSyntaxSelector.OfRoute tls = beside.forms()
+                    HostMatcherSyntaxSelector.OfRoute tls = beside.syntax()
                             .ofRoute(
                                     route.host(),
-                                    variant,
+                                    router,
                                     at,
-                                    variant.edges().isEmpty(),
+                                    router.edges().isEmpty(),
                                     settings.traefik().certificateResolver());
                     return new Entrance(
                             tls.form().rule(rule),
@@ -222,7 +219,7 @@ record MaintenancePagesModelFactory(
                                         closure.rule().length()),
                                 wantedBelow(host)));
 
-        return HopEntryPoint.of(scheme, plan.forwarding().here(), settings.traefik())
+        return HopEntryPoint.of(scheme, plan.hopConfig().here(), settings.traefik())
                 .map(found -> at(found.entryPoint(), scheme == EntryPointScheme.HTTPS, rule));
     }
 
@@ -261,11 +258,10 @@ record MaintenancePagesModelFactory(
     /** Returns the rules of the other applications that rank above a closed pattern. */
     private Stream<String> openAbove(String host, String rule, EntryPointScheme scheme, int priority) {
         return open().flatMap(service -> service.route().stream())
-                .filter(other ->
-                        new ClaimedHost(host).covers(other.host().text())
-                                && !other.rule().equals(rule))
+                .filter(other -> new ClaimedHost(host).covers(other.host().text())
+                        && !other.rule().equals(rule))
                 .filter(other -> other.variants().stream()
-                        .anyMatch(variant -> variant.scheme() == scheme && variant.priority() > priority))
+                        .anyMatch(router -> router.scheme() == scheme && router.priority() > priority))
                 .map(DiscoveredRoute::rule);
     }
 
@@ -295,7 +291,7 @@ record MaintenancePagesModelFactory(
 
     /** The nodes' checks still reach the containers, so that the site opens with the copies that work. */
     private Optional<String> checks() {
-        return plan.forwarding().marks().all().stream()
+        return plan.hopConfig().marks().all().stream()
                 .map(mark -> HopCountRouterRules.header(HopHeaders.MARK, mark.header()))
                 .reduce((one, other) -> one + " || " + other)
                 .map(marked -> HopCountRouterRules.TWICE + " && " + PROBE + " && (" + marked + ")");

@@ -5,8 +5,8 @@ import java.util.List;
 import org.bolabaden.outrider.fleet.discovery.passthrough.OneAtATimeRelay;
 
 /**
- * HAProxy's sections for the long connections of {@code one-at-a-time} names. Traefik's file chooses the node, so none of them changes
- * with the turn.
+ * HAProxy's sections for the long connections of {@code one-at-a-time} names. Traefik's file chooses the node, so none
+ * of them changes with the turn.
  *
  * @param self the name of the servers that lead back to this node; empty if no WebSockets do
  * @param own the backends that lead back to this node, by which that way is tested
@@ -36,7 +36,7 @@ public record OneAtATimeModel(
     /** A {@link OneAtATimeRelay.Link} as text. */
     public record Link(String node, boolean own, String bind, String address) {}
 
-    /** The client's address in a passed connection that comes back to this node. */
+    /** The client's address in a passthrough connection that comes back to this node. */
     public String returned() {
         return OneAtATimeRelay.RETURNED;
     }

@@ -7,7 +7,8 @@ import java.util.stream.Stream;
 /**
  * A pool of a service's servers.
  *
- * @param name {@code local}, {@code peers}, {@code primary}, {@code shared} if no local server is preferred, or {@code all} if visitors stay with their server
+ * @param name {@code local}, {@code peers}, {@code primary}, {@code shared} if no local server is preferred, or
+ *     {@code all} if clients stay with their server
  * @param up whether one of its servers may serve
  * @param servers the servers that may serve. If none may, all that have a weight in the registry, and if none has, all
  *     servers, so that the pool is never empty. Only the pool {@code primary} is empty while there is no primary

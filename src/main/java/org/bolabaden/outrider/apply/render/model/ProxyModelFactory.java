@@ -91,7 +91,7 @@ final class ProxyModelFactory {
                 RouterCoexistenceRules.OFFERED_MIDDLEWARES.stream()
                         .filter(name -> !routers.takenNames().contains(name))
                         .toList(),
-                routers.forms().ofCatchAll(traefik),
+                routers.syntax().ofCatchAll(traefik),
                 catchAll.except());
     }
 

@@ -4,7 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Says where Traefik cannot count a service's {@code rate_limit} once, and what counting once costs before Traefik 3.6.2. Pure. */
+/**
+ * Says where Traefik cannot count a service's {@code rate_limit} once, and what counting once costs before Traefik
+ * 3.6.2. Pure.
+ */
 public final class RateLimitWarnings {
     private RateLimitWarnings() {}
 

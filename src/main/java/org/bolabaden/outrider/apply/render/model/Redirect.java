@@ -8,7 +8,7 @@ import org.bolabaden.outrider.config.registry.Site;
  * One entry of {@code redirects}, as both proxies apply it. The query is kept, and so is the rest of the path after a
  * host or a star.
  *
- * @param host the host whose visitors are redirected; empty for any host
+ * @param host the host whose clients are redirected; empty for any host
  * @param path the requested path, without a slash at the end if everything below it is meant
  * @param below true if everything below the path is meant
  * @param to a URL, or a path of the same host

@@ -27,8 +27,8 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
  * @param secureEntryPoints the entry points that serve HTTPS; none if they are taken to be the default ones
  * @param takenNames which of the {@link #OFFERED_MIDDLEWARES} the user's files define or may define, and the names of
  *     their routers and services that a discovered service could have too
- * @param twins for each service whose routers need copies with TLS, the entry point of these
- * @param forms chooses how the routers spell their hosts
+ * @param copies for each service whose routers need copies with TLS, the entry point of these
+ * @param syntax chooses how the routers spell their hosts
  */
 public record RouterCoexistenceRules(
         Optional<TraefikVersion> version,
@@ -41,8 +41,8 @@ public record RouterCoexistenceRules(
         List<String> entryPoints,
         List<String> secureEntryPoints,
         Set<String> takenNames,
-        Map<ServiceName, String> twins,
-        HostMatcherSyntaxSelector forms) {
+        Map<ServiceName, String> copies,
+        HostMatcherSyntaxSelector syntax) {
     /** The priority of a guarded path's routers. It is the highest that a Traefik for 32 bits accepts. */
     public static final int ABOVE_LABELS = Integer.MAX_VALUE - 1_000;
 
@@ -69,22 +69,22 @@ public record RouterCoexistenceRules(
 
     public RouterCoexistenceRules {
         services = Map.copyOf(services);
-        twins = Map.copyOf(twins);
+        copies = Map.copyOf(copies);
     }
 
     /** Returns the plan for one service's routers. */
-    OfService of(Service service, NodeSettings.Traefik settings) {
+    OfService of(Service service, NodeSettings.Traefik traefik) {
         OfService planned = services.get(service.name());
-        return planned != null ? planned : unplanned(service, settings);
+        return planned != null ? planned : unplanned(service, traefik);
     }
 
     /**
      * Returns the routers of a service that was not planned. The planner does not run for a user's own template, and
      * the service's logins must still hold.
      */
-    private static OfService unplanned(Service service, NodeSettings.Traefik settings) {
+    private static OfService unplanned(Service service, NodeSettings.Traefik traefik) {
         List<String> own = service.middlewares().orElse(List.of());
-        List<String> all = Stream.concat(settings.middlewares().stream(), own.stream())
+        List<String> all = Stream.concat(traefik.middlewares().stream(), own.stream())
                 .distinct()
                 .toList();
         boolean guardsPaths =
@@ -162,8 +162,8 @@ public record RouterCoexistenceRules(
         }
     }
 
-    boolean checksTlsOptionsByRouter(NodeSettings.Traefik settings) {
-        return settings.version()
+    boolean checksTlsOptionsByRouter(NodeSettings.Traefik traefik) {
+        return traefik.version()
                 .or(() -> version)
                 .filter(TraefikVersion::checksTlsOptionsByRouter)
                 .isPresent();

@@ -2,14 +2,14 @@ package org.bolabaden.outrider.apply.render.model;
 
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.RegistrySection;
+import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
 import org.bolabaden.outrider.fleet.traefik.model.HostToRegexpRewriter;
 
 /** Makes the {@link RoutersModel} of a service. Pure. */
-record RoutersModelFactory(NodeSettings.Traefik settings, RouterCoexistenceRules routers, TraefikRules rules) {
+record RoutersModelFactory(NodeSettings.Traefik traefik, RouterCoexistenceRules routers, TraefikRules rules) {
     // Traefik before this release has no child routers, or loses the children of a router with several entry points.
     private static final TraefikVersion CHILD_ROUTERS = new TraefikVersion(3, 6, 2);
 
@@ -17,13 +17,13 @@ record RoutersModelFactory(NodeSettings.Traefik settings, RouterCoexistenceRules
         if (service.section() == RegistrySection.TCP) {
             return RoutersModel.alone(List.of());
         }
-        RouterCoexistenceRules.OfService planned = routers.of(service, settings);
+        RouterCoexistenceRules.OfService planned = routers.of(service, traefik);
         boolean open = isOpen(service, planned);
         boolean direct = planned.direct()
                 && !isGuardedByOthers(service, directHost)
-                && !routers.forms().hasOtherOptions(directHost, planned.tlsOptions(), settings);
+                && !routers.syntax().hasOtherOptions(directHost, planned.tlsOptions(), traefik);
         List<ServiceRouter> own = open && (!site.claims().isEmpty() || rules.sharesAHost(service))
-                ? ServiceRouter.of(service, site, planned, rules, settings)
+                ? ServiceRouter.of(service, site, planned, rules, traefik)
                 : List.of();
         Optional<RoutersSharingRateLimit> rate =
                 RoutersSharingRateLimit.of(service, own, planned, direct ? directHost : "");
@@ -38,23 +38,26 @@ record RoutersModelFactory(NodeSettings.Traefik settings, RouterCoexistenceRules
                 planned.tlsOptions(),
                 rate.isPresent() && hasChildRouters() ? rate.get() : null,
                 refusal(service, planned).orElse(null),
-                routers.twins().getOrDefault(service.name(), ""),
+                routers.copies().getOrDefault(service.name(), ""),
                 directHost.isEmpty() ? 0 : routers.directPriority().applyAsInt(directHost),
                 form(service, planned, HostToRegexpRewriter.in(rules.ofNames(service)), resolver(service, site)),
-                form(service, planned, List.of(directHost), settings.certificateResolver()));
+                form(service, planned, List.of(directHost), traefik.certificateResolver()));
     }
 
     private TlsHostMatcherSyntax form(
             Service service, RouterCoexistenceRules.OfService planned, List<String> hosts, Optional<String> resolver) {
-        String options = service.site().entrance().options().orElse(planned.tlsOptions());
-        return routers.forms().ofService(hosts, options, settings, resolver);
+        String options = service.site().entryPoint().options().orElse(planned.tlsOptions());
+        return routers.syntax().ofService(hosts, options, traefik, resolver);
     }
 
-    /** Returns the service's certificate resolver, unless its TLS settings list the domains already, as they do for a wildcard. */
+    /**
+     * Returns the service's certificate resolver, unless its TLS settings list the domains already, as they do for a
+     * wildcard.
+     */
     private Optional<String> resolver(Service service, SiteModel site) {
         return site.traefik().tls().contains(", domains: [")
                 ? Optional.empty()
-                : service.site().entrance().resolver().or(settings::certificateResolver);
+                : service.site().entryPoint().resolver().or(traefik::certificateResolver);
     }
 
     /**
@@ -63,8 +66,8 @@ record RoutersModelFactory(NodeSettings.Traefik settings, RouterCoexistenceRules
      */
     private boolean isOpen(Service service, RouterCoexistenceRules.OfService planned) {
         return planned.open()
-                && (service.site().entrance().options().isEmpty()
-                        || settings.httpsEntryPoint().isPresent())
+                && (service.site().entryPoint().options().isEmpty()
+                        || traefik.httpsEntryPoint().isPresent())
                 && (planned.patterns() != RouterCoexistenceRules.Patterns.REFUSED
                         || !rules.ofNames(service).isEmpty());
     }
@@ -80,7 +83,7 @@ record RoutersModelFactory(NodeSettings.Traefik settings, RouterCoexistenceRules
      * drop the whole file.
      */
     private boolean hasChildRouters() {
-        return settings.version()
+        return traefik.version()
                 .or(routers::version)
                 .filter(release -> release.isAtLeast(CHILD_ROUTERS))
                 .isPresent();

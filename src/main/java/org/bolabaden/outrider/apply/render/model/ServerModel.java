@@ -62,7 +62,10 @@ public record ServerModel(
         return !HostName.isAddress(serverName);
     }
 
-    /** Stands in a site that has no server, since templates need one. It is disabled, and its port refuses connections at once. */
+    /**
+     * Stands in a site that has no server, since templates need one. It is disabled, and its port refuses connections
+     * at once.
+     */
     static final ServerModel NONE = new ServerModel(
             "none",
             "127.0.0.1",
@@ -106,7 +109,10 @@ public record ServerModel(
         return (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + port;
     }
 
-    /** Whether the address was looked up and is a private one, which Docker or DHCP may give to another name at a reboot. */
+    /**
+     * Whether the address was looked up and is a private one, which Docker or DHCP may give to another name at a
+     * reboot.
+     */
     public boolean movable() {
         return resolved
                 && !HostName.isAddress(host)

@@ -3,8 +3,8 @@ package org.bolabaden.outrider.apply.render.model;
 import java.net.InetAddress;
 import java.util.List;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.RegistrySection;
+import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
 import org.bolabaden.outrider.plan.ServicePlan;
@@ -44,7 +44,10 @@ final class ServerModelFactory {
         return local.up() || !peers.up() ? List.of(local, peers) : List.of(peers, local);
     }
 
-    /** Returns one pool of all servers. The local pool stays beside it, since other nodes ask for that one by the direct host. */
+    /**
+     * Returns one pool of all servers. The local pool stays beside it, since other nodes ask for that one by the direct
+     * host.
+     */
     static List<PoolModel> sharedPools(Service service, List<ServerModel> servers) {
         PoolModel all = pool(PoolModel.SHARED, servers);
         return service.site().sticky()
@@ -58,7 +61,7 @@ final class ServerModelFactory {
 
     /** Returns true for a site whose proxy must not fall back on another copy by its own checks. */
     static boolean hasChosenCopy(Service service) {
-        return service.copies().takesTurns()
+        return service.copyPolicy().takesTurns()
                 && service.turn()
                         .map(turn -> service.backends().size() > 1
                                 || service.backends().stream().noneMatch(backend -> turn.isAt(backend.node())))

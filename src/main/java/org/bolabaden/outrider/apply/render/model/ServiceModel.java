@@ -50,9 +50,9 @@ public record ServiceModel(
         RoutersModel routers,
         SiteModel site)
         implements DocumentedTemplateType {
-    // A visitor waits this long for a silent server before HAProxy tries another.
+    // A client waits this long for a silent server before HAProxy tries another.
     private static final long USUAL_CONNECT_MILLIS = 500;
-    private static final long LONGEST_CONNECT_MILLIS = 3_000;
+    private static final long MAX_CONNECT_MILLIS = 3_000;
 
     public ServiceModel {
         aliases = List.copyOf(aliases);
@@ -97,7 +97,7 @@ public record ServiceModel(
                         && first.servers().size() > 1);
     }
 
-    /** Whether its local servers share the visitors with the others. */
+    /** Whether its local servers share the clients with the others. */
     public boolean shared() {
         return first.name().equals(PoolModel.SHARED);
     }
@@ -142,7 +142,7 @@ public record ServiceModel(
 
     /** How long HAProxy waits for a connection, TLS included: the check's timeout, kept between 0.5 and 3 s. */
     public long connectMillis() {
-        return Math.clamp(check.timeoutMillis(), USUAL_CONNECT_MILLIS, LONGEST_CONNECT_MILLIS);
+        return Math.clamp(check.timeoutMillis(), USUAL_CONNECT_MILLIS, MAX_CONNECT_MILLIS);
     }
 
     /** The TLS server name for all of the service's https servers; empty if each uses the host of its own URL. */

@@ -34,9 +34,9 @@ public record ServiceRouter(
             SiteModel site,
             RouterCoexistenceRules.OfService planned,
             TraefikRules rules,
-            NodeSettings.Traefik settings) {
-        boolean two = settings.httpEntryPoint().isPresent()
-                && settings.httpsEntryPoint().isPresent();
+            NodeSettings.Traefik traefik) {
+        boolean two = traefik.httpEntryPoint().isPresent()
+                && traefik.httpsEntryPoint().isPresent();
         // Do not split a rate-limited router for buffering or caching: Traefik would allow each part the full rate.
         // RoutersSharingRateLimit makes that split in child routers, behind one shared limit.
         boolean limited = service.site().access().rate().isPresent();
@@ -105,7 +105,7 @@ public record ServiceRouter(
     private Stream<ServiceRouter> bySize(Service service) {
         return service.site()
                 .access()
-                .largestBody()
+                .maxBody()
                 .map(bytes -> split(
                         TraefikSiteMiddlewares.SIZED,
                         TraefikRules.longerThan(bytes),

@@ -17,7 +17,7 @@ import org.bolabaden.outrider.support.files.ProxyConfigQuoting;
  * all of it with a loop.
  *
  * @param claims the service's hosts and paths; empty if it has no site settings
- * @param cookie the name of the cookie that keeps a visitor with one server; empty if there is none
+ * @param cookie the name of the cookie that keeps a client with one server; empty if there is none
  * @param plain whether plain HTTP is served, and not redirected to HTTPS
  * @param http2 whether its servers speak HTTP/2
  * @param verified whether their certificates are verified
@@ -91,7 +91,7 @@ public record SiteModel(
     /**
      * The site's lines for HAProxy.
      *
-     * @param rules the lines of each backend that visitors are sent to
+     * @param rules the lines of each backend that clients are sent to
      * @param sections the sections that these rules refer to
      * @param options the options of each server, each preceded by a space
      * @param certificate the certificate with which a tcp service's TLS is terminated; empty if it is not
@@ -155,7 +155,7 @@ public record SiteModel(
                         .map(claim -> new Claim(claim.host().text(), claim.path(), claim.isGuarded()))
                         .toList(),
                 cookie,
-                site.entrance().plain(),
+                site.entryPoint().plain(),
                 service.wire().http2(),
                 service.wire().verified(),
                 HaproxySiteRules.of(service, users, cookie),

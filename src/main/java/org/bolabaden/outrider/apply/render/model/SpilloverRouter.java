@@ -7,17 +7,18 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
-import org.bolabaden.outrider.config.registry.routes.HopRouterSettings;
 import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
 import org.bolabaden.outrider.config.registry.routes.HopConfig;
+import org.bolabaden.outrider.config.registry.routes.HopRouterSettings;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
 import org.bolabaden.outrider.plan.ServicePlan;
 
 /**
- * The router that spreads the visitors of this node's busy copy over all copies. It takes only requests that have made no hop. So what
- * comes back to this node, and what another node sends, goes to the label's router, and is never passed on because a copy is busy.
+ * The router that spreads the clients of this node's busy copy over all copies. It takes only requests that have made
+ * no hop. So what comes back to this node, and what another node sends, goes to the label's router, and is never passed
+ * on because a copy is busy.
  *
  * @param priority above that of the label; 0: the route has no such router
  * @param to the destination that Traefik names to HAProxy; empty: the hop is by headers
@@ -31,31 +32,27 @@ public record SpilloverRouter(int priority, String to, List<String> urls) {
         urls = List.copyOf(urls);
     }
 
-    static SpilloverRouter of(
-            HopConfig forwarding,
-            ServicePlan plan,
-            DiscoveredRoute route,
-            HopRouterSettings variant) {
+    static SpilloverRouter of(HopConfig hopConfig, ServicePlan plan, DiscoveredRoute route, HopRouterSettings router) {
         ServiceName service = plan.service().name();
-        Optional<HopConfig.Target> back = forwarding.wayBack(service, variant.scheme());
+        Optional<HopConfig.Target> back = hopConfig.wayBack(service, router.scheme());
         if (back.isEmpty() || !plan.options().shared()) {
             return NONE;
         }
         List<ServerPlan> serving = plan.servers().stream()
                 .filter(server -> server.serving() && !server.is(Order.SERVE_AS_IF_UP))
                 .toList();
-        List<ServerPlan> twins = serving.stream()
-                .filter(server -> variant.edges().containsKey(server.backend().node()))
+        List<ServerPlan> copies = serving.stream()
+                .filter(server -> router.edges().containsKey(server.backend().node()))
                 .toList();
-        if (twins.isEmpty()
+        if (copies.isEmpty()
                 || serving.stream().noneMatch(server -> server.backend().local())) {
             return NONE;
         }
-        int priority = variant.above().orElseThrow();
-        if (variant.hopKind() == HopRouterSettings.HopKind.HEADERS) {
-            Stream<URI> there = twins.stream()
-                    .map(twin -> Objects.requireNonNull(
-                            variant.edges().get(twin.backend().node())));
+        int priority = router.above().orElseThrow();
+        if (router.hopKind() == HopRouterSettings.HopKind.HEADERS) {
+            Stream<URI> there = copies.stream()
+                    .map(copy -> Objects.requireNonNull(
+                            router.edges().get(copy.backend().node())));
             return new SpilloverRouter(
                     priority,
                     "",
@@ -63,17 +60,14 @@ public record SpilloverRouter(int priority, String to, List<String> urls) {
                             .map(edge -> HopRouterFactory.written(edge, route.http2()))
                             .toList());
         }
-        // Until HAProxy has loaded the route's backend, a twin's node serves.
-        String meanwhile =
-                HopBackendNames.ofNode(twins.getFirst().backend().node(), variant.scheme(), route.http2());
-        return forwarding
+        // Until HAProxy has loaded the route's backend, a copy's node serves.
+        String meanwhile = HopBackendNames.ofNode(copies.getFirst().backend().node(), router.scheme(), route.http2());
+        return hopConfig
                 .listener()
                 .map(listener -> new SpilloverRouter(
                         priority,
                         HopBackendNames.request(
-                                listener.key(),
-                                meanwhile,
-                                HopBackendNames.ofShare(service, variant.scheme())),
+                                listener.key(), meanwhile, HopBackendNames.ofShare(service, router.scheme())),
                         List.of(listener.url().toString())))
                 .orElse(NONE);
     }

@@ -7,8 +7,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The names that an application reads as one header. CGI, PHP and WSGI turn a name into a variable, in which every character but a letter
- * or a digit is an underscore. So a visitor's {@code Remote_User} or {@code Remote.User} passes for the proxy's {@code Remote-User}. Pure.
+ * The names that an application reads as one header. CGI, PHP and WSGI turn a name into a variable, in which every
+ * character but a letter or a digit is an underscore. So a client's {@code Remote_User} or {@code Remote.User} passes
+ * for the proxy's {@code Remote-User}. Pure.
  */
 final class SpoofableHeaderSpellings {
     // The most words in a header name for which every mix of "-", "_" and "." between them is listed. Five words give

@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 
 /**
  * What a template sees: the registry with every decision made. Names are those that templates write, {@code
- * {service.localFirst}}; docs/reference/templates.md lists them. Texts are as the registry has them: a template quotes those that are
- * free text with {@code .haproxy} or {@code .yaml} (see {@code Quoting}).
+ * {service.localFirst}}; docs/reference/templates.md lists them. Texts are as the registry has them: a template quotes
+ * those that are free text with {@code .haproxy} or {@code .yaml} (see {@code Quoting}).
  *
  * @param version of Outrider
  * @param registry the version of the registry
@@ -68,7 +68,9 @@ public record TemplateModel(
         return http.stream().filter(service -> service.edges().size() > 1).toList();
     }
 
-    /** The name of the http services' frontend. HAProxy 3.3 and later refuse a frontend that is named like a backend. */
+    /**
+     * The name of the http services' frontend. HAProxy 3.3 and later refuse a frontend that is named like a backend.
+     */
     public String httpFrontend() {
         boolean taken = http.stream().anyMatch(service -> service.name().equals("outrider"));
         return taken ? "outrider:http" : "outrider:edge";
@@ -79,7 +81,9 @@ public record TemplateModel(
         return http.stream().filter(ServiceModel::hasOwnTls).toList();
     }
 
-    /** Returns true if HAProxy binds a port for the hop or a tcp service. Services that share a port are bound together. */
+    /**
+     * Returns true if HAProxy binds a port for the hop or a tcp service. Services that share a port are bound together.
+     */
     public boolean bindsTcp() {
         Set<Integer> ports = tcp.stream().map(ServiceModel::port).collect(Collectors.toCollection(HashSet::new));
         tcp.stream().filter(service -> !service.notBound().isEmpty()).forEach(service -> ports.remove(service.port()));
@@ -106,7 +110,10 @@ public record TemplateModel(
                 model.maintenance);
     }
 
-    /** Returns the model without the ports of some tcp services. {@code reasons} says for each name why its port is not bound. */
+    /**
+     * Returns the model without the ports of some tcp services. {@code reasons} says for each name why its port is not
+     * bound.
+     */
     public static TemplateModel notBinding(TemplateModel model, Map<String, String> reasons) {
         List<ServiceModel> some = model.tcp.stream()
                 .map(service -> Optional.ofNullable(reasons.get(service.name()))
@@ -142,8 +149,8 @@ public record TemplateModel(
     }
 
     /**
-     * Returns the model without anything that HAProxy takes over its runtime socket: states, weights, addresses, and the servers
-     * that can be added at run time. While a file rendered from it stays the same, no reload is needed.
+     * Returns the model without anything that HAProxy takes over its runtime socket: states, weights, addresses, and
+     * the servers that can be added at run time. While a file rendered from it stays the same, no reload is needed.
      */
     TemplateModel structure(UnaryOperator<ServiceModel> ofService) {
         return new TemplateModel(

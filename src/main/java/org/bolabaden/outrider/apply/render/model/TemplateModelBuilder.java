@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
-import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.RegistrySection;
+import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.Site;
 import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.checks.HttpStatusRanges;
@@ -66,8 +66,8 @@ public final class TemplateModelBuilder {
     }
 
     /**
-     * Returns the model without what HAProxy takes over its runtime socket. The method stands here because templates can
-     * call every public method of the model.
+     * Returns the model without what HAProxy takes over its runtime socket. The method stands here because templates
+     * can call every public method of the model.
      */
     public static TemplateModel structureOf(TemplateModel model) {
         return structureOf(model, new KeyedMemoizer<>());
@@ -84,8 +84,8 @@ public final class TemplateModelBuilder {
      * HAProxy template gets the {@code global} section.
      */
     public static Function<Template, TemplateModel> of(
-            NodeSettings settings, String registryVersion, Plan plan, RouterPlanner traefik) {
-        return of(settings, registryVersion, plan, traefik, new Kept());
+            NodeSettings settings, String registryVersion, Plan plan, RouterPlanner routerPlanner) {
+        return of(settings, registryVersion, plan, routerPlanner, new Kept());
     }
 
     /**
@@ -98,14 +98,10 @@ public final class TemplateModelBuilder {
     }
 
     public static Function<Template, TemplateModel> of(
-            NodeSettings settings,
-            String registryVersion,
-            Plan plan,
-            RouterPlanner traefik,
-            Kept kept) {
+            NodeSettings settings, String registryVersion, Plan plan, RouterPlanner routerPlanner, Kept kept) {
         List<Service> services =
                 plan.services().values().stream().map(ServicePlan::service).toList();
-        RouterCoexistenceRules routers = traefik.routers(settings, registryVersion, services);
+        RouterCoexistenceRules routers = routerPlanner.routers(settings, registryVersion, services);
         Optional<Template> first = settings.templates().stream()
                 .filter(template -> ProxyKind.of(template) == ProxyKind.HAPROXY)
                 .findFirst();
@@ -179,8 +175,7 @@ public final class TemplateModelBuilder {
         plan.services().values().forEach(service -> models.claimedHosts.addAll(hosts(service.service())));
         List<ServiceModel> http = new ArrayList<>();
         List<ServiceModel> tcp = new ArrayList<>();
-        List<HopRouter> edges =
-                HopRouterFactory.of(plan, settings.traefik(), routers, last.edges());
+        List<HopRouter> edges = HopRouterFactory.of(plan, settings.traefik(), routers, last.edges());
         for (ServicePlan service : plan.services().values()) {
             if (service.service().route().isEmpty()) {
                 (service.service().section() == RegistrySection.HTTP ? http : tcp).add(models.service(service));
@@ -268,13 +263,13 @@ public final class TemplateModelBuilder {
     /**
      * Returns true if the service may get a second host name that leads to this node's backends alone. Such a name
      * would bypass another service that serves some paths of the same host. It would also bypass what depends on the
-     * host name: TLS options, and a login server's rules. A sticky service has no pool of local backends to lead to.
+     * host name: TLS options, and an auth server's rules. A sticky service has no pool of local backends to lead to.
      */
     private boolean mayBeAskedDirectly(Service service) {
         Site site = service.site();
         return site.reach().equals(Site.PLAIN.reach())
                 && !site.sticky()
-                && site.entrance().options().isEmpty()
+                && site.entryPoint().options().isEmpty()
                 && site.access().forward().isEmpty()
                 && !rules.sharesAHost(service);
     }
@@ -326,7 +321,7 @@ public final class TemplateModelBuilder {
                                 .orElse(service.name().value()),
                         http.expect().status().toString(),
                         http.expect().body().orElse(""),
-                        http.expect().status().equals(HttpStatusRanges.ANY_ANSWER)
+                        http.expect().status().equals(HttpStatusRanges.ANY_RESPONSE)
                                 && !plan.options().unusualAnswer(),
                         interval,
                         timeout,

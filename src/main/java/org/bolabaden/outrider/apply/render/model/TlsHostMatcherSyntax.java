@@ -7,10 +7,12 @@ import org.bolabaden.outrider.support.files.ProxyConfigQuoting;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
- * How a router with TLS spells its hosts: by name, with a final dot, or as {@link HostToRegexpRewriter}. Templates pass each method the rule by name.
+ * How a router with TLS spells its hosts: by name, with a final dot, or as {@link HostToRegexpRewriter}. Templates pass
+ * each method the rule by name.
  *
  * @param placeholder the host that the rule names in their place; empty if it names its own
- * @param resolver the certificate resolver that has to be told the hosts, since the rule hides them; empty if there is none
+ * @param resolver the certificate resolver that has to be told the hosts, since the rule hides them; empty if there is
+ *     none
  * @param dotted true if it names its own hosts {@linkplain HostToRegexpRewriter#withFinalDots with a final dot}
  * @param wildcard the certificate's name if the rule is for a pattern of hosts; else empty
  */
@@ -31,7 +33,10 @@ public record TlsHostMatcherSyntax(String placeholder, String resolver, boolean 
         return new TlsHostMatcherSyntax(placeholder, resolver, false, pattern.text());
     }
 
-    /** Returns true if {@link #rule} differs from the given one. The router then needs a priority, and the syntax of Traefik 3. */
+    /**
+     * Returns true if {@link #rule} differs from the given one. The router then needs a priority, and the syntax of
+     * Traefik 3.
+     */
     public boolean changes(String rule) {
         return !wildcard.isEmpty()
                 || ((dotted || !placeholder.isEmpty())

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.HostPathRoute;
-import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.RegistrySection;
+import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
 import org.bolabaden.outrider.support.files.ProxyConfigQuoting;
 
@@ -164,7 +164,7 @@ public final class TraefikRules {
 
     /**
      * Returns the rule for requests whose body is longer than that, or may be. Only these are buffered, since buffering
-     * holds their answers back too.
+     * holds their responses back too.
      */
     static String longerThan(long bytes) {
         String digits = Long.toString(bytes);

@@ -27,7 +27,7 @@ final class TraefikSiteMiddlewares {
         this.service = service;
     }
 
-    static SiteModel.ForTraefik of(Service service, BasicAuthFile users, NodeSettings.Traefik settings) {
+    static SiteModel.ForTraefik of(Service service, BasicAuthFile users, NodeSettings.Traefik traefik) {
         TraefikSiteMiddlewares builder = new TraefikSiteMiddlewares(service);
         Site.Access access = service.site().access();
         Site.Changes changes = service.site().changes();
@@ -50,7 +50,7 @@ final class TraefikSiteMiddlewares {
                         "realm: " + ProxyConfigQuoting.yaml(service.name().value()) + ", users: "
                                 + list(logins(users))));
         access.forward().ifPresent(builder::ask);
-        access.largestBody().ifPresent(bytes -> builder.add(SIZED, "buffering", "maxRequestBodyBytes: " + bytes));
+        access.maxBody().ifPresent(bytes -> builder.add(SIZED, "buffering", "maxRequestBodyBytes: " + bytes));
         if (changes.stripPath()) {
             builder.add(
                     ":strip",
@@ -63,7 +63,7 @@ final class TraefikSiteMiddlewares {
         if (changes.compress()) {
             builder.add(":compress", "compress", "includedContentTypes: " + list(SiteModel.TEXTS.stream()));
         }
-        return new SiteModel.ForTraefik(List.copyOf(builder.middlewares), builder.tls(settings), builder.transport());
+        return new SiteModel.ForTraefik(List.copyOf(builder.middlewares), builder.tls(traefik), builder.transport());
     }
 
     /** Returns the users for {@code basicAuth}. A file without logins gives one user whose hash matches no password. */
@@ -73,7 +73,7 @@ final class TraefikSiteMiddlewares {
                 : users.hashes().entrySet().stream().map(login -> login.getKey() + ":" + login.getValue());
     }
 
-    /** Traefik removes the visitor's headers that the expression matches, and copies those of the server's answer. */
+    /** Traefik removes the client's headers that the expression matches, and copies those of the server's response. */
     private void ask(Site.ForwardAuth auth) {
         String headers = auth.headers().isEmpty()
                 ? ""
@@ -126,10 +126,10 @@ final class TraefikSiteMiddlewares {
      * Returns the keys of the routers' {@code tls}. A resolver finds the names in a rule itself but no patterns, so
      * these are listed as domains.
      */
-    private String tls(NodeSettings.Traefik settings) {
-        Site.Entrance entrance = service.site().entrance();
+    private String tls(NodeSettings.Traefik traefik) {
+        Site.Entrance entryPoint = service.site().entryPoint();
         List<String> keys = new ArrayList<>();
-        entrance.resolver().or(settings::certificateResolver).ifPresent(resolver -> {
+        entryPoint.resolver().or(traefik::certificateResolver).ifPresent(resolver -> {
             keys.add("certResolver: " + ProxyConfigQuoting.yaml(resolver));
             List<String> names = service.hosts().stream()
                     .map(host -> host.text().replaceFirst("^[^.]*\\*[^.]*", "*"))
@@ -142,13 +142,13 @@ final class TraefikSiteMiddlewares {
                         .collect(Collectors.joining(", ", "domains: [", "]")));
             }
         });
-        entrance.options().ifPresent(options -> keys.add("options: " + ProxyConfigQuoting.yaml(options)));
+        entryPoint.options().ifPresent(options -> keys.add("options: " + ProxyConfigQuoting.yaml(options)));
         return String.join(", ", keys);
     }
 
     private List<String> transport() {
-        BackendProtocol wire = service.wire();
-        if (service.site().timeout().isEmpty() && !wire.tls() && wire.verified()) {
+        BackendProtocol protocol = service.wire();
+        if (service.site().timeout().isEmpty() && !protocol.tls() && protocol.verified()) {
             return List.of();
         }
         List<String> lines = new ArrayList<>();
@@ -158,10 +158,10 @@ final class TraefikSiteMiddlewares {
                         .map(time -> ", responseHeaderTimeout: \"" + time.toMillis() + "ms\"")
                         .orElse("")
                 + "}");
-        if (!wire.verified()) {
+        if (!protocol.verified()) {
             lines.add("insecureSkipVerify: true");
         }
-        if (!wire.http2()) {
+        if (!protocol.http2()) {
             lines.add("disableHTTP2: true");
         }
         return lines;

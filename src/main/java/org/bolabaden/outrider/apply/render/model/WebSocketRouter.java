@@ -2,13 +2,14 @@ package org.bolabaden.outrider.apply.render.model;
 
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.routes.HopRouterSettings;
 import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
 import org.bolabaden.outrider.config.registry.routes.HopConfig;
+import org.bolabaden.outrider.config.registry.routes.HopRouterSettings;
 
 /**
- * The router that hands the WebSockets for this node's own {@code one-at-a-time} copy to HAProxy, which can end them when the turn passes.
- * They come back as from another node, with the visitor's address, and then pass the label's router.
+ * The router that hands the WebSockets for this node's own {@code one-at-a-time} copy to HAProxy, which can end them
+ * when the turn passes. They come back as from another node, with the client's address, and then pass the label's
+ * router.
  *
  * @param priority above that of the label
  * @param url HAProxy's listener
@@ -18,13 +19,13 @@ import org.bolabaden.outrider.config.registry.routes.HopConfig;
 public record WebSocketRouter(int priority, String url, String to) {
     static final WebSocketRouter NONE = new WebSocketRouter(0, "", "");
 
-    static WebSocketRouter of(HopConfig forwarding, Service service, HopRouterSettings variant) {
-        return forwarding
+    static WebSocketRouter of(HopConfig hopConfig, Service service, HopRouterSettings router) {
+        return hopConfig
                 .listener()
-                .filter(listener -> service.copies().standsIn() && listener.leadsBack(variant))
-                .flatMap(listener -> listener.own(variant.scheme())
+                .filter(listener -> service.copyPolicy().standsIn() && listener.leadsBack(router))
+                .flatMap(listener -> listener.own(router.scheme())
                         .map(own -> new WebSocketRouter(
-                                variant.above().getAsInt(),
+                                router.above().getAsInt(),
                                 listener.url().toString(),
                                 HopBackendNames.request(
                                         listener.key(),

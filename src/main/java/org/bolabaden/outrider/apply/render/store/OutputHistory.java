@@ -36,11 +36,7 @@ record OutputHistory(List<OutputHistoryEntry> entries, OutputHistoryEntry added,
      * @param extension the file's extension, with its dot
      */
     static OutputHistory ours(
-            List<OutputHistoryEntry> entries,
-            String fingerprint,
-            String structure,
-            Instant at,
-            String extension) {
+            List<OutputHistoryEntry> entries, String fingerprint, String structure, Instant at, String extension) {
         Predicate<OutputHistoryEntry> same = entry -> entry.structure().equals(Optional.of(structure));
         if (!entries.isEmpty() && same.test(entries.getLast())) {
             OutputHistoryEntry newest = entries.getLast();
@@ -49,14 +45,12 @@ record OutputHistory(List<OutputHistoryEntry> entries, OutputHistoryEntry added,
             return new OutputHistory(
                     replaceNewest(entries, next), next, !newest.fingerprint().equals(fingerprint));
         }
-        List<OutputHistoryEntry> others =
-                entries.stream().filter(same.negate()).toList();
+        List<OutputHistoryEntry> others = entries.stream().filter(same.negate()).toList();
         return with(entries, others, fingerprint, Optional.of(structure), at, extension);
     }
 
     /** Adds a content that Outrider did not write, unless it is kept already. */
-    static OutputHistory foreign(
-            List<OutputHistoryEntry> entries, String fingerprint, Instant at, String extension) {
+    static OutputHistory foreign(List<OutputHistoryEntry> entries, String fingerprint, Instant at, String extension) {
         return entries.stream()
                 .filter(entry -> !entry.ours() && entry.fingerprint().equals(fingerprint))
                 .findFirst()
@@ -71,8 +65,7 @@ record OutputHistory(List<OutputHistoryEntry> entries, OutputHistoryEntry added,
             Optional<String> structure,
             Instant at,
             String extension) {
-        int number = 1
-                + all.stream().mapToInt(OutputHistoryEntry::number).max().orElse(0);
+        int number = 1 + all.stream().mapToInt(OutputHistoryEntry::number).max().orElse(0);
         String file = "%04d-%s%s".formatted(number, TIME.format(at), extension);
         OutputHistoryEntry added =
                 new OutputHistoryEntry(file, fingerprint, structure, at.truncatedTo(ChronoUnit.MILLIS));
@@ -93,15 +86,13 @@ record OutputHistory(List<OutputHistoryEntry> entries, OutputHistoryEntry added,
         return lastGood.equals(Optional.of(entries.getFirst())) ? entries.get(1) : entries.getFirst();
     }
 
-    private static List<OutputHistoryEntry> replaceNewest(
-            List<OutputHistoryEntry> entries, OutputHistoryEntry next) {
+    private static List<OutputHistoryEntry> replaceNewest(List<OutputHistoryEntry> entries, OutputHistoryEntry next) {
         List<OutputHistoryEntry> replaced = new ArrayList<>(entries);
         replaced.set(replaced.size() - 1, next);
         return replaced;
     }
 
-    static Optional<OutputHistoryEntry> newest(
-            List<OutputHistoryEntry> entries, Predicate<OutputHistoryEntry> which) {
+    static Optional<OutputHistoryEntry> newest(List<OutputHistoryEntry> entries, Predicate<OutputHistoryEntry> which) {
         return entries.reversed().stream().filter(which).findFirst();
     }
 }

@@ -13,7 +13,8 @@ import org.bolabaden.outrider.support.files.FileContent;
  * @param written the fingerprint of the last content that Outrider wrote; empty if none is known
  * @param writing the fingerprint of the content that is about to be written
  * @param structure the structure of the last content that Outrider wrote
- * @param live what the proxy is proven to have: a structure for a HAProxy with a socket, else a fingerprint; empty if unknown
+ * @param live what the proxy is proven to have: a structure for a HAProxy with a socket, else a fingerprint; empty if
+ *     unknown
  * @param at when Outrider last wrote the file
  * @param history the kept contents, the oldest first
  */

@@ -69,8 +69,7 @@ public final class OutputStateCodec {
         try (Stream<Path> files = Files.list(home)) {
             for (Path file : files.sorted().toList()) {
                 String name = file.getFileName().toString();
-                OutputHistoryEntry entry =
-                        new OutputHistoryEntry(name, "", Optional.empty(), Instant.EPOCH);
+                OutputHistoryEntry entry = new OutputHistoryEntry(name, "", Optional.empty(), Instant.EPOCH);
                 if (entry.number() > 0) {
                     String fingerprint =
                             FileContent.read(file).map(FileContent::fingerprint).orElse("");
@@ -83,16 +82,16 @@ public final class OutputStateCodec {
         return entries;
     }
 
-    static void write(Path file, Path output, OutputState record) throws IOException {
+    static void write(Path file, Path output, OutputState state) throws IOException {
         FILE.write(
                 file,
                 new Stored(
                         output.toString(),
-                        record.written(),
-                        record.writing(),
-                        record.structure(),
-                        record.live(),
-                        record.at(),
-                        record.history().stream().map(Copy::of).toList()));
+                        state.written(),
+                        state.writing(),
+                        state.structure(),
+                        state.live(),
+                        state.at(),
+                        state.history().stream().map(Copy::of).toList()));
     }
 }

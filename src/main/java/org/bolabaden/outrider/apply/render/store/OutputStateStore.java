@@ -106,15 +106,15 @@ public final class OutputStateStore {
      * Saves what Outrider remembers about a rendered file, so that it can tell its own content from a user's edit after
      * a restart. If the write fails, the record is kept in memory.
      */
-    public void save(Path output, OutputState record) {
+    public void save(Path output, OutputState state) {
         Path home = home(output);
         try {
             makeHome(home);
-            OutputStateCodec.write(home.resolve("record.json"), output, record);
+            OutputStateCodec.write(home.resolve("record.json"), output, state);
             unsaved.remove(output);
             savedInRound = true;
         } catch (IOException full) {
-            unsaved.put(output, record);
+            unsaved.put(output, state);
             refuse("state_not_written", home, full);
             forget(home.resolve("record.json"));
         }
@@ -133,14 +133,14 @@ public final class OutputStateStore {
     }
 
     /** Adds a text that Outrider wrote to the output's history. The caller must save the returned record. */
-    public OutputState keep(OutputState record, OutputText ours) {
+    public OutputState keep(OutputState state, OutputText ours) {
         FileContent content = FileContent.of(ours.text());
         return keep(
                 ours.output(),
-                record,
+                state,
                 content,
                 OutputHistory.ours(
-                        record.history(),
+                        state.history(),
                         ours.fingerprint(),
                         ours.structure(),
                         clock.instant(),
@@ -148,44 +148,43 @@ public final class OutputStateStore {
     }
 
     /** Adds a content that Outrider did not write to the output's history. The caller must save the returned record. */
-    public OutputState keep(OutputState record, Path output, FileContent foreign) {
-        OutputHistory next = OutputHistory.foreign(
-                record.history(), foreign.fingerprint(), clock.instant(), extension(output));
-        return keep(output, record, foreign, next);
+    public OutputState keep(OutputState state, Path output, FileContent foreign) {
+        OutputHistory next =
+                OutputHistory.foreign(state.history(), foreign.fingerprint(), clock.instant(), extension(output));
+        return keep(output, state, foreign, next);
     }
 
-    private OutputState keep(
-            Path output, OutputState record, FileContent content, OutputHistory next) {
+    private OutputState keep(Path output, OutputState state, FileContent content, OutputHistory next) {
         if (!next.fresh()) {
-            return record;
+            return state;
         }
         Path home = home(output);
         try {
             makeHome(home);
             AtomicFile.clear(home);
             AtomicFile.replace(home.resolve(next.added().file()), content.bytes());
-            for (OutputHistoryEntry entry : record.history()) {
+            for (OutputHistoryEntry entry : state.history()) {
                 if (next.entries().stream().noneMatch(kept -> kept.file().equals(entry.file()))) {
                     Files.deleteIfExists(home.resolve(entry.file()));
                 }
             }
-            return record.history(next.entries());
+            return state.history(next.entries());
         } catch (IOException full) {
             refuse("state_not_written", home, full);
-            return record;
+            return state;
         }
     }
 
     /** Returns the path of a content's copy in the history; empty if none could be kept. */
-    public Optional<Path> copy(Path output, OutputState record, FileContent content) {
+    public Optional<Path> copy(Path output, OutputState state, FileContent content) {
         return OutputHistory.newest(
-                        record.history(), entry -> entry.fingerprint().equals(content.fingerprint()))
+                        state.history(), entry -> entry.fingerprint().equals(content.fingerprint()))
                 .map(entry -> home(output).resolve(entry.file()));
     }
 
     /** Returns the newest matching entry of the history whose file is still readable and unchanged. */
-    public Optional<Kept> newest(Path output, OutputState record, Predicate<OutputHistoryEntry> which) {
-        for (OutputHistoryEntry entry : record.history().reversed()) {
+    public Optional<Kept> newest(Path output, OutputState state, Predicate<OutputHistoryEntry> which) {
+        for (OutputHistoryEntry entry : state.history().reversed()) {
             if (which.test(entry)) {
                 try {
                     Optional<FileContent> content =

@@ -12,8 +12,7 @@ import org.bolabaden.outrider.config.registry.settings.ProxyKind;
  * @param structure the fingerprint of the text without the parts that HAProxy takes over its runtime socket
  * @param byReload true if HAProxy has no runtime socket, so that those parts need a reload too
  */
-public record OutputText(
-        Template template, String text, String fingerprint, String structure, boolean byReload) {
+public record OutputText(Template template, String text, String fingerprint, String structure, boolean byReload) {
     public OutputText(Template template, String text, String fingerprint, String structure) {
         this(template, text, fingerprint, structure, false);
     }
@@ -41,7 +40,7 @@ public record OutputText(
         };
     }
 
-    public boolean liveIn(OutputState record) {
-        return record.live().equals(Optional.of(mark()));
+    public boolean liveIn(OutputState state) {
+        return state.live().equals(Optional.of(mark()));
     }
 }

@@ -15,7 +15,7 @@ public final class ErrorText {
     public static final String NOT_WRITTEN = ": cannot be written: ";
 
     private static final int MAX_PROBLEMS = 10;
-    private static final int LONGEST_PROBLEM = 300;
+    private static final int MAX_PROBLEM = 300;
 
     private ErrorText() {}
 
@@ -70,6 +70,6 @@ public final class ErrorText {
 
     public static String line(String text) {
         String line = text.replaceAll("\\s+", " ").strip();
-        return line.length() <= LONGEST_PROBLEM ? line : PrintableText.beginning(line, LONGEST_PROBLEM) + "…";
+        return line.length() <= MAX_PROBLEM ? line : PrintableText.beginning(line, MAX_PROBLEM) + "…";
     }
 }

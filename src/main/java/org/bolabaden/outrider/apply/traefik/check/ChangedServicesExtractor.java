@@ -75,7 +75,7 @@ final class ChangedServicesExtractor {
      * Splits the file's text into the definitions of the wanted services (key true) and all others (key false). An
      * empty section would fail the check, so the first service of each section counts as wanted.
      */
-    private static Map<Boolean, String> parts(List<Piece> pieces, Predicate<String> wanted) {
+    private static Map<Boolean, String> parts(List<Piece> pieces, Predicate<String> desired) {
         Set<String> first = new HashSet<>();
         for (int at = 1; at < pieces.size(); at++) {
             if (pieces.get(at - 1).name().isEmpty()) {
@@ -84,7 +84,7 @@ final class ChangedServicesExtractor {
         }
         return pieces.stream()
                 .collect(Collectors.partitioningBy(
-                        piece -> first.contains(piece.owner()) || wanted.test(piece.owner()),
+                        piece -> first.contains(piece.owner()) || desired.test(piece.owner()),
                         Collectors.mapping(Piece::text, Collectors.joining())));
     }
 

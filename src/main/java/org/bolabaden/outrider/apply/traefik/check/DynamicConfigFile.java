@@ -13,7 +13,7 @@ public record DynamicConfigFile(Path path, Table root) {
     private static final String TEMPLATED = "{{";
 
     /** Parses a file's text. If it cannot be read or checked, adds the reason to the findings and returns empty. */
-    static Optional<DynamicConfigFile> read(Path path, String text, ConfigFileErrors findings) {
+    static Optional<DynamicConfigFile> read(Path path, String text, ConfigFileErrors errors) {
         int templated = text.indexOf(TEMPLATED);
         if (templated >= 0) {
             int line = 1
@@ -21,13 +21,13 @@ public record DynamicConfigFile(Path path, Table root) {
                             .chars()
                             .filter(c -> c == '\n')
                             .count();
-            findings.add(
+            errors.add(
                     line,
                     "has '{{', which Traefik treats as a Go template, so Outrider cannot check the result;"
                             + " expected plain YAML (inside double quotes \"\\u007b\\u007b\" gives literal braces)");
             return Optional.empty();
         }
-        return TraefikYamlReader.read(text, findings).map(root -> new DynamicConfigFile(path, root));
+        return TraefikYamlReader.read(text, errors).map(root -> new DynamicConfigFile(path, root));
     }
 
     /** Returns true if Traefik runs the text through Go's templates before it reads it. */

@@ -20,10 +20,10 @@ import org.bolabaden.outrider.fleet.traefik.model.ConfigElementKind;
  * makes it drop every router of every file beside it.
  *
  * <p>A candidate is read together with the other YAML files in and below its output's directory, as Traefik reads them.
- * It must be YAML of the shape that the running Traefik knows ({@code DynamicConfigSchema}). Every element that it refers to
- * must be defined, in it or beside it. No name of a router or a service may be in two files, because Traefik takes only
- * one of the two. Rules, URLs and regular expressions must be valid. A neighbouring file that cannot be checked (TOML,
- * Go templates) is no fault of the candidate: any name counts as defined in it.
+ * It must be YAML of the shape that the running Traefik knows ({@code DynamicConfigSchema}). Every element that it
+ * refers to must be defined, in it or beside it. No name of a router or a service may be in two files, because Traefik
+ * takes only one of the two. Rules, URLs and regular expressions must be valid. A neighbouring file that cannot be
+ * checked (TOML, Go templates) is no fault of the candidate: any name counts as defined in it.
  *
  * <p>The user's own templates that have a {@code validate} command are left to that command; their definitions count
  * for the other files.
@@ -46,8 +46,7 @@ public final class DynamicConfigurationCheck implements OutputCheck {
     /** A text of the built-in template that passed the check, and the other inputs on which that result depended. */
     private record Passed(String text, Surroundings surroundings) {}
 
-    private record Surroundings(
-            Path output, TraefikDialect dialect, Set<String> named, ProviderDirectory siblings) {}
+    private record Surroundings(Path output, TraefikDialect dialect, Set<String> named, ProviderDirectory siblings) {}
 
     /** Creates a check for a Traefik of unknown version. */
     public DynamicConfigurationCheck() {
@@ -88,8 +87,7 @@ public final class DynamicConfigurationCheck implements OutputCheck {
         boolean stillRight = passed.filter(before -> before.surroundings().equals(now))
                 .flatMap(before -> ChangedServicesExtractor.of(before.text(), candidate.text()))
                 .filter(part -> ofAll(
-                                List.of(new CandidateOutput(candidate.template(), candidate.file(), part)),
-                                siblings)
+                                List.of(new CandidateOutput(candidate.template(), candidate.file(), part)), siblings)
                         .isEmpty())
                 .isPresent();
         List<String> problems = stillRight ? List.of() : ofAll(List.of(candidate), siblings);
@@ -128,31 +126,28 @@ public final class DynamicConfigurationCheck implements OutputCheck {
     }
 
     /**
-     * Checks an {@code OutriderOwnedRouterFile}. Its names are Outrider's own and it refers to no other file, so it is read alone. Its maker has
-     * chosen the rule syntax of the running Traefik, so either syntax passes.
+     * Checks an {@code OutriderOwnedRouterFile}. Its names are Outrider's own and it refers to no other file, so it is
+     * read alone. Its maker has chosen the rule syntax of the running Traefik, so either syntax passes.
      */
     public static List<String> problemsOfOwn(Path file, String text) {
         List<String> problems = problemsAlone(file, text, TraefikDialect.USUAL);
         return problems.isEmpty()
-                        || problemsAlone(
-                                        file,
-                                        text,
-                                        new TraefikDialect(TraefikDialect.USUAL.version(), true))
+                        || problemsAlone(file, text, new TraefikDialect(TraefikDialect.USUAL.version(), true))
                                 .isEmpty()
                 ? List.of()
                 : problems;
     }
 
     private static List<String> problemsAlone(Path file, String text, TraefikDialect dialect) {
-        ConfigFileErrors findings = new ConfigFileErrors(file);
-        DynamicConfigFile.read(file, text, findings).ifPresent(read -> {
-            ValueTypeCheck.check(read.root(), dialect.version(), findings);
-            if (findings.lines().isEmpty()) {
+        ConfigFileErrors errors = new ConfigFileErrors(file);
+        DynamicConfigFile.read(file, text, errors).ifPresent(read -> {
+            ValueTypeCheck.check(read.root(), dialect.version(), errors);
+            if (errors.lines().isEmpty()) {
                 new DynamicConfigurationCheck()
-                        .judge(read, new ProviderDirectory(List.of(), true), true, dialect, findings);
+                        .judge(read, new ProviderDirectory(List.of(), true), true, dialect, errors);
             }
         });
-        return findings.lines();
+        return errors.lines();
     }
 
     @Override
@@ -198,13 +193,13 @@ public final class DynamicConfigurationCheck implements OutputCheck {
             ProviderDirectory siblings,
             boolean complete,
             TraefikDialect dialect,
-            ConfigFileErrors findings) {
+            ConfigFileErrors errors) {
         List<DynamicConfigFile> all = new ArrayList<>(List.of(file));
         all.addAll(siblings.files());
         DynamicConfigNameIndex definitions = new DynamicConfigNameIndex(all, complete, named.get());
-        HttpSectionCheck.check(file, definitions, parents(all), dialect, findings);
-        TcpUdpSectionCheck.check(file, definitions, findings);
-        duplicates(file, new DynamicConfigNameIndex(siblings.files(), true), findings);
+        HttpSectionCheck.check(file, definitions, parents(all), dialect, errors);
+        TcpUdpSectionCheck.check(file, definitions, errors);
+        duplicates(file, new DynamicConfigNameIndex(siblings.files(), true), errors);
     }
 
     /** Returns the routers that other routers name as their parent. These need no service. */
@@ -218,11 +213,11 @@ public final class DynamicConfigurationCheck implements OutputCheck {
         return parents;
     }
 
-    private static void duplicates(DynamicConfigFile file, DynamicConfigNameIndex others, ConfigFileErrors findings) {
+    private static void duplicates(DynamicConfigFile file, DynamicConfigNameIndex others, ConfigFileErrors errors) {
         for (ConfigElementKind kind : UNIQUE) {
             file.defined(kind)
                     .forEach((name, entry) -> others.find(kind, name)
-                            .ifPresent(other -> findings.add(
+                            .ifPresent(other -> errors.add(
                                     entry.line(),
                                     kind.noun() + " '" + name + "' is also defined at "
                                             + other.file().path() + ":" + other.line()

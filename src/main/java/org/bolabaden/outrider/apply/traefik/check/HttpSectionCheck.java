@@ -24,16 +24,15 @@ final class HttpSectionCheck {
     private static final Set<String> SCHEMES = Set.of("http", "https", "h2c");
 
     private final DynamicConfigNameIndex definitions;
-    private final ConfigFileErrors findings;
+    private final ConfigFileErrors errors;
     private final UndefinedReferenceCheck references;
     private final TraefikDialect dialect;
 
-    private HttpSectionCheck(
-            DynamicConfigNameIndex definitions, TraefikDialect dialect, ConfigFileErrors findings) {
+    private HttpSectionCheck(DynamicConfigNameIndex definitions, TraefikDialect dialect, ConfigFileErrors errors) {
         this.dialect = dialect;
         this.definitions = definitions;
-        this.findings = findings;
-        this.references = new UndefinedReferenceCheck(definitions, findings);
+        this.errors = errors;
+        this.references = new UndefinedReferenceCheck(definitions, errors);
     }
 
     static void check(
@@ -41,11 +40,11 @@ final class HttpSectionCheck {
             DynamicConfigNameIndex definitions,
             Set<String> parents,
             TraefikDialect dialect,
-            ConfigFileErrors findings) {
-        HttpSectionCheck check = new HttpSectionCheck(definitions, dialect, findings);
+            ConfigFileErrors errors) {
+        HttpSectionCheck check = new HttpSectionCheck(definitions, dialect, errors);
         each(file, ConfigElementKind.HTTP_ROUTER, (name, line, router) -> check.router(name, line, router, parents));
         each(file, ConfigElementKind.HTTP_SERVICE, check::service);
-        each(file, ConfigElementKind.HTTP_MIDDLEWARE, new MiddlewareCheck(check.references, findings)::check);
+        each(file, ConfigElementKind.HTTP_MIDDLEWARE, new MiddlewareCheck(check.references, errors)::check);
     }
 
     /** Checks one named definition. */
@@ -66,9 +65,9 @@ final class HttpSectionCheck {
         String what = "router '" + name + "'";
         router.scalar("rule")
                 .filter(rule -> !rule.text().isBlank())
-                .ifPresentOrElse(rule -> rule(what, router, rule), () -> findings.add(line, what + " has no rule"));
+                .ifPresentOrElse(rule -> rule(what, router, rule), () -> errors.add(line, what + " has no rule"));
         if (router.scalar("service").isEmpty() && !parents.contains(name)) {
-            findings.add(line, what + " has no service");
+            errors.add(line, what + " has no service");
         }
         references.one(what, router, "service", ConfigElementKind.HTTP_SERVICE);
         references.all(what, router, "middlewares", ConfigElementKind.HTTP_MIDDLEWARE);
@@ -84,7 +83,7 @@ final class HttpSectionCheck {
             return;
         }
         Rule.fault(rule.text(), Protocol.HTTP)
-                .ifPresent(fault -> findings.add(rule.line(), what + ": rule " + rule.expression() + ": " + fault));
+                .ifPresent(fault -> errors.add(rule.line(), what + ": rule " + rule.expression() + ": " + fault));
     }
 
     private void service(String name, int line, Table service) {
@@ -94,7 +93,7 @@ final class HttpSectionCheck {
                 .filter(key -> !key.equalsIgnoreCase("middlewares"))
                 .count();
         if (types != 1) {
-            findings.add(
+            errors.add(
                     line,
                     what + " has " + types
                             + " types, expected one of loadBalancer, weighted, failover, mirroring,"
@@ -107,27 +106,27 @@ final class HttpSectionCheck {
         }
         if (service.table("loadBalancer").isEmpty()
                 && ChildServiceReferences.of(service).isEmpty()) {
-            findings.add(line, what + " has no service to send requests to");
+            errors.add(line, what + " has no service to send requests to");
         }
         new ChildServiceReferences(definitions)
                 .faults(name, service)
-                .forEach(fault -> findings.add(line, what + " " + fault));
+                .forEach(fault -> errors.add(line, what + " " + fault));
     }
 
     private void loadBalancer(String what, int line, Table balancer) {
         List<Table> servers = balancer.tables("servers");
         if (servers.isEmpty() && !isHostWithoutContainer(balancer)) {
-            findings.add(line, what + " has no servers");
+            errors.add(line, what + " has no servers");
         }
         for (Table server : servers) {
             server.scalar("url")
                     .ifPresentOrElse(
-                            url -> url(what, url), () -> findings.add(server.line(), what + ": a server has no url"));
+                            url -> url(what, url), () -> errors.add(server.line(), what + ": a server has no url"));
         }
         List<String> strategies = dialect.version().isAtLeast(ALL_STRATEGIES) ? STRATEGIES : FIRST_STRATEGIES;
         balancer.scalar("strategy")
                 .filter(strategy -> !strategies.contains(strategy.text()))
-                .ifPresent(strategy -> findings.add(
+                .ifPresent(strategy -> errors.add(
                         strategy.line(),
                         what + ": strategy is " + strategy.shown() + ", expected " + String.join(" or ", strategies)));
         references.one(what, balancer, "serversTransport", ConfigElementKind.HTTP_TRANSPORT);
@@ -135,7 +134,7 @@ final class HttpSectionCheck {
 
     /**
      * Returns true if the load balancer is empty on purpose, to answer 503 for a discovered host whose containers are
-     * gone. In any other service an empty list of servers is a mistake.
+     * gone. In any other service an empty list of servers is an error.
      */
     private static boolean isHostWithoutContainer(Table balancer) {
         return balancer.get("servers").isPresent()
@@ -154,6 +153,6 @@ final class HttpSectionCheck {
         } catch (URISyntaxException wrong) {
             // A URL that cannot be parsed is reported below, like any other wrong URL.
         }
-        findings.add(url.line(), what + ": url is " + url.shown() + ", expected a URL such as http://10.8.0.1:8080");
+        errors.add(url.line(), what + ": url is " + url.shown() + ", expected a URL such as http://10.8.0.1:8080");
     }
 }

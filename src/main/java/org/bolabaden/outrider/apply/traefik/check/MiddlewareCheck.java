@@ -8,7 +8,7 @@ import org.bolabaden.outrider.fleet.traefik.model.ConfigElementKind;
 import org.bolabaden.outrider.fleet.traefik.model.GoRegexValidator;
 
 /** Checks the references and values of an HTTP middleware. */
-record MiddlewareCheck(UndefinedReferenceCheck references, ConfigFileErrors findings) {
+record MiddlewareCheck(UndefinedReferenceCheck references, ConfigFileErrors errors) {
     private static final Map<String, List<String>> REGEXES = Map.of(
             "redirectRegex", List.of("regex"),
             "replacePathRegex", List.of("regex"),
@@ -19,7 +19,7 @@ record MiddlewareCheck(UndefinedReferenceCheck references, ConfigFileErrors find
     void check(String name, int line, Table middleware) {
         String what = "middleware '" + name + "'";
         if (middleware.entries().size() != 1) {
-            findings.add(line, what + " has " + middleware.entries().size() + " middleware types, expected one");
+            errors.add(line, what + " has " + middleware.entries().size() + " middleware types, expected one");
             return;
         }
         middleware
@@ -42,7 +42,7 @@ record MiddlewareCheck(UndefinedReferenceCheck references, ConfigFileErrors find
 
     private void regex(String what, Scalar regex) {
         GoRegexValidator.fault(regex.text())
-                .ifPresent(fault -> findings.add(
+                .ifPresent(fault -> errors.add(
                         regex.line(), what + ": the regular expression " + regex.expression() + " is wrong: " + fault));
     }
 
@@ -51,7 +51,7 @@ record MiddlewareCheck(UndefinedReferenceCheck references, ConfigFileErrors find
                 .map(Scalar::text)
                 .filter(text -> text.matches("\\+?0*[1-9][0-9]*"))
                 .isEmpty()) {
-            findings.add(line, what + ": retry needs attempts, one or more");
+            errors.add(line, what + ": retry needs attempts, one or more");
         }
     }
 }

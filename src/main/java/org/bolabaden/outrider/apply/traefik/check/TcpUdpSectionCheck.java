@@ -8,9 +8,9 @@ import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 
 /** Checks the rules, references and servers in a file's {@code tcp} and {@code udp} sections. */
-record TcpUdpSectionCheck(UndefinedReferenceCheck references, ConfigFileErrors findings) {
-    static void check(DynamicConfigFile file, DynamicConfigNameIndex definitions, ConfigFileErrors findings) {
-        TcpUdpSectionCheck check = new TcpUdpSectionCheck(new UndefinedReferenceCheck(definitions, findings), findings);
+record TcpUdpSectionCheck(UndefinedReferenceCheck references, ConfigFileErrors errors) {
+    static void check(DynamicConfigFile file, DynamicConfigNameIndex definitions, ConfigFileErrors errors) {
+        TcpUdpSectionCheck check = new TcpUdpSectionCheck(new UndefinedReferenceCheck(definitions, errors), errors);
         HttpSectionCheck.each(file, ConfigElementKind.TCP_ROUTER, check::tcpRouter);
         HttpSectionCheck.each(
                 file,
@@ -33,7 +33,7 @@ record TcpUdpSectionCheck(UndefinedReferenceCheck references, ConfigFileErrors f
         references.all(what, router, "middlewares", ConfigElementKind.TCP_MIDDLEWARE);
         router.table("tls").ifPresent(tls -> references.one(what, tls, "options", ConfigElementKind.TLS_OPTIONS));
         router.scalar("rule")
-                .ifPresentOrElse(rule -> rule(what, router, rule), () -> findings.add(line, what + " has no rule"));
+                .ifPresentOrElse(rule -> rule(what, router, rule), () -> errors.add(line, what + " has no rule"));
     }
 
     private void rule(String what, Table router, Scalar rule) {
@@ -41,13 +41,13 @@ record TcpUdpSectionCheck(UndefinedReferenceCheck references, ConfigFileErrors f
             return;
         }
         Rule.fault(rule.text(), Protocol.TCP)
-                .ifPresent(fault -> findings.add(rule.line(), what + ": rule " + rule.expression() + ": " + fault));
+                .ifPresent(fault -> errors.add(rule.line(), what + ": rule " + rule.expression() + ": " + fault));
     }
 
     private void service(String noun, String name, int line, Table router) {
         String what = noun + " '" + name + "'";
         if (router.scalar("service").isEmpty()) {
-            findings.add(line, what + " has no service");
+            errors.add(line, what + " has no service");
         }
         references.one(
                 what,
@@ -59,7 +59,7 @@ record TcpUdpSectionCheck(UndefinedReferenceCheck references, ConfigFileErrors f
     private void balancer(ConfigElementKind kind, String name, int line, Table service) {
         String what = kind.noun() + " '" + name + "'";
         if (service.entries().size() != 1) {
-            findings.add(line, what + " has " + service.entries().size() + " types, expected loadBalancer or weighted");
+            errors.add(line, what + " has " + service.entries().size() + " types, expected loadBalancer or weighted");
             return;
         }
         service.table("loadBalancer").ifPresent(balancer -> servers(what, line, balancer, name.startsWith(":")));
@@ -72,13 +72,13 @@ record TcpUdpSectionCheck(UndefinedReferenceCheck references, ConfigFileErrors f
     private void servers(String what, int line, Table balancer, boolean own) {
         List<Table> servers = balancer.tables("servers");
         if (servers.isEmpty() && !own) {
-            findings.add(line, what + " has no servers");
+            errors.add(line, what + " has no servers");
         }
         for (Table server : servers) {
             if (server.scalar("address")
                     .filter(at -> at.text().matches(".*:[0-9]{1,5}"))
                     .isEmpty()) {
-                findings.add(server.line(), what + ": a server has no address, expected one such as 10.8.0.1:6379");
+                errors.add(server.line(), what + ": a server has no address, expected one such as 10.8.0.1:6379");
             }
         }
         references.one(what, balancer, "serversTransport", ConfigElementKind.TCP_TRANSPORT);
@@ -86,7 +86,7 @@ record TcpUdpSectionCheck(UndefinedReferenceCheck references, ConfigFileErrors f
 
     private void middleware(String name, int line, Table middleware) {
         if (middleware.entries().size() != 1) {
-            findings.add(
+            errors.add(
                     line,
                     "tcp middleware '" + name + "' has " + middleware.entries().size()
                             + " middleware types, expected one");

@@ -18,7 +18,7 @@ import org.snakeyaml.engine.v2.nodes.Tag;
 import org.snakeyaml.engine.v2.schema.CoreSchema;
 
 /** Reads a file as Traefik's own YAML reader does, and says where Traefik would refuse it. */
-record TraefikYamlReader(ConfigFileErrors findings) implements BoundedYamlParser.Builder<YamlValue> {
+record TraefikYamlReader(ConfigFileErrors errors) implements BoundedYamlParser.Builder<YamlValue> {
     // A service takes some 100 YAML values, so this limit has room for the largest registry.
     private static final int MAX_VALUES = 1_000_000;
 
@@ -26,31 +26,30 @@ record TraefikYamlReader(ConfigFileErrors findings) implements BoundedYamlParser
      * Returns the file's top-level mapping, which has no entries for a blank file. If the file cannot be read, adds the
      * reason to the findings and returns empty.
      */
-    static Optional<Table> read(String text, ConfigFileErrors findings) {
+    static Optional<Table> read(String text, ConfigFileErrors errors) {
         try {
-            YamlValue root = new BoundedYamlParser<>(
-                            text, new CoreSchema(), MAX_VALUES, new TraefikYamlReader(findings))
+            YamlValue root = new BoundedYamlParser<>(text, new CoreSchema(), MAX_VALUES, new TraefikYamlReader(errors))
                     .document()
                     .orElse(new Nothing(1));
             if (root instanceof Items || root instanceof Scalar) {
-                findings.add(root.line(), "is " + root.shown() + ", expected a mapping with http, tcp, udp or tls");
+                errors.add(root.line(), "is " + root.shown() + ", expected a mapping with http, tcp, udp or tls");
                 return Optional.empty();
             }
             return Optional.of(root instanceof Table table ? table : new Table(1, Map.of()));
         } catch (BoundedYamlParser.RefusedException refused) {
-            findings.add(line(refused), refused.getProblem());
+            errors.add(line(refused), refused.getProblem());
         } catch (MarkedYamlEngineException malformed) {
-            findings.add(line(malformed), "not valid YAML: " + ParserMessageRedactor.of(malformed.getProblem()));
+            errors.add(line(malformed), "not valid YAML: " + ParserMessageRedactor.of(malformed.getProblem()));
         } catch (YamlEngineException malformed) {
-            findings.add(1, "not valid YAML: " + ParserMessageRedactor.of(String.valueOf(malformed.getMessage())));
+            errors.add(1, "not valid YAML: " + ParserMessageRedactor.of(String.valueOf(malformed.getMessage())));
         }
         return Optional.empty();
     }
 
-    private static int line(MarkedYamlEngineException mistake) {
+    private static int line(MarkedYamlEngineException error) {
         return 1
-                + mistake.getProblemMark()
-                        .or(mistake::getContextMark)
+                + error.getProblemMark()
+                        .or(error::getContextMark)
                         .map(Mark::getLine)
                         .orElse(0);
     }
@@ -70,11 +69,11 @@ record TraefikYamlReader(ConfigFileErrors findings) implements BoundedYamlParser
         Map<String, Entry> entries = LinkedHashMap.newLinkedHashMap(pairs.size());
         for (BoundedYamlParser.Pair<YamlValue> pair : pairs) {
             if (!(pair.key() instanceof Scalar key)) {
-                findings.add(pair.key().line(), "a key is not text, expected a name");
+                errors.add(pair.key().line(), "a key is not text, expected a name");
             } else if (!pair.named()) {
-                findings.add(key.line(), "the key " + key.shown() + " is not text: put it in quotes");
+                errors.add(key.line(), "the key " + key.shown() + " is not text: put it in quotes");
             } else if (entries.putIfAbsent(key.text(), new Entry(key.line(), pair.value())) != null) {
-                findings.add(key.line(), "duplicate key " + key.shown());
+                errors.add(key.line(), "duplicate key " + key.shown());
             }
         }
         merged.forEach(value -> merge(value, entries));
@@ -86,8 +85,8 @@ record TraefikYamlReader(ConfigFileErrors findings) implements BoundedYamlParser
         switch (value) {
             case Table table -> table.entries().forEach(into::putIfAbsent);
             case Items items -> items.values().forEach(item -> merge(item, into));
-            case Scalar scalar -> findings.add(scalar.line(), "'<<' merges a mapping, not " + scalar.shown());
-            case Nothing nothing -> findings.add(nothing.line(), "'<<' has no value, expected a mapping to merge");
+            case Scalar scalar -> errors.add(scalar.line(), "'<<' merges a mapping, not " + scalar.shown());
+            case Nothing nothing -> errors.add(nothing.line(), "'<<' has no value, expected a mapping to merge");
         }
     }
 }

@@ -5,7 +5,7 @@ import org.bolabaden.outrider.apply.traefik.check.YamlValue.Table;
 import org.bolabaden.outrider.fleet.traefik.model.ConfigElementKind;
 
 /** Reports references to elements that are not defined. */
-record UndefinedReferenceCheck(DynamicConfigNameIndex definitions, ConfigFileErrors findings) {
+record UndefinedReferenceCheck(DynamicConfigNameIndex definitions, ConfigFileErrors errors) {
     /** Checks the reference in a key, if the key is set. */
     void one(String what, Table table, String key, ConfigElementKind kind) {
         table.scalar(key).filter(name -> !name.text().isEmpty()).ifPresent(name -> resolve(what, name, kind));
@@ -18,7 +18,7 @@ record UndefinedReferenceCheck(DynamicConfigNameIndex definitions, ConfigFileErr
 
     void resolve(String what, Scalar name, ConfigElementKind kind) {
         if (!definitions.exists(kind, name.text())) {
-            findings.add(name.line(), what + ": there is no " + kind.noun() + " " + name.shown());
+            errors.add(name.line(), what + ": there is no " + kind.noun() + " " + name.shown());
         }
     }
 }

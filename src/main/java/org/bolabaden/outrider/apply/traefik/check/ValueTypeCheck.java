@@ -17,7 +17,7 @@ import org.bolabaden.outrider.support.observe.ConfigExcerptRedactor;
  * Compares a value with its expected shape. Each finding would make Traefik drop the whole provider, or misread the
  * value. The path of a value is turned into text only when there is a finding.
  */
-record ValueTypeCheck(TraefikVersion version, ConfigFileErrors findings) {
+record ValueTypeCheck(TraefikVersion version, ConfigFileErrors errors) {
     private static final Pattern WHOLE = Pattern.compile("[-+]?[0-9]{1,19}");
     /** The syntax of Go's durations; a bare number is seconds. */
     private static final Pattern DURATION =
@@ -29,8 +29,8 @@ record ValueTypeCheck(TraefikVersion version, ConfigFileErrors findings) {
     private static final String EXTENSION = "x-";
 
     /** Reports every value of a file that does not have the shape which this release of Traefik expects. */
-    static void check(Table file, TraefikVersion version, ConfigFileErrors findings) {
-        ValueTypeCheck check = new ValueTypeCheck(version, findings);
+    static void check(Table file, TraefikVersion version, ConfigFileErrors errors) {
+        ValueTypeCheck check = new ValueTypeCheck(version, errors);
         file.entries().forEach((key, entry) -> {
             if (!key.startsWith(EXTENSION)) {
                 check.key(DynamicConfigSchema.FILE, () -> "", key, entry);
@@ -38,13 +38,13 @@ record ValueTypeCheck(TraefikVersion version, ConfigFileErrors findings) {
         });
     }
 
-    private void check(ConfigValueType shape, Supplier<String> path, int line, YamlValue value) {
-        switch (shape) {
+    private void check(ConfigValueType type, Supplier<String> path, int line, YamlValue value) {
+        switch (type) {
             case ConfigValueType.Mapping mapping -> mapping(mapping, path, line, value);
             case ConfigValueType.Named named -> named(named, path, line, value);
             case ConfigValueType.Many many -> many(many, path, line, value);
             case ConfigValueType.Plain plain -> plain(plain, path, line, value);
-            case ConfigValueType.Since since -> check(since.shape(), path, line, value);
+            case ConfigValueType.Since since -> check(since.type(), path, line, value);
             case ConfigValueType.Any any -> {}
         }
     }
@@ -54,7 +54,7 @@ record ValueTypeCheck(TraefikVersion version, ConfigFileErrors findings) {
             case Nothing nothing -> {}
             case Table table
             when table.entries().isEmpty() && !shape.mayBeEmpty() ->
-                findings.add(line, path.get() + " is empty: remove it, or Traefik refuses the file");
+                errors.add(line, path.get() + " is empty: remove it, or Traefik refuses the file");
             case Table table -> table.entries().forEach((key, entry) -> key(shape, path, key, entry));
             case Scalar scalar when shape.mayBeEmpty() && BOOLEANS.contains(scalar.text()) -> {}
             case Scalar scalar -> misfit(line, path, scalar, "a mapping");
@@ -67,9 +67,9 @@ record ValueTypeCheck(TraefikVersion version, ConfigFileErrors findings) {
         ConfigValueType expected = shape.keys().get(key.toLowerCase(Locale.ROOT));
 
         if (expected == null) {
-            findings.add(entry.line(), unknown(path.get(), key));
+            errors.add(entry.line(), unknown(path.get(), key));
         } else if (expected instanceof ConfigValueType.Since since && !version.isAtLeast(since.release())) {
-            findings.add(
+            errors.add(
                     entry.line(),
                     unknown(path.get(), key) + ": this key needs Traefik " + since.release() + ", but this node runs "
                             + version);
@@ -88,7 +88,7 @@ record ValueTypeCheck(TraefikVersion version, ConfigFileErrors findings) {
             case Nothing nothing -> {}
             case Table table
             when table.entries().isEmpty() ->
-                findings.add(line, path.get() + " is empty: remove it, or Traefik refuses the file");
+                errors.add(line, path.get() + " is empty: remove it, or Traefik refuses the file");
             case Table table ->
                 table.entries()
                         .forEach((name, entry) -> each(
@@ -102,8 +102,8 @@ record ValueTypeCheck(TraefikVersion version, ConfigFileErrors findings) {
     }
 
     /** Checks a named definition or a list item, which may be an empty mapping as far as the file's shape goes. */
-    private void each(ConfigValueType shape, Supplier<String> path, int line, YamlValue value) {
-        check(shape instanceof ConfigValueType.Mapping mapping ? mapping.orEmpty() : shape, path, line, value);
+    private void each(ConfigValueType type, Supplier<String> path, int line, YamlValue value) {
+        check(type instanceof ConfigValueType.Mapping mapping ? mapping.orEmpty() : type, path, line, value);
     }
 
     private void many(ConfigValueType.Many shape, Supplier<String> path, int line, YamlValue value) {
@@ -153,6 +153,6 @@ record ValueTypeCheck(TraefikVersion version, ConfigFileErrors findings) {
     }
 
     private void misfit(int line, Supplier<String> path, YamlValue value, String expected) {
-        findings.add(line, path.get() + " is " + value.shown() + ", expected " + expected);
+        errors.add(line, path.get() + " is " + value.shown() + ", expected " + expected);
     }
 }

@@ -30,13 +30,12 @@ sealed interface YamlValue {
      * @param text without quotes
      */
     record Scalar(int line, String text) implements YamlValue {
-        private static final int LONGEST_SHOWN = 60;
+        private static final int MAX_SHOWN = 60;
 
         /** Returns a rule or a regular expression for a message, which has to quote it to be understood. */
         String expression() {
             return "'"
-                    + PrintableText.line(
-                            ProgramOutputRedactor.ofAny().shown(TraefikRuleRedactor.of(text)), LONGEST_SHOWN)
+                    + PrintableText.line(ProgramOutputRedactor.ofAny().shown(TraefikRuleRedactor.of(text)), MAX_SHOWN)
                     + "'";
         }
     }

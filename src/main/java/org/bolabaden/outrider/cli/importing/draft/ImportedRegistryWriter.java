@@ -26,7 +26,7 @@ import org.bolabaden.outrider.support.observe.PrintableText;
 
 /** Writes the findings of an import as a services.yaml, or as the additions to an existing one. */
 public final class ImportedRegistryWriter {
-    private static final int LONGEST_COMMENT = 400;
+    private static final int MAX_COMMENT = 400;
     /**
      * The distance between a backend's port and the port for clients, since HAProxy cannot listen at the backend's own
      * port on the same node.
@@ -94,7 +94,7 @@ public final class ImportedRegistryWriter {
         draft.backend(found.backend());
         found.closedBy().forEach(draft::close);
         if (names.contains(found.name().toLowerCase(Locale.ROOT))) {
-            Optional.ofNullable(drafts.get(found.name())).ifPresent(twin -> draft.keys.setAll(twin.keys));
+            Optional.ofNullable(drafts.get(found.name())).ifPresent(copy -> draft.keys.setAll(copy.keys));
             join(found.name(), draft);
         } else {
             add(draft);
@@ -107,17 +107,17 @@ public final class ImportedRegistryWriter {
                     "port", draft.keys.has("port") ? draft.keys.path("port").asInt() : freePort(draft));
         }
         String name = freeName(draft);
-        Optional<String> mistake = mistake(name, draft).flatMap(_ -> dropRefusedKeys(name, draft));
+        Optional<String> error = error(name, draft).flatMap(_ -> dropRefusedKeys(name, draft));
         String port = draft.isTcp() ? ":" + draft.keys.path("port") : "";
-        List<String> own = draft.reach.hosts().stream()
-                .flatMap(host -> draft.reach.paths().isEmpty()
+        List<String> own = draft.scope.hosts().stream()
+                .flatMap(host -> draft.scope.paths().isEmpty()
                         ? Stream.of(host + port)
-                        : draft.reach.paths().stream().map(host::concat))
+                        : draft.scope.paths().stream().map(host::concat))
                 .toList();
         Optional<String> other =
                 own.stream().map(places::get).filter(Objects::nonNull).findFirst();
-        if (mistake.isPresent()) {
-            leave(draft, mistake.get());
+        if (error.isPresent()) {
+            leave(draft, error.get());
         } else if (other.isPresent()) {
             join(other.get(), draft);
         } else {
@@ -128,23 +128,23 @@ public final class ImportedRegistryWriter {
         }
     }
 
-    private Optional<String> mistake(String name, ImportedServiceDraft draft) {
-        return RegistryTextValidator.mistake((draft.isTcp() ? "tcp:\n" : "http:\n") + entry(name, draft));
+    private Optional<String> error(String name, ImportedServiceDraft draft) {
+        return RegistryTextValidator.error((draft.isTcp() ? "tcp:\n" : "http:\n") + entry(name, draft));
     }
 
     /**
      * Drops each key whose value services.yaml refuses, and makes the service refuse all clients. If the whole service
      * were left out, its requests would go to another one.
      *
-     * @return the mistake that remains without any key: in the hosts, paths, port or backends
+     * @return the error that remains without any key: in the hosts, paths, port or backends
      */
     private Optional<String> dropRefusedKeys(String name, ImportedServiceDraft draft) {
-        ObjectNode wanted = draft.keys.deepCopy();
+        ObjectNode desired = draft.keys.deepCopy();
         draft.keys.retain("port");
-        Optional<String> lasting = mistake(name, draft);
-        wanted.forEachEntry((key, value) -> {
+        Optional<String> lasting = error(name, draft);
+        desired.forEachEntry((key, value) -> {
             draft.keys.set(key, value);
-            Optional<String> refusal = lasting.isPresent() ? Optional.empty() : mistake(name, draft);
+            Optional<String> refusal = lasting.isPresent() ? Optional.empty() : error(name, draft);
             refusal.ifPresent(why -> {
                 draft.keys.remove(key);
                 draft.close(key + " (" + why + ")");
@@ -177,7 +177,7 @@ public final class ImportedRegistryWriter {
                             + (missing.isEmpty()
                                     ? ""
                                     : "; add " + missing + " to its backends if it is the same application")));
-        } else if (first.reach.equals(draft.reach)
+        } else if (first.scope.equals(draft.scope)
                 && (first.pool.equals(draft.pool) || first.backends.equals(draft.backends))
                 && first.keys.equals(draft.keys)
                 && first.notes.equals(draft.notes)) {
@@ -191,7 +191,7 @@ public final class ImportedRegistryWriter {
     private void leave(ImportedServiceDraft draft, String reason) {
         boolean guardsHosts = draft.isGuarded() && !draft.isTcp();
         leftOut.add(new ImportResult.LeftOut(
-                draft.from(), reason, guardsHosts ? Set.copyOf(draft.reach.hosts()) : Set.of()));
+                draft.from(), reason, guardsHosts ? Set.copyOf(draft.scope.hosts()) : Set.of()));
         if (draft.isGuarded() && draft.isTcp()) {
             lostAtPorts.add(draft);
         }
@@ -213,23 +213,23 @@ public final class ImportedRegistryWriter {
                 .map(HostPattern::new)
                 .forEach(host -> drafts.values().stream()
                         .filter(draft -> !draft.isTcp()
-                                && draft.reach.hosts().stream()
+                                && draft.scope.hosts().stream()
                                         .map(HostPattern::new)
                                         .anyMatch(host::overlaps))
                         .forEach(draft -> draft.close("the access control of " + out.from())));
     }
 
     private String freeName(ImportedServiceDraft draft) {
-        String host = draft.reach.hosts().getFirst();
-        String wanted = draft.isTcp()
+        String host = draft.scope.hosts().getFirst();
+        String desired = draft.isTcp()
                 ? draft.name
-                : draft.reach.paths().isEmpty()
+                : draft.scope.paths().isEmpty()
                         ? host
                         : HostPattern.sample(host)
-                                + draft.reach.paths().getFirst().replaceAll("[^A-Za-z0-9]+", "_");
-        String name = wanted;
+                                + draft.scope.paths().getFirst().replaceAll("[^A-Za-z0-9]+", "_");
+        String name = desired;
         for (int number = 2; names.contains(HostPattern.sample(name).toLowerCase(Locale.ROOT)); number++) {
-            name = wanted + "-" + number;
+            name = desired + "-" + number;
         }
         return name;
     }
@@ -293,6 +293,6 @@ public final class ImportedRegistryWriter {
 
     /** Returns a YAML comment on one line, whatever characters a container's name has. */
     private static String comment(String text) {
-        return "# " + PrintableText.line(text, LONGEST_COMMENT) + "\n";
+        return "# " + PrintableText.line(text, MAX_COMMENT) + "\n";
     }
 }

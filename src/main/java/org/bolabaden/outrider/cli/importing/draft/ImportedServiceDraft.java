@@ -24,7 +24,7 @@ public final class ImportedServiceDraft implements ImportResult, HealthCheckYaml
     /** The comments on the original's settings that the service lacks or changes. */
     public final Set<String> notes = new LinkedHashSet<>();
 
-    public final RuleScope reach;
+    public final RuleScope scope;
     /** The name of a tcp service; empty for an http service, which is named after its host. */
     public final String name;
 
@@ -37,10 +37,10 @@ public final class ImportedServiceDraft implements ImportResult, HealthCheckYaml
     private final String from;
     private boolean closed;
 
-    public ImportedServiceDraft(String from, String name, RuleScope reach) {
+    public ImportedServiceDraft(String from, String name, RuleScope scope) {
         this.from = from;
         this.name = name.replaceAll("[^A-Za-z0-9._-]", "-");
-        this.reach = reach;
+        this.scope = scope;
     }
 
     /**
@@ -153,13 +153,13 @@ public final class ImportedServiceDraft implements ImportResult, HealthCheckYaml
     /** Returns all keys of the service as they are written under that name in services.yaml. */
     public ObjectNode under(String key) {
         ObjectNode all = keys.objectNode();
-        boolean named = !isTcp() && key.equals(reach.hosts().getFirst());
-        reach.hosts().stream()
+        boolean named = !isTcp() && key.equals(scope.hosts().getFirst());
+        scope.hosts().stream()
                 .skip(named ? 1 : 0)
                 .filter(host -> !(isTcp() && host.equals("*")))
                 .forEach(host -> all.withArrayProperty(isTcp() ? "sni" : named ? "aliases" : "hosts")
                         .add(host));
-        reach.paths().forEach(path -> all.withArrayProperty("paths").add(path));
+        scope.paths().forEach(path -> all.withArrayProperty("paths").add(path));
         all.setAll(keys);
         if (closed) {
             all.putArray("allow").add(NO_CLIENT);

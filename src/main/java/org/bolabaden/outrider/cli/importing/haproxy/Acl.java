@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 sealed interface Acl {
     /**
      * Simplifies the condition for a sample request. The result is true, false, or the tests that remain: those of the
-     * visitor, and unknown ones.
+     * client, and unknown ones.
      */
     default Acl given(SampleRequest request) {
         return this;

@@ -19,7 +19,10 @@ import org.bolabaden.outrider.cli.importing.haproxy.Acl.Truth;
 import org.bolabaden.outrider.config.registry.values.AddressRange;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
 
-/** Reads the conditions of a section of haproxy.cfg. A test that it does not know is {@link Truth#UNKNOWN}, never true or false. Pure. */
+/**
+ * Reads the conditions of a section of haproxy.cfg. A test that it does not know is {@link Truth#UNKNOWN}, never true
+ * or false. Pure.
+ */
 final class AclReader {
     /**
      * The ACL fetches, such as {@code src} or {@code path}, whose values HAProxy surely has at each stage of a request.

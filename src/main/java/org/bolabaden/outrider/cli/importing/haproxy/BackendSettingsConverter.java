@@ -19,8 +19,8 @@ final class BackendSettingsConverter {
 
     private static final Map<String, Long> MILLIS =
             Map.of("ms", 1L, "s", 1_000L, "m", 60_000L, "h", 3_600_000L, "d", 86_400_000L);
-    private static final Duration SHORTEST = Duration.ofSeconds(1);
-    private static final Duration LONGEST = Duration.ofDays(24);
+    private static final Duration MIN = Duration.ofSeconds(1);
+    private static final Duration MAX = Duration.ofDays(24);
 
     private final ImportedServiceDraft draft = ImportedServiceDraft.part();
 
@@ -55,7 +55,7 @@ final class BackendSettingsConverter {
         String unit = time.matches() ? Objects.toString(time.group(2), "ms") : "";
         Duration length =
                 Duration.ofMillis(unit.isEmpty() ? 0 : Long.parseLong(time.group(1)) * MILLIS.getOrDefault(unit, 0L));
-        if (length.compareTo(SHORTEST) < 0 || length.compareTo(LONGEST) > 0) {
+        if (length.compareTo(MIN) < 0 || length.compareTo(MAX) > 0) {
             draft.lacks(line + ", expected a time from 1s to 24d");
         } else {
             draft.keys.put("timeout", time.group(1) + unit);

@@ -32,21 +32,21 @@ final class FrontendConverter {
     private static final int SAMPLES_OF_A_PATH = 4;
 
     private final String file;
-    private final FrontendRoutingSimulator entrance;
+    private final FrontendRoutingSimulator entryPoint;
     private final Map<List<String>, ServiceImportCandidate> services = new LinkedHashMap<>();
     private final Set<String> unserved = new LinkedHashSet<>();
 
-    private FrontendConverter(String file, FrontendRoutingSimulator entrance) {
+    private FrontendConverter(String file, FrontendRoutingSimulator entryPoint) {
         this.file = file;
-        this.entrance = entrance;
+        this.entryPoint = entryPoint;
     }
 
-    static List<ImportResult> of(String file, FrontendRoutingSimulator entrance) {
-        FrontendConverter made = new FrontendConverter(file, entrance);
-        List<Acl.Host> hostTests = entrance.tests(Acl.Host.class).distinct().toList();
-        List<Acl.Path> pathTests = entrance.tests(Acl.Path.class).distinct().toList();
-        long ofAPath = SAMPLES_OF_A_PATH * (entrance.tests(Acl.Path.class).count() + WORK_OF_A_SAMPLE);
-        long ofAHost = entrance.tests(Acl.class).count() + (pathTests.size() + 1) * ofAPath;
+    static List<ImportResult> of(String file, FrontendRoutingSimulator entryPoint) {
+        FrontendConverter made = new FrontendConverter(file, entryPoint);
+        List<Acl.Host> hostTests = entryPoint.tests(Acl.Host.class).distinct().toList();
+        List<Acl.Path> pathTests = entryPoint.tests(Acl.Path.class).distinct().toList();
+        long ofAPath = SAMPLES_OF_A_PATH * (entryPoint.tests(Acl.Path.class).count() + WORK_OF_A_SAMPLE);
+        long ofAHost = entryPoint.tests(Acl.class).count() + (pathTests.size() + 1) * ofAPath;
         if ((hostTests.size() + 1) * ofAHost > MAX_WORK) {
             return List.of(made.leftOut("its ACLs test " + hostTests.size() + " hosts and " + pathTests.size()
                     + " paths, which is too many at once: import it in parts"));
@@ -54,7 +54,7 @@ final class FrontendConverter {
         Map<String, List<String>> samplePaths = SamplePaths.of(pathTests);
         SampleHostnames.of(hostTests).forEach((host, names) -> {
             Map<String, Function<String, RequestSimulationResult>> fates = new LinkedHashMap<>();
-            names.forEach(name -> fates.put(name, entrance.of(name)));
+            names.forEach(name -> fates.put(name, entryPoint.of(name)));
             samplePaths.forEach((path, samples) -> made.add(place(host, path, fates, samples)));
         });
         return Stream.concat(made.drafts(), made.unserved.stream().map(made::leftOut))
@@ -108,7 +108,7 @@ final class FrontendConverter {
                         .getFirst()
                         .draft(
                                 file,
-                                entrance.first(),
+                                entryPoint.first(),
                                 new RuleScope(
                                         hosts.stream()
                                                 .map(places -> places.getFirst().host())
@@ -135,7 +135,7 @@ final class FrontendConverter {
     }
 
     private ImportResult leftOut(String reason) {
-        ProxySection frontend = entrance.first().frontend().section();
+        ProxySection frontend = entryPoint.first().frontend().section();
         return new ImportResult.LeftOut(HaproxyConfigImporter.place(frontend.name(), file, frontend.number()), reason);
     }
 }

@@ -44,8 +44,7 @@ record HaproxyFrontendPort(
     }
 
     private static HaproxyFrontendPort of(ParsedProxySection frontend, Line line, String address) {
-        LineOptions options =
-                LineOptions.of(line.words().stream().skip(2), FLAGS, WITH_VALUE);
+        LineOptions options = LineOptions.of(line.words().stream().skip(2), FLAGS, WITH_VALUE);
         boolean http = frontend.section().isHttp();
         boolean tls = line.words().contains("ssl");
         ImportedServiceDraft draft = ImportedServiceDraft.part();

@@ -30,7 +30,7 @@ final class IgnorableDirectives {
             (no )?option (abortonclose|allbackups|prefer-last-server|http-ignore-probes|idle-close-on-response|redispatch),
             (http-request|http-response|tcp-request \\w+) (capture|set-log-level|track-sc\\d|(un)?set-var\\S*)""");
 
-    /** The harmless lines of a proxy section whose loss a visitor may notice, so that a comment names them. */
+    /** The harmless lines of a proxy section whose loss a client may notice, so that a comment names them. */
     static final Pattern NOTICEABLE = beginning("""
             maxconn, errorfile, errorfiles, errorloc, errorloc302, errorloc303, http-error, retry-on, srvtimeout, email-alert,
             unique-id-header, compression offload, filter compression, filter cache, http-request cache-use, http-response cache-store,

@@ -9,12 +9,12 @@ import org.bolabaden.outrider.cli.importing.draft.ImportedServiceDraft;
 import org.bolabaden.outrider.cli.importing.haproxy.Acl.Truth;
 import org.bolabaden.outrider.config.registry.values.AddressRange;
 
-/** Converts a refusal of haproxy.cfg that goes by the visitor's address into the key {@code allow}. Pure. */
+/** Converts a refusal of haproxy.cfg that goes by the client's address into the key {@code allow}. Pure. */
 final class IpAllowlistConverter {
     private IpAllowlistConverter() {}
 
     /**
-     * Returns the address lists that a visitor must all be in to pass.
+     * Returns the address lists that a client must all be in to pass.
      *
      * @return empty if the refusal tests anything else, such as a list of addresses that are kept out
      */

@@ -96,10 +96,10 @@ record PublicFrontendPortSelector(String file, Function<List<HaproxyFrontendPort
     }
 
     private static boolean overlap(ImportedServiceDraft one, ImportedServiceDraft other) {
-        return one.reach.hosts().stream()
+        return one.scope.hosts().stream()
                 .map(HostPattern::new)
                 .anyMatch(host ->
-                        other.reach.hosts().stream().map(HostPattern::new).anyMatch(host::overlaps));
+                        other.scope.hosts().stream().map(HostPattern::new).anyMatch(host::overlaps));
     }
 
     private static String where(HaproxyFrontendPort listener) {

@@ -116,7 +116,7 @@ record RequestSimulationResult(Optional<Line> line, String backend, boolean toHt
 
     /**
      * Returns true if HAProxy guards this request more strictly than {@code other}, so that the service imported for
-     * {@code other} could let in a visitor whom HAProxy refused.
+     * {@code other} could let in a client whom HAProxy refused.
      */
     boolean isStricterThan(RequestSimulationResult other) {
         Stream<String> guards = backend.equals(other.backend)

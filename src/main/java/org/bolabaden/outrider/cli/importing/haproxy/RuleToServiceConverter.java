@@ -16,8 +16,8 @@ import org.bolabaden.outrider.cli.importing.haproxy.Acl.Truth;
  */
 record RuleToServiceConverter(HaproxyFrontendPort listener, ImportedServiceDraft draft) {
     /**
-     * A temporary key that holds a stripped prefix while requests are compared. {@link ServiceImportCandidate} turns it into
-     * {@code strip_path}.
+     * A temporary key that holds a stripped prefix while requests are compared. {@link ServiceImportCandidate} turns it
+     * into {@code strip_path}.
      */
     static final String STRIPPED = "stripped";
 
@@ -82,7 +82,7 @@ record RuleToServiceConverter(HaproxyFrontendPort listener, ImportedServiceDraft
         if (request && isSetByOurEdges(name + ": " + value)) {
             return true;
         }
-        // Outrider's edges append the visitor's address to X-Forwarded-For, so setting it to that address equals
+        // Outrider's edges append the client's address to X-Forwarded-For, so setting it to that address equals
         // removing it.
         boolean replacesChain = request && (name + ": " + value).matches("(?i:X-Forwarded-For): %(\\[src]|ci)");
         if (!replacesChain && value.replace("%%", "").matches("(?s).*[%$].*")) {
@@ -94,7 +94,7 @@ record RuleToServiceConverter(HaproxyFrontendPort listener, ImportedServiceDraft
                     line + " appended a value to the header " + name + ", but " + key + " overwrites that header");
         }
         // If a rule for a request header cannot be converted, the imported service refuses all clients, because a
-        // visitor could forge that header.
+        // client could forge that header.
         return !request || draft.keys.path(key).has(name);
     }
 

@@ -54,8 +54,7 @@ record ServerLineConverter(ImportedServiceDraft draft, boolean http) {
                     .ifPresent(name -> draft.close(name + " in " + line));
             if (server) {
                 servers.add(new Server(
-                        line,
-                        LineOptions.of(Stream.concat(defaults.stream(), own.stream()), FLAGS, WITH_VALUE)));
+                        line, LineOptions.of(Stream.concat(defaults.stream(), own.stream()), FLAGS, WITH_VALUE)));
             } else {
                 defaults.addAll(own);
             }

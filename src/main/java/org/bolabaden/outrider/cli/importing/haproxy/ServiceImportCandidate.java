@@ -62,18 +62,18 @@ record ServiceImportCandidate(String host, String path, RequestSimulationResult 
     }
 
     /** Builds the service for services.yaml, for one host and path or for several that HAProxy treats alike. */
-    ImportedServiceDraft draft(String file, HaproxyFrontendPort listener, RuleScope reach) {
+    ImportedServiceDraft draft(String file, HaproxyFrontendPort listener, RuleScope scope) {
         ProxySection frontend = listener.frontend().section();
         String name = fate.isServed() ? fate.backend() : frontend.name();
         int line = fate.line().map(Line::number).orElse(frontend.number());
         ImportedServiceDraft draft = new ImportedServiceDraft(
                 HaproxyConfigImporter.place(name, file, line),
                 frontend.isHttp() ? "" : name.isEmpty() ? "tcp" : name,
-                reach);
+                scope);
         draft.pool = name;
         draft.adopt(fate.draft());
         JsonNode stripped = draft.keys.remove(RuleToServiceConverter.STRIPPED);
-        if (stripped != null && reach.paths().equals(List.of(stripped.asText()))) {
+        if (stripped != null && scope.paths().equals(List.of(stripped.asText()))) {
             draft.keys.put("strip_path", true);
         } else if (stripped != null) {
             draft.closeBecause(stripped.asText()

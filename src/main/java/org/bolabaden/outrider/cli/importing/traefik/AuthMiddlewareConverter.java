@@ -10,7 +10,7 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
  * Converts Traefik's address lists and logins into keys of services.yaml. Each method returns false if the key cannot
  * express the middleware.
  */
-record AuthMiddlewareConverter(MergedTraefikSources setUp, ImportedServiceDraft draft) {
+record AuthMiddlewareConverter(MergedTraefikSources sources, ImportedServiceDraft draft) {
     boolean allow(String name, UnconvertedKeyTracker keys) {
         List<String> ranges = keys.take("sourceRange").texts();
         if (draft.keys.has("allow") || ranges.isEmpty()) {
@@ -29,7 +29,7 @@ record AuthMiddlewareConverter(MergedTraefikSources setUp, ImportedServiceDraft 
         String file = keys.take("usersFile").text();
         if (keys.take("users").exists() || file.isEmpty()) {
             // Two middlewares whose names give the same file name must not share one file of users.
-            boolean namesake = setUp.config.http().middlewares().values().stream()
+            boolean namesake = sources.config.http().middlewares().values().stream()
                     .anyMatch(other -> !other.equals(one) && fileName(other).equals(fileName(one)));
             draft.login(namesake ? name + "-" + Integer.toHexString(one.name().hashCode()) : name);
         } else {
@@ -43,7 +43,7 @@ record AuthMiddlewareConverter(MergedTraefikSources setUp, ImportedServiceDraft 
     }
 
     /**
-     * Converts a forwardAuth middleware. Both proxies ask the login server before they change a request, so if an
+     * Converts a forwardAuth middleware. Both proxies ask the auth server before they change a request, so if an
      * earlier middleware changes it, the imported service refuses all clients.
      */
     boolean ask(String name, UnconvertedKeyTracker keys) {

@@ -20,8 +20,8 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 
 /**
- * Completes a container's labels as Traefik's Docker provider does, so that they read like a dynamic file: each router gets its service,
- * and each service its server, at the port that the node publishes. Pure.
+ * Completes a container's labels as Traefik's Docker provider does, so that they read like a dynamic file: each router
+ * gets its service, and each service its server, at the port that the node publishes. Pure.
  */
 final class ContainerLabelConverter {
     static final String DISCOVERY =
@@ -145,7 +145,10 @@ final class ContainerLabelConverter {
                 : container.name() + "." + Integer.toHexString(container.hashCode());
     }
 
-    /** Turns the label {@code server} into the {@code servers} of a file. Its other keys stay, so that the import can name them. */
+    /**
+     * Turns the label {@code server} into the {@code servers} of a file. Its other keys stay, so that the import can
+     * name them.
+     */
     private void addServer(Protocol protocol, String service, ObjectNode balancer) {
         ObjectNode server = remove(balancer, "server") instanceof ObjectNode keys ? keys : balancer.objectNode();
         String scheme = protocol == Protocol.HTTP ? remove(server, "scheme").asText("http") + "://" : "";

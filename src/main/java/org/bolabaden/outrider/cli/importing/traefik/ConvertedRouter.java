@@ -19,7 +19,7 @@ import org.bolabaden.outrider.fleet.traefik.model.Rule;
 record ConvertedRouter(
         Router router,
         Rule rule,
-        List<RouterEntryPoint> entrances,
+        List<RouterEntryPoint> entryPoints,
         ImportedServiceDraft draft,
         Optional<String> leftOut) {
     /** The keys by which a service refuses or redirects a request. */
@@ -27,7 +27,7 @@ record ConvertedRouter(
             "/allow", "/basic_auth", "/forward_auth", "/rate_limit", "/max_body", "/redirects", "/https/options");
 
     ConvertedRouter leave(String reason) {
-        return new ConvertedRouter(router, rule, entrances, draft, leftOut.or(() -> Optional.of(reason)));
+        return new ConvertedRouter(router, rule, entryPoints, draft, leftOut.or(() -> Optional.of(reason)));
     }
 
     boolean isImported() {

@@ -61,7 +61,7 @@ record HeadersConverter(String name, UnconvertedKeyTracker keys, ImportedService
         }
         forget("request_headers", header);
         draft.header("request_headers", header, value);
-        // A secret value is not printed. Until the user adds it, the header is removed, so that a visitor cannot send
+        // A secret value is not printed. Until the user adds it, the header is removed, so that a client cannot send
         // it.
         draft.mapping("request_headers").putIfAbsent(header, draft.keys.textNode(""));
     }

@@ -23,21 +23,21 @@ final class LoadBalancerConverter {
         }
     }
 
-    private final MergedTraefikSources setUp;
+    private final MergedTraefikSources sources;
     private final ImportedServiceDraft draft;
     private final Set<String> seen = new HashSet<>();
     private final List<Server> servers = new ArrayList<>();
     private final List<String> lost = new ArrayList<>();
 
-    LoadBalancerConverter(MergedTraefikSources setUp, ImportedServiceDraft draft) {
-        this.setUp = setUp;
+    LoadBalancerConverter(MergedTraefikSources sources, ImportedServiceDraft draft) {
+        this.sources = sources;
         this.draft = draft;
     }
 
     /** Returns false if Traefik answers these requests itself, or does not show their servers. */
     static boolean hasServers(List<RouterChain> passages) {
         return passages.stream()
-                .flatMap(passage -> passage.services().stream())
+                .flatMap(chain -> chain.services().stream())
                 .anyMatch(service -> !service.servers().isEmpty());
     }
 
@@ -67,7 +67,7 @@ final class LoadBalancerConverter {
         if (seen.size() > MAX_SERVICES || !seen.add(name)) {
             return;
         }
-        TraefikService service = setUp.config.of(protocol).services().get(name);
+        TraefikService service = sources.config.of(protocol).services().get(name);
         if (name.endsWith("@internal")) {
             lost.add("it routes to Traefik's internal service " + name);
         } else if (service == null) {
@@ -85,7 +85,7 @@ final class LoadBalancerConverter {
 
     /**
      * Follows the parts of a weighted, failover or mirroring service. Mirrors and parts without weight are left out,
-     * since they answer no visitor.
+     * since they answer no client.
      */
     private void parts(TraefikService service, UnconvertedKeyTracker keys) {
         for (String kind : keys.dropped("weighted highestRandomWeight failover mirroring")) {
@@ -110,16 +110,16 @@ final class LoadBalancerConverter {
 
     private void balancer(TraefikService service, UnconvertedKeyTracker keys) {
         boolean ownHost = keys.take("loadBalancer.passHostHeader").text().equalsIgnoreCase("false");
-        lost.addAll(setUp.unreachable(service));
+        lost.addAll(sources.unreachable(service));
         for (TraefikConfigTree server : keys.take("loadBalancer.servers").items()) {
             UnconvertedKeyTracker own = new UnconvertedKeyTracker(server);
             String url = own.take(draft.isTcp() ? "address" : "url").text();
             TraefikConfigTree weight = own.take("weight");
-            // With preservePath, the URL's path keeps visitors from the server's other paths. services.yaml cannot
+            // With preservePath, the URL's path keeps clients from the server's other paths. services.yaml cannot
             // express that, so the imported service refuses all clients.
             own.dropped("preservePath tls").forEach(key -> draft.close(key + " of a server"));
             own.rest().forEach(key -> draft.close("the setting '" + key + "' in loadBalancer.servers"));
-            boolean reached = setUp.reaches(service, url);
+            boolean reached = sources.reaches(service, url);
             if (reached && !url.isEmpty()) {
                 servers.add(new Server(
                         url,
@@ -130,7 +130,7 @@ final class LoadBalancerConverter {
         if (keys.take("loadBalancer.sticky").exists()) {
             draft.keys.put("sticky", true);
         }
-        ServersTransportConverter transport = new ServersTransportConverter(setUp, draft);
+        ServersTransportConverter transport = new ServersTransportConverter(sources, draft);
         transport.sendProxy(keys.take("loadBalancer.proxyProtocol"));
         keys.harmless("loadBalancer.responseForwarding loadBalancer.terminationDelay");
         if (!keys.take("loadBalancer.strategy").text().matches("|wrr")) {
@@ -144,7 +144,7 @@ final class LoadBalancerConverter {
                 servers.stream().anyMatch(server -> server.scheme().equals("https")));
     }
 
-    /** Converts the health check. An unknown key only gets a note, since no key of a check keeps a visitor out. */
+    /** Converts the health check. An unknown key only gets a note, since no key of a check keeps a client out. */
     private void check(TraefikConfigTree check) {
         UnconvertedKeyTracker keys = new UnconvertedKeyTracker(check);
         for (String key :
@@ -157,7 +157,7 @@ final class LoadBalancerConverter {
 
     /**
      * Returns a server as a backend. A backend given by URL gets its own name as Host, and one given by host and port
-     * gets the visitor's.
+     * gets the client's.
      */
     private String place(Server server, boolean mixed) {
         String scheme = server.scheme();

@@ -12,11 +12,11 @@ import org.bolabaden.outrider.fleet.traefik.model.Middleware;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 
 /**
- * Converts Traefik's middlewares into keys of services.yaml. If a middleware cannot be converted and may keep visitors
+ * Converts Traefik's middlewares into keys of services.yaml. If a middleware cannot be converted and may keep clients
  * out, the imported service refuses all clients.
  */
 final class MiddlewareConverter {
-    // The Traefik middleware types that the import can safely drop, since none of them keeps visitors out.
+    // The Traefik middleware types that the import can safely drop, since none of them keeps clients out.
     private static final Set<String> HARMLESS = Set.of("errors", "contenttype", "grpcweb", "circuitbreaker");
     // The keys of services.yaml that refuse or redirect requests, in the order in which Traefik and HAProxy apply them.
     private static final List<String> GATES =
@@ -27,8 +27,8 @@ final class MiddlewareConverter {
     private final AuthMiddlewareConverter logins;
     private final ImportedServiceDraft draft;
 
-    MiddlewareConverter(MergedTraefikSources setUp, ImportedServiceDraft draft) {
-        this.logins = new AuthMiddlewareConverter(setUp, draft);
+    MiddlewareConverter(MergedTraefikSources sources, ImportedServiceDraft draft) {
+        this.logins = new AuthMiddlewareConverter(sources, draft);
         this.draft = draft;
     }
 
@@ -168,9 +168,9 @@ final class MiddlewareConverter {
         List<String> prefixes = keys.take("prefixes").texts().stream()
                 .map(path -> path.replaceFirst("/$", ""))
                 .toList();
-        boolean fits = !draft.reach.paths().isEmpty()
-                && prefixes.containsAll(draft.reach.paths())
-                && draft.reach.paths().stream()
+        boolean fits = !draft.scope.paths().isEmpty()
+                && prefixes.containsAll(draft.scope.paths())
+                && draft.scope.paths().stream()
                         .allMatch(path -> prefixes.stream()
                                 .filter(other -> other.startsWith(path) || path.startsWith(other))
                                 .allMatch(path::equals));
@@ -184,8 +184,8 @@ final class MiddlewareConverter {
         Matcher moved = MOVED_HOST.matcher(keys.take("regex").text().replace("\\.", ".") + " "
                 + keys.take("replacement").text());
         boolean fits = moved.matches()
-                && draft.reach.paths().isEmpty()
-                && draft.reach.hosts().indexOf(moved.group(1)) > 0
+                && draft.scope.paths().isEmpty()
+                && draft.scope.hosts().indexOf(moved.group(1)) > 0
                 && !draft.keys.path("redirects").has(moved.group(1));
         if (fits) {
             draft.mapping("redirects").put(moved.group(1), moved.group(2));

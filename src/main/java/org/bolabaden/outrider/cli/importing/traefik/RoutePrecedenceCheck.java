@@ -58,11 +58,11 @@ final class RoutePrecedenceCheck {
     }
 
     private static Stream<Claim> claims(ConvertedRouter route, String host) {
-        RuleScope reach = route.draft().reach;
-        return reach.hosts().stream()
+        RuleScope scope = route.draft().scope;
+        return scope.hosts().stream()
                 .map(HostPattern::new)
                 .filter(pattern -> route.isImported() && pattern.takes(host))
-                .flatMap(pattern -> (reach.paths().isEmpty() ? Stream.of("") : reach.paths().stream())
+                .flatMap(pattern -> (scope.paths().isEmpty() ? Stream.of("") : scope.paths().stream())
                         .map(path -> new Claim(route, pattern, path)));
     }
 
@@ -79,7 +79,7 @@ final class RoutePrecedenceCheck {
             if (route.isImported()
                     && !route.isTcp()
                     && !ours.equals(Optional.of(route))
-                    && takers(near, route.entrances().getFirst(), route, host, path)
+                    && takers(near, route.entryPoints().getFirst(), route, host, path)
                             .contains(route)) {
                 String place = place(host, path);
                 once(
@@ -95,7 +95,7 @@ final class RoutePrecedenceCheck {
     }
 
     private void served(ConvertedRouter ours, List<ConvertedRouter> near, String host, String path) {
-        List<ConvertedRouter> takers = takers(near, ours.entrances().getFirst(), ours, host, path);
+        List<ConvertedRouter> takers = takers(near, ours.entryPoints().getFirst(), ours, host, path);
         boolean taken = takers.stream().anyMatch(one -> TraefikSampleRequests.answer(one, host, path) == Answer.YES);
         String place = place(host, path);
         if (!taken) {
@@ -141,7 +141,7 @@ final class RoutePrecedenceCheck {
      * The imported {@code paths: [/docs]} would otherwise pass /docs to the backend, which Traefik did not.
      */
     private boolean redirectSlash(ConvertedRouter ours, String host, String path) {
-        boolean fits = ours.draft().reach.paths().contains(path)
+        boolean fits = ours.draft().scope.paths().contains(path)
                 && TraefikSampleRequests.answer(ours, host, path) == Answer.NO
                 && TraefikSampleRequests.answer(ours, host, path + "/") == Answer.YES;
         if (fits) {
@@ -161,24 +161,24 @@ final class RoutePrecedenceCheck {
      */
     private static List<ConvertedRouter> takers(
             List<ConvertedRouter> byPriority,
-            RouterEntryPoint entrance,
+            RouterEntryPoint entryPoint,
             ConvertedRouter like,
             String host,
             String path) {
         List<ConvertedRouter> takers = new ArrayList<>();
         long lowest = Long.MIN_VALUE;
         for (ConvertedRouter route : byPriority) {
-            Answer answer = route.entrances().stream().anyMatch(entrance::isSame)
+            Answer response = route.entryPoints().stream().anyMatch(entryPoint::isSame)
                     ? TraefikSampleRequests.answer(route, host, path)
                     : Answer.NO;
-            if (answer == Answer.NO) {
+            if (response == Answer.NO) {
                 continue;
             }
             if (route.isTcp() != like.isTcp()) {
                 // Priorities do not apply between TCP and HTTP routers: Traefik gives the connection to the TCP router,
                 // unless an HTTPS router names the host.
                 if (route.isTcp()
-                        && (!entrance.tls()
+                        && (!entryPoint.tls()
                                 || (!like.rule().hosts().contains(host)
                                         && !route.rule().hosts().isEmpty()))) {
                     takers.add(route);
@@ -188,7 +188,7 @@ final class RoutePrecedenceCheck {
                 // Rule out routers of lower priority only if this one was fully converted. Otherwise it may be invalid,
                 // and Traefik may have used the next one.
                 boolean works = route.isImported() && !route.draft().isClosed();
-                lowest = answer == Answer.YES && works ? route.priority() : lowest;
+                lowest = response == Answer.YES && works ? route.priority() : lowest;
             }
         }
         return takers;

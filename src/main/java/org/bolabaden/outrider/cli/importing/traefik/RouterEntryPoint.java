@@ -12,11 +12,11 @@ import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 
 /**
- * An entry point at which a router takes requests, with or without TLS. Routers compete only at the same entrance.
+ * An entry point at which a router takes requests, with or without TLS. Routers compete only at the same entry point.
  *
  * @param entryPoint in lower case; {@code web} and {@code websecure} stand for their usual names if the entry points
  *     were not read
- * @param limit why some visitors cannot reach it; empty at ports 80 and 443 of all addresses, and for TCP at any port
+ * @param limit why some clients cannot reach it; empty at ports 80 and 443 of all addresses, and for TCP at any port
  */
 record RouterEntryPoint(String entryPoint, boolean tls, Optional<String> limit) {
     private static final String PLAIN = "web";

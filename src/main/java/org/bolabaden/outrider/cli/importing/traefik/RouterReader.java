@@ -25,33 +25,34 @@ final class RouterReader {
     // the rest.
     private static final String ELSEWHERE = "rule ruleSyntax priority entryPoints service middlewares parentRefs";
 
-    private final MergedTraefikSources setUp;
+    private final MergedTraefikSources sources;
     private final Router router;
     private final boolean tcp;
-    private final List<RouterEntryPoint> entrances;
+    private final List<RouterEntryPoint> entryPoints;
     private final ImportedServiceDraft draft;
     private final UnconvertedKeyTracker keys;
 
-    private RouterReader(MergedTraefikSources setUp, Router router, String from, RuleScope reach) {
-        this.setUp = setUp;
+    private RouterReader(MergedTraefikSources sources, Router router, String from, RuleScope scope) {
+        this.sources = sources;
         this.router = router;
         this.tcp = router.protocol() == Protocol.TCP;
-        this.entrances = RouterEntryPoint.of(router, setUp.settings);
+        this.entryPoints = RouterEntryPoint.of(router, sources.settings);
         String name = router.shortName().replaceFirst("@[^@]*$", "");
-        this.draft = new ImportedServiceDraft(from, !tcp ? "" : name.isEmpty() ? "tcp" : name, reach);
+        this.draft = new ImportedServiceDraft(from, !tcp ? "" : name.isEmpty() ? "tcp" : name, scope);
         this.keys = UnconvertedKeyTracker.ofElement(router.definition());
     }
 
-    static ConvertedRouter read(MergedTraefikSources setUp, TraefikConfigSource source, Router router) {
+    static ConvertedRouter read(MergedTraefikSources sources, TraefikConfigSource source, Router router) {
         RouterRule rule = RouterRule.of(router);
-        RouterReader reader = new RouterReader(setUp, router, source.origin().apply(router.shortName()), rule.reach());
+        RouterReader reader =
+                new RouterReader(sources, router, source.origin().apply(router.shortName()), rule.scope());
         Optional<String> leftOut = reader.convert();
-        Stream.concat(source.closedBy().stream(), setUp.settings.closedBy().stream())
+        Stream.concat(source.closedBy().stream(), sources.settings.closedBy().stream())
                 .forEach(reader.draft::close);
         return new ConvertedRouter(
                 router,
                 rule.taken(),
-                reader.entrances,
+                reader.entryPoints,
                 reader.draft,
                 source.absent()
                         .or(reader::idle)
@@ -67,21 +68,21 @@ final class RouterReader {
         if (!router.enabled()) {
             return Optional.of("Traefik has disabled it");
         }
-        return entrances.isEmpty()
+        return entryPoints.isEmpty()
                 ? Optional.of("the entry point redirects every request before this router gets it")
                 : Optional.empty();
     }
 
     private Optional<String> redirect() {
-        return !entrances.getFirst().tls()
+        return !entryPoints.getFirst().tls()
                         && passages().getFirst().middlewares().stream().anyMatch(MiddlewareConverter::sendsToHttps)
                 ? Optional.of("it only redirects HTTP to HTTPS, which Outrider does for every service")
                 : Optional.empty();
     }
 
     private List<RouterChain> passages() {
-        return setUp.chains.passages(
-                router, entrances.isEmpty() ? "" : entrances.getFirst().entryPoint());
+        return sources.chains.passages(
+                router, entryPoints.isEmpty() ? "" : entryPoints.getFirst().entryPoint());
     }
 
     /** Converts the Traefik router into a service. Returns why the service has no backend; empty if it has one. */
@@ -90,46 +91,46 @@ final class RouterReader {
         keys.dropped("respondingTimeouts").forEach(draft::lacks);
         List<RouterChain> passages = passages();
         List<Middleware> middlewares = passages.getFirst().middlewares();
-        new MiddlewareConverter(setUp, draft).say(middlewares);
-        if (passages.stream().anyMatch(passage -> !passage.middlewares().equals(middlewares))) {
+        new MiddlewareConverter(sources, draft).say(middlewares);
+        if (passages.stream().anyMatch(chain -> !chain.middlewares().equals(middlewares))) {
             draft.close("middlewares that apply to only some of the router's Traefik services");
         }
         Stream.<ConfigElement>concat(Stream.of(router), passages.stream().flatMap(RouterReader::elements))
                 .distinct()
                 .forEach(this::doubt);
-        Optional<EntryPoint> entryPoint = entrances.stream()
+        Optional<EntryPoint> entryPoint = entryPoints.stream()
                 .findFirst()
-                .map(first -> setUp.settings.entryPoints().get(first.entryPoint()));
+                .map(first -> sources.settings.entryPoints().get(first.entryPoint()));
         entryPoint.ifPresent(known -> UnconvertedEntryPointSettings.say(known, draft));
-        entrances.stream().findFirst().ifPresent(this::entrance);
+        entryPoints.stream().findFirst().ifPresent(this::entryPoint);
         tls(!tcp && router.tlsOptions().isEmpty() ? entryPoint : Optional.empty());
         keys.rest().forEach(key -> draft.close("the setting '" + key + "' of its Traefik router"));
-        Optional<String> leftOut = new LoadBalancerConverter(setUp, draft).say(router);
+        Optional<String> leftOut = new LoadBalancerConverter(sources, draft).say(router);
         if (leftOut.isPresent() && draft.backends.isEmpty() && !LoadBalancerConverter.hasServers(passages)) {
             draft.close("the middleware or internal service that responds instead of a backend server");
         }
         if (middlewares.stream().anyMatch(MiddlewareConverter::sendsToHttps)
-                && entrances.stream().noneMatch(RouterEntryPoint::tls)) {
+                && entryPoints.stream().noneMatch(RouterEntryPoint::tls)) {
             draft.close("its redirect to HTTPS");
         }
         return leftOut;
     }
 
-    private static Stream<ConfigElement> elements(RouterChain passage) {
-        return Stream.concat(passage.middlewares().stream(), passage.services().stream());
+    private static Stream<ConfigElement> elements(RouterChain chain) {
+        return Stream.concat(chain.middlewares().stream(), chain.services().stream());
     }
 
     private void doubt(ConfigElement element) {
-        if (setUp.isContested(router.protocol(), element)) {
+        if (sources.isContested(router.protocol(), element)) {
             draft.close(element.name() + ", which is defined twice in different ways");
         }
         if (element instanceof Router) {
             return;
         }
-        setUp.closedBy(router.protocol(), element).forEach(draft::close);
+        sources.closedBy(router.protocol(), element).forEach(draft::close);
     }
 
-    private void entrance(RouterEntryPoint first) {
+    private void entryPoint(RouterEntryPoint first) {
         first.limit()
                 .ifPresent(limit -> draft.close("the restriction that the router listens at " + limits() + " only"));
         if (tcp) {
@@ -137,28 +138,29 @@ final class RouterReader {
                     + ", and remove that entry point from Traefik so that HAProxy can bind the port");
             return;
         }
-        if (first.limit().isEmpty() && !first.tls() && setUp.hasHttps()) {
+        if (first.limit().isEmpty() && !first.tls() && sources.hasHttps()) {
             // Serving this plain HTTP router by HTTPS could expose it: port 80 may have been for the home network,
             // while port 443 is public or needs a login.
             draft.close("its restriction to plain HTTP (Outrider would also expose it over HTTPS)");
         }
         if (first.limit().isEmpty()) {
-            entrances.stream()
+            entryPoints.stream()
                     .filter(other -> !other.isTlsAtPort80())
                     .flatMap(other -> other.limit().stream())
                     .forEach(name -> draft.lacks("the entry point " + name));
         }
-        boolean certain =
-                !router.entryPoints().isEmpty() || !setUp.settings.entryPoints().isEmpty();
+        boolean certain = !router.entryPoints().isEmpty()
+                || !sources.settings.entryPoints().isEmpty();
         if (certain
-                && entrances.stream().anyMatch(one -> !one.tls() && one.limit().isEmpty())) {
+                && entryPoints.stream()
+                        .anyMatch(one -> !one.tls() && one.limit().isEmpty())) {
             draft.notes.add("Traefik also served it over plain HTTP, which is now redirected to HTTPS unless you add"
                     + " https: {required: false}");
         }
     }
 
     private String limits() {
-        return entrances.stream().flatMap(one -> one.limit().stream()).collect(Collectors.joining(", "));
+        return entryPoints.stream().flatMap(one -> one.limit().stream()).collect(Collectors.joining(", "));
     }
 
     /** A router without TLS settings of its own gets those of the entry point. */
@@ -170,7 +172,7 @@ final class RouterReader {
         String options =
                 keys.take("tls.options").text() + inherited.at("options").text();
         boolean passed = tcp && keys.take("tls.passthrough").exists();
-        if (passed || entrances.isEmpty() || !entrances.getFirst().tls()) {
+        if (passed || entryPoints.isEmpty() || !entryPoints.getFirst().tls()) {
             return;
         }
         if (tcp) {
@@ -180,11 +182,11 @@ final class RouterReader {
             draft.mapping("https").put("resolver", resolver);
         }
         if (options.matches("|default(@file)?")) {
-            Optional.ofNullable(setUp.config.tlsOptions().get(TlsOptions.DEFAULT))
+            Optional.ofNullable(sources.config.tlsOptions().get(TlsOptions.DEFAULT))
                     .filter(own ->
                             own.asksForClientCertificate() || !own.unknownKeys().isEmpty())
                     .ifPresent(own -> draft.close("the default TLS options, which may ask for a client certificate"));
-        } else if (tcp || draft.reach.hosts().stream().anyMatch(host -> host.contains("*"))) {
+        } else if (tcp || draft.scope.hosts().stream().anyMatch(host -> host.contains("*"))) {
             draft.close("its TLS options " + options);
         } else {
             draft.mapping("https").put("options", router.qualify(options));

@@ -14,11 +14,11 @@ import org.bolabaden.outrider.fleet.traefik.model.RuleException;
 /**
  * A router's rule in the terms of services.yaml. Pure.
  *
- * @param reach its hosts and paths; a placeholder if it has a fault
+ * @param scope its hosts and paths; a placeholder if it has a fault
  * @param taken every request that the router may take, however little of its rule can be read
  * @param fault why services.yaml cannot express the rule
  */
-record RouterRule(RuleScope reach, Rule taken, Optional<String> fault) {
+record RouterRule(RuleScope scope, Rule taken, Optional<String> fault) {
     private static final RuleScope NOWHERE = new RuleScope(List.of("*"), List.of());
     private static final Rule NOTHING = new Rule.Any(List.of());
     private static final Rule UNKNOWN = Rule.Matcher.of("unknown", List.of("?"));
@@ -36,9 +36,9 @@ record RouterRule(RuleScope reach, Rule taken, Optional<String> fault) {
                     "its rule cannot be imported: it contains an unresolved variable; replace that with its value");
         }
         try {
-            RuleScope reach = RuleScope.of(text);
+            RuleScope scope = RuleScope.of(text);
             return router.rule().isPresent()
-                    ? new RouterRule(reach, taken, Optional.empty())
+                    ? new RouterRule(scope, taken, Optional.empty())
                     : failed(
                             taken,
                             "its rule cannot be imported: " + router.ruleFault().orElse("it cannot be read"));

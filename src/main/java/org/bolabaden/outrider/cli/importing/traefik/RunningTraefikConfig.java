@@ -16,8 +16,8 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 
 /**
- * What a running Traefik knows and no label says: its entry points, the names that its {@code defaultRule} gives to containers, and the
- * routers and middlewares of its other providers.
+ * What a running Traefik knows and no label says: its entry points, the names that its {@code defaultRule} gives to
+ * containers, and the routers and middlewares of its other providers.
  */
 public record RunningTraefikConfig(TraefikConfig config) {
     /** The value for an import in which no Traefik was asked. */

@@ -10,7 +10,7 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 /**
  * Converts a servers transport of Traefik into keys of services.yaml, which say how the edge connects to the backends.
  */
-record ServersTransportConverter(MergedTraefikSources setUp, ImportedServiceDraft draft) {
+record ServersTransportConverter(MergedTraefikSources sources, ImportedServiceDraft draft) {
     /**
      * Converts the transport of that name, or the default one of the static configuration.
      *
@@ -18,9 +18,9 @@ record ServersTransportConverter(MergedTraefikSources setUp, ImportedServiceDraf
      */
     void say(Protocol protocol, String name, boolean https) {
         boolean usual = name.matches("|default(@internal)?");
-        TraefikConfigTree transport = usual ? TraefikConfigTree.MISSING : setUp.transport(protocol, name);
+        TraefikConfigTree transport = usual ? TraefikConfigTree.MISSING : sources.transport(protocol, name);
         if (usual && protocol == Protocol.HTTP && https) {
-            transport = setUp.settings.tree().at("serversTransport");
+            transport = sources.settings.tree().at("serversTransport");
         } else if (!usual && !transport.exists()) {
             draft.lacks("the serversTransport " + name);
         }

@@ -45,9 +45,9 @@ public final class TraefikConfigImporter {
                 .map(Router::name)
                 .collect(Collectors.toSet());
         TraefikConfigSource api = running.source(names);
-        MergedTraefikSources setUp = new MergedTraefikSources(settings, written, api);
+        MergedTraefikSources sources = new MergedTraefikSources(settings, written, api);
         List<ConvertedRouter> routes = placed(Stream.concat(written.stream(), Stream.of(api))
-                .flatMap(source -> routers(source).map(router -> RouterReader.read(setUp, source, router)))
+                .flatMap(source -> routers(source).map(router -> RouterReader.read(sources, source, router)))
                 .toList());
         RoutePrecedenceCheck.compare(routes);
         List<ImportResult> found = new ArrayList<>();
@@ -77,15 +77,16 @@ public final class TraefikConfigImporter {
         Map<String, ConvertedRouter> owners = new HashMap<>();
         List<ConvertedRouter> placed = new ArrayList<>();
         for (ConvertedRouter route : routes.stream()
-                .sorted(Comparator.comparing((ConvertedRouter one) -> one.entrances().stream()
+                .sorted(Comparator.comparing((ConvertedRouter one) -> one.entryPoints().stream()
                                 .noneMatch(at -> at.limit().isEmpty()))
-                        .thenComparing(one -> one.entrances().stream().limit(1).noneMatch(RouterEntryPoint::tls))
+                        .thenComparing(
+                                one -> one.entryPoints().stream().limit(1).noneMatch(RouterEntryPoint::tls))
                         .thenComparing(Comparator.comparingLong(ConvertedRouter::priority)
                                 .reversed()))
                 .toList()) {
             Optional<String> reason = !route.isImported()
                     ? Optional.empty()
-                    : mistake(route.draft())
+                    : error(route.draft())
                             .or(() -> places(route)
                                     .flatMap(place -> Optional.ofNullable(owners.get(place)).stream())
                                     .findFirst()
@@ -105,25 +106,25 @@ public final class TraefikConfigImporter {
     }
 
     private static Stream<String> places(ConvertedRouter route) {
-        RuleScope reach = route.draft().reach;
+        RuleScope scope = route.draft().scope;
         return route.isTcp()
                 ? Stream.of("tcp " + route.router().shortName() + route.router().ruleText())
-                : reach.hosts().stream()
-                        .flatMap(host -> reach.paths().isEmpty()
+                : scope.hosts().stream()
+                        .flatMap(host -> scope.paths().isEmpty()
                                 ? Stream.of(host)
-                                : reach.paths().stream().map(host::concat));
+                                : scope.paths().stream().map(host::concat));
     }
 
     /**
-     * Returns the mistake in a draft's hosts, paths or backends. A mistake in another key only drops that key and makes
+     * Returns the error in a draft's hosts, paths or backends. An error in another key only drops that key and makes
      * the service refuse all clients, when the text is written.
      */
-    private static Optional<String> mistake(ImportedServiceDraft draft) {
+    private static Optional<String> error(ImportedServiceDraft draft) {
         ObjectNode keys = draft.under("a").retain("hosts", "sni", "paths", "backends");
         if (draft.isTcp()) {
             keys.put("port", 1);
         }
-        return RegistryTextValidator.mistake((draft.isTcp() ? "tcp" : "http") + ": {a: " + keys + "}");
+        return RegistryTextValidator.error((draft.isTcp() ? "tcp" : "http") + ": {a: " + keys + "}");
     }
 
     private static ImportResult leftOut(ConvertedRouter route) {

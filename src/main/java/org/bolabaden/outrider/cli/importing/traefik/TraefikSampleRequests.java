@@ -27,7 +27,7 @@ final class TraefikSampleRequests {
         Set<String> hosts = new LinkedHashSet<>();
         routes.forEach(route -> hosts.addAll(route.rule().hosts()));
         List<HostPattern> patterns = routes.stream()
-                .flatMap(route -> route.draft().reach.hosts().stream())
+                .flatMap(route -> route.draft().scope.hosts().stream())
                 .distinct()
                 .map(HostPattern::new)
                 .toList();
@@ -95,7 +95,7 @@ final class TraefikSampleRequests {
      * patterns could not be converted, or match only some of those names.
      */
     private static boolean isUnsampled(ConvertedRouter route, String host) {
-        List<String> patterns = route.draft().reach.hosts();
+        List<String> patterns = route.draft().scope.hosts();
         String ofOneLabel = host.replace(TWO_LABELS, ANY_LABEL);
         return patterns.equals(List.of("*"))
                 || patterns.stream()

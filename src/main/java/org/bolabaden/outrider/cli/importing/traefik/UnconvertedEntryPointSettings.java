@@ -17,7 +17,7 @@ final class UnconvertedEntryPointSettings {
 
     /**
      * Adds a comment to the imported service for each entry point setting that it loses. If the setting may have kept
-     * visitors out, the service refuses all clients. Call this after the middlewares have been converted.
+     * clients out, the service refuses all clients. Call this after the middlewares have been converted.
      */
     static void say(EntryPoint entryPoint, ImportedServiceDraft draft) {
         String of = " of the entry point " + entryPoint.name();
@@ -28,8 +28,8 @@ final class UnconvertedEntryPointSettings {
                 .forEach(key -> draft.lacks(key + of));
         List<String> proxies = keys.dropped("proxyProtocol.trustedIPs proxyProtocol.insecure");
         if (draft.keys.has("allow") || draft.keys.has("forward_auth")) {
-            // The import drops proxyProtocol, so every visitor would have the load balancer's address, which an allow
-            // list or a login server may let in. Make the service refuse all clients instead.
+            // The import drops proxyProtocol, so every client would have the load balancer's address, which an allow
+            // list or an auth server may let in. Make the service refuse all clients instead.
             proxies.forEach(key -> draft.close(key + of));
         } else {
             proxies.forEach(key -> draft.lacks(key + of));

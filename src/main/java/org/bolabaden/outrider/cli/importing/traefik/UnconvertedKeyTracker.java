@@ -48,7 +48,7 @@ final class UnconvertedKeyTracker {
         return at;
     }
 
-    /** Marks settings as handled that change nothing for a visitor. Their key paths are separated by spaces. */
+    /** Marks settings as handled that change nothing for a client. Their key paths are separated by spaces. */
     void harmless(String paths) {
         Stream.of(paths.split(" ", -1)).forEach(this::take);
     }

@@ -18,13 +18,13 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 
 /**
- * Holds the changes of this node's files that would harm the fleet. With {@code method: peers} they would reach all nodes, so it then also
- * holds a change that drops this node, and an old file that takes something away.
+ * Holds the changes of this node's files that would harm the fleet. With {@code method: peers} they would reach all
+ * nodes, so it then also holds a change that drops this node, and an old file that takes something away.
  *
  * @param byPeers whether distribution.yaml has {@code method: peers}
  */
 public record HarmfulRegistryEditGuard(
-        LocalRegistryVersion replica, BooleanSupplier byPeers, Supplier<KnownNodes> known)
+        LocalRegistryVersion localVersion, BooleanSupplier byPeers, Supplier<KnownNodes> known)
         implements RegistryChangeGuard {
 
     @Override
@@ -35,7 +35,7 @@ public record HarmfulRegistryEditGuard(
             return nodes.suspect();
         }
         // The replica's edition was judged where it was made, or when it was fetched.
-        if (replica.edition().map(RegistryVersion::version).equals(Optional.of(after.version()))) {
+        if (localVersion.edition().map(RegistryVersion::version).equals(Optional.of(after.version()))) {
             return Optional.empty();
         }
         return nodes.suspect()
@@ -50,7 +50,8 @@ public record HarmfulRegistryEditGuard(
     }
 
     private Optional<SuspiciousRegistryChange> oldFile(NodeListChangeGuard nodes, boolean fresh) {
-        return replica.lineage()
+        return localVersion
+                .lineage()
                 .ancestorWith(nodes.after().version())
                 .flatMap(old -> harm(nodes, old, fresh))
                 .map(harm -> new SuspiciousRegistryChange(
@@ -63,7 +64,8 @@ public record HarmfulRegistryEditGuard(
         if (!dropped.isEmpty()) {
             return Optional.of("lack " + NodeListChangeGuard.named(dropped));
         }
-        boolean beforeCommand = replica.lineage()
+        boolean beforeCommand = localVersion
+                .lineage()
                 .commanded()
                 .filter(command -> command.replaces(old))
                 .isPresent();
@@ -74,7 +76,7 @@ public record HarmfulRegistryEditGuard(
     }
 
     private boolean isParent(RegistryVersion old, Registry running) {
-        return replica.lineage().ancestors().stream()
+        return localVersion.lineage().ancestors().stream()
                 .filter(one -> !one.version().equals(running.version()))
                 .findFirst()
                 .equals(Optional.of(old));

@@ -13,8 +13,8 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.RegistryVersion;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.load.LoadedRegistry;
-import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.DistributionSettings;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.support.files.AtomicFile;
 
 /**
@@ -25,7 +25,7 @@ import org.bolabaden.outrider.support.files.AtomicFile;
  * crash interrupted is completed later, and never mistaken for a user's edit.
  */
 public final class LocalRegistryVersion {
-    private final ConfigurationDirectory files;
+    private final ConfigurationDirectory directory;
     private final Path held;
     private final Path incoming;
     private volatile Optional<RegistryVersion> edition = Optional.empty();
@@ -38,8 +38,8 @@ public final class LocalRegistryVersion {
      * Reads the registry version that an earlier process saved. Without one, the node's files will become the first
      * version.
      */
-    public LocalRegistryVersion(ConfigurationDirectory files, Path stateDir) {
-        this.files = files;
+    public LocalRegistryVersion(ConfigurationDirectory directory, Path stateDir) {
+        this.directory = directory;
         this.held = DistributionSettings.home(stateDir).resolve("edition");
         this.incoming = held.resolveSibling("edition-incoming");
         read(held).ifPresent(this::offer);
@@ -50,7 +50,7 @@ public final class LocalRegistryVersion {
 
     private void offer(RegistryVersionBundle saved) {
         lineage = saved.lineage();
-        edition = Optional.of(saved.edition());
+        edition = Optional.of(saved.version());
     }
 
     RegistryVersionAncestry lineage() {
@@ -86,8 +86,8 @@ public final class LocalRegistryVersion {
     }
 
     /**
-     * Saves a new version for the peers if the user has closed a file to some of its readers. The first call also closes the files that
-     * an earlier release has left more open than the saved version says.
+     * Saves a new version for the peers if the user has closed a file to some of its readers. The first call also
+     * closes the files that an earlier release has left more open than the saved version says.
      */
     void noteReaders(NodeSettings settings) throws IOException {
         if (readers.isEmpty() || !readers.equals(fewest(readers.keySet(), readers, settings))) {
@@ -139,11 +139,11 @@ public final class LocalRegistryVersion {
     Optional<Offer> tryOut(String text, NodeSettings settings) throws IOException {
         RegistryVersionBundle offered = RegistryVersionCodec.read(text);
         RegistryVersionBundle own = own();
-        if (!offered.edition().replaces(own.edition())) {
+        if (!offered.version().replaces(own.version())) {
             return Optional.empty();
         }
         PeerRegistryValidator refusal =
-                new PeerRegistryValidator(files, settings, held.resolveSibling("edition-trial"));
+                new PeerRegistryValidator(directory, settings, held.resolveSibling("edition-trial"));
         return Optional.of(new Offer(text, offered, refusal.tryOut(offered, own)));
     }
 
@@ -164,15 +164,15 @@ public final class LocalRegistryVersion {
         Optional<RegistryVersionBundle> own = read(held);
         Optional<RegistryVersionBundle> next = read(incoming)
                 .filter(one ->
-                        own.isPresent() && one.edition().replaces(own.get().edition()));
+                        own.isPresent() && one.version().replaces(own.get().version()));
         Optional<PeerRegistryOverwriteResult> done = Optional.empty();
         if (next.isPresent()) {
             RegistryVersionBundle before = own.orElseThrow();
             RegistryVersionWriter writer = new RegistryVersionWriter(base(settings));
             done = Optional.of(new PeerRegistryOverwriteResult(
-                    before.edition(),
-                    next.get().edition(),
-                    next.get().descendsFrom(before.edition()),
+                    before.version(),
+                    next.get().version(),
+                    next.get().descendsFrom(before.version()),
                     writer.replace(before, next.get())));
             AtomicFile.keep(held, Files.readAllBytes(incoming));
             offer(next.get());

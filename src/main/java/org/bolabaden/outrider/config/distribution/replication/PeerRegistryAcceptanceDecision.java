@@ -10,11 +10,12 @@ import org.bolabaden.outrider.config.registry.running.NodeListChangeGuard;
  * <p>The greater edition wins, with three exceptions that keep the fleet whole:
  *
  * <ul>
- *   <li>A node that is not listed is believed only if it has edited this node's very edition. A removed node never gets that edition, so
- *       it cannot bring itself back. The node that has dropped itself by mistake can.
- *   <li>Of two editions that were made side by side, the one that cuts a living node off loses, unless a command has made it or it has
- *       services that the other lacks.
- *   <li>An edition of an earlier release is judged like an edit of the own files, since that release holds no change of the nodes.
+ *   <li>A node that is not listed is believed only if it has edited this node's very edition. A removed node never gets
+ *       that edition, so it cannot bring itself back. The node that has dropped itself by mistake can.
+ *   <li>Of two editions that were made side by side, the one that cuts a living node off loses, unless a command has
+ *       made it or it has services that the other lacks.
+ *   <li>An edition of an earlier release is judged like an edit of the own files, since that release holds no change of
+ *       the nodes.
  * </ul>
  */
 sealed interface PeerRegistryAcceptanceDecision {
@@ -35,7 +36,8 @@ sealed interface PeerRegistryAcceptanceDecision {
      *
      * @param running the registry in force on this node
      * @param listed whether this node lists the one that offers the edition
-     * @param mayOutbid false if this node has outbid these files before, so that two nodes never go on outbidding each other
+     * @param mayOutbid false if this node has outbid these files before, so that two nodes never go on outbidding each
+     *     other
      */
     static PeerRegistryAcceptanceDecision of(
             RegistryVersionBundle own,
@@ -45,7 +47,7 @@ sealed interface PeerRegistryAcceptanceDecision {
             boolean listed,
             boolean mayOutbid) {
         RegistryVersionBundle offered = offer.files();
-        if (!listed && !offered.lineage().ancestors().contains(own.edition())) {
+        if (!listed && !offered.lineage().ancestors().contains(own.version())) {
             return new Ignore();
         }
         NodeListChangeGuard change = new NodeListChangeGuard(known, running, offer.registry());
@@ -61,9 +63,9 @@ sealed interface PeerRegistryAcceptanceDecision {
 
     // Files that a node has found, as in a backup, never compete with edits.
     private static boolean isRival(RegistryVersionBundle own, RegistryVersionBundle offered) {
-        return !offered.isMadeFrom(own.edition())
+        return !offered.isMadeFrom(own.version())
                 && !offered.hasCommandUnknownTo(own)
-                && (own.edition().generation() > 1 || offered.edition().generation() == 1);
+                && (own.version().generation() > 1 || offered.version().generation() == 1);
     }
 
     private static boolean isWorse(

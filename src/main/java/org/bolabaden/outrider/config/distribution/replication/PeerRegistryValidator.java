@@ -24,10 +24,10 @@ import org.bolabaden.outrider.support.observe.PrintableText;
  *
  * @param scratch a directory in this node's state, where the peer's registry is loaded as a trial
  */
-record PeerRegistryValidator(ConfigurationDirectory files, NodeSettings settings, Path scratch) {
+record PeerRegistryValidator(ConfigurationDirectory directory, NodeSettings settings, Path scratch) {
     private static final Set<String> OWN_SETTINGS = Set.of("watcher.yaml", "distribution.yaml");
     private static final int MAX_FILES = 2_000;
-    private static final int LONGEST_NAME = 200;
+    private static final int MAX_NAME = 200;
 
     /**
      * Returns a peer's registry as it loads here, if its files may replace {@code held}.
@@ -50,13 +50,14 @@ record PeerRegistryValidator(ConfigurationDirectory files, NodeSettings settings
         if (offered.contents().size() > MAX_FILES) {
             return Optional.of("it has more than " + MAX_FILES + " files, expected fewer");
         }
-        Set<Path> own = Stream.concat(held.contents().keySet().stream().map(base()::resolve), files.watched().stream())
+        Set<Path> own = Stream.concat(
+                        held.contents().keySet().stream().map(base()::resolve), directory.watched().stream())
                 .map(path -> path.toAbsolutePath().normalize())
                 .collect(Collectors.toSet());
         for (String name : offered.contents().keySet()) {
             Optional<String> fault = placeFault(name, own);
             if (fault.isPresent()) {
-                return Optional.of(PrintableText.line(name, LONGEST_NAME) + " " + fault.get());
+                return Optional.of(PrintableText.line(name, MAX_NAME) + " " + fault.get());
             }
         }
         return Optional.empty();
@@ -92,7 +93,7 @@ record PeerRegistryValidator(ConfigurationDirectory files, NodeSettings settings
     private static boolean isPlain(String name) {
         try {
             return name.matches("([^./][^/]*/)*[^./][^/]*\\.(ya?ml|json)")
-                    && name.length() <= LONGEST_NAME
+                    && name.length() <= MAX_NAME
                     && !OWN_SETTINGS.contains(String.valueOf(Path.of(name).getFileName()));
         } catch (InvalidPathException unusable) {
             return false;
@@ -114,7 +115,8 @@ record PeerRegistryValidator(ConfigurationDirectory files, NodeSettings settings
     }
 
     /**
-     * Loads a peer's registry in a scratch directory. It is refused if it has mistakes, or a file that the registry does not include.
+     * Loads a peer's registry in a scratch directory. It is refused if it has errors, or a file that the registry does
+     * not include.
      */
     private Registry load(RegistryVersionBundle offered) throws IOException {
         DirectoryListing.delete(scratch);
@@ -124,19 +126,20 @@ record PeerRegistryValidator(ConfigurationDirectory files, NodeSettings settings
                 Files.createDirectories(copy.resolveSibling("").normalize(), DurableDirectory.PRIVATE);
                 Files.write(copy, file.getValue());
             }
-            return files.wholeCopy(
+            return directory
+                    .wholeCopy(
                             scratch.resolve(offered.source()),
                             settings,
                             offered.contents().keySet(),
-                            offered.edition().version())
+                            offered.version().version())
                     .orElseThrow(() -> new IOException("the peer sent files that its services.yaml does not include;"
                             + " edit services.yaml on any node"
                             + " to publish a new version"));
-        } catch (ConfigurationException mistakes) {
+        } catch (ConfigurationException errors) {
             throw new IOException(
                     "it does not load here: "
-                            + mistakes.errors().getFirst().toString().replace(scratch + "/", ""),
-                    mistakes);
+                            + errors.errors().getFirst().toString().replace(scratch + "/", ""),
+                    errors);
         } finally {
             DirectoryListing.delete(scratch);
         }

@@ -11,25 +11,25 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 
 /**
- * The users who may read a file of the registry, from the most to the fewest. This travels with the file in place of its mode, because
- * the nodes differ in users, groups and directories.
+ * The users who may read a file of the registry, from the most to the fewest. This travels with the file in place of
+ * its mode, because the nodes differ in users, groups and directories.
  */
 enum RegistryFileReadPermission implements LowerCaseEnum {
     EVERYBODY("rwxrwxrwx"),
     GROUP("rwxrwx---"),
     OWNER("rwx------");
 
-    private final String most;
+    private final String max;
 
-    RegistryFileReadPermission(String most) {
-        this.most = most;
+    RegistryFileReadPermission(String max) {
+        this.max = max;
     }
 
     /**
      * Returns who can read the file, with regard to the directories that lead to it. A missing file restricts nothing.
      *
-     * @param base the registry's directory; it and those above it keep out other users only, since their groups are another matter
-     *     on each node
+     * @param base the registry's directory; it and those above it keep out other users only, since their groups are
+     *     another matter on each node
      */
     static RegistryFileReadPermission of(Path base, String name) throws IOException {
         try {
@@ -65,7 +65,7 @@ enum RegistryFileReadPermission implements LowerCaseEnum {
     /** Returns the mode without the rights of all other users. */
     Set<PosixFilePermission> limit(Set<PosixFilePermission> mode) {
         return mode.stream()
-                .filter(PosixFilePermissions.fromString(most)::contains)
+                .filter(PosixFilePermissions.fromString(max)::contains)
                 .collect(Collectors.toSet());
     }
 }

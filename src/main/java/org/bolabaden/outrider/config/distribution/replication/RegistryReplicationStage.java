@@ -30,15 +30,15 @@ import org.bolabaden.outrider.support.observe.TimerCoalescer;
 public final class RegistryReplicationStage implements Stage {
     private static final Duration PACE = Duration.ofMillis(500);
     private static final Duration AFTER_FAULT = Duration.ofSeconds(5);
-    private static final Duration LONGEST_TURN = Duration.ofMinutes(5);
+    private static final Duration MAX_TURN = Duration.ofMinutes(5);
 
-    private final ConfigurationDirectory files;
+    private final ConfigurationDirectory directory;
     private final RegistryReloader registry;
-    private final BooleanSupplier wanted;
+    private final BooleanSupplier desired;
     private final ReplicationPeers peers;
     private final Consumer<BooleanSupplier> reload;
     private final EventSink events;
-    private final LocalRegistryVersion replica;
+    private final LocalRegistryVersion localVersion;
     private final RegistryVersionFetcher fetcher;
     private final PeriodicWorker worker;
     private volatile Optional<String> fault = Optional.empty();
@@ -47,29 +47,29 @@ public final class RegistryReplicationStage implements Stage {
     /**
      * Creates the stage without contacting any peer.
      *
-     * @param wanted whether distribution.yaml currently has {@code method: peers}
+     * @param desired whether distribution.yaml currently has {@code method: peers}
      * @param reload runs a task that writes the registry's files while nothing reads them, and then reloads; the task
      *     returns whether to accept the new registry even if it removes most services
      */
     public RegistryReplicationStage(
-            ConfigurationDirectory files,
-            LocalRegistryVersion replica,
+            ConfigurationDirectory directory,
+            LocalRegistryVersion localVersion,
             RegistryReloader registry,
-            BooleanSupplier wanted,
+            BooleanSupplier desired,
             ReplicationPeers peers,
             Consumer<BooleanSupplier> reload,
             EventSink events) {
-        this.files = files;
+        this.directory = directory;
         this.registry = registry;
-        this.wanted = wanted;
+        this.desired = desired;
         this.peers = peers;
         this.reload = reload;
         this.events = events;
-        this.replica = replica;
-        this.fetcher = new RegistryVersionFetcher(replica, peers);
+        this.localVersion = localVersion;
+        this.fetcher = new RegistryVersionFetcher(localVersion, peers);
         this.worker = new PeriodicWorker(
                 "registry-peers",
-                LONGEST_TURN,
+                MAX_TURN,
                 AFTER_FAULT,
                 Duration.ofSeconds(2),
                 this::turn,
@@ -83,7 +83,7 @@ public final class RegistryReplicationStage implements Stage {
 
     /** Starts or wakes the thread after distribution.yaml may have changed. */
     public synchronized void reconsider() {
-        if (!working && wanted.getAsBoolean()) {
+        if (!working && desired.getAsBoolean()) {
             working = true;
             worker.start();
         }
@@ -93,12 +93,12 @@ public final class RegistryReplicationStage implements Stage {
 
     /** Returns the edition that this node offers, or empty if the registry is not distributed between peers. */
     public Optional<RegistryVersion> edition() {
-        return wanted.getAsBoolean() ? replica.edition() : Optional.empty();
+        return desired.getAsBoolean() ? localVersion.edition() : Optional.empty();
     }
 
     /** Returns the text of this node's edition, for a peer. This call blocks. */
     public String textForPeer() throws IOException {
-        return replica.text();
+        return localVersion.text();
     }
 
     /** Returns why this node lacks the fleet's newest edition of the registry, or cannot offer its own to its peers. */
@@ -109,7 +109,7 @@ public final class RegistryReplicationStage implements Stage {
     /** Does one round of the stage's work, and returns the pause until the next. */
     Duration turn() throws InterruptedException {
         try {
-            if (wanted.getAsBoolean()) {
+            if (desired.getAsBoolean()) {
                 finish();
                 noteEdit();
                 fetcher.catchUp(registry.running());
@@ -120,7 +120,7 @@ public final class RegistryReplicationStage implements Stage {
             if (!fetcher.ignoresAny()) {
                 worker.mayRest();
             }
-            return wanted.getAsBoolean() ? TimerCoalescer.pause(PACE) : AFTER_FAULT;
+            return desired.getAsBoolean() ? TimerCoalescer.pause(PACE) : AFTER_FAULT;
         } catch (IOException refused) {
             failed(String.valueOf(refused.getMessage()));
             return AFTER_FAULT;
@@ -128,46 +128,47 @@ public final class RegistryReplicationStage implements Stage {
     }
 
     /**
-     * Records a local edit of the registry as a new version for the peers, but only if it is in force: not if it has a
-     * mistake, is held back, or was rolled back.
+     * Records a local edit of the registry as a new version for the peers, but only if it is in force: not if it has an
+     * error, is held back, or was rolled back.
      */
     private void noteEdit() throws IOException {
         Configuration running = registry.running();
         String version = running.registry().version();
         if (registry.error().isEmpty()
-                && !replica.edition().map(RegistryVersion::version).equals(Optional.of(version))) {
+                && !localVersion.edition().map(RegistryVersion::version).equals(Optional.of(version))) {
             try {
-                LoadedRegistry loaded = files.load(running.settings());
+                LoadedRegistry loaded = directory.load(running.settings());
                 if (loaded.registry().version().equals(version)) {
-                    Optional<RegistryVersion> before = replica.edition();
-                    replica.note(loaded, running.settings(), fetcher.passedOver(), registry.isIntended(version));
+                    Optional<RegistryVersion> before = localVersion.edition();
+                    localVersion.note(loaded, running.settings(), fetcher.passedOver(), registry.isIntended(version));
                     before.ifPresent(this::reportReturn);
                 }
             } catch (ConfigurationException editedAgain) {
-                // The files were edited again and now have a mistake. The registry's regular reload reports it.
+                // The files were edited again and now have an error. The registry's regular reload reports it.
             }
         }
     }
 
     /**
-     * Passes a chmod on, but only while the peers have this node's version. A node that is behind, as after its start, would else make its
-     * old files the newest.
+     * Passes a chmod on, but only while the peers have this node's version. A node that is behind, as after its start,
+     * would else make its old files the newest.
      */
     private void noteReaders() throws IOException {
-        Optional<RegistryVersion> own = replica.edition();
+        Optional<RegistryVersion> own = localVersion.edition();
         Set<RegistryVersion> offered = peers.editions().entrySet().stream()
                 .filter(offer -> peers.isListed(offer.getKey()))
                 .map(Map.Entry::getValue)
                 .collect(Collectors.toSet());
         if (own.isPresent() && offered.equals(Set.of(own.get()))) {
-            replica.noteReaders(registry.running().settings());
+            localVersion.noteReaders(registry.running().settings());
         }
     }
 
     /** Warns if the present edition has the files of an earlier one, unless a command has made them so. */
     private void reportReturn(RegistryVersion before) {
-        RegistryVersionAncestry lineage = replica.lineage();
-        replica.edition()
+        RegistryVersionAncestry lineage = localVersion.lineage();
+        localVersion
+                .edition()
                 .filter(now -> !lineage.commanded().equals(Optional.of(now)))
                 .flatMap(now -> lineage.ancestorWith(now.version()))
                 .filter(old -> old.generation() < before.generation())
@@ -184,7 +185,7 @@ public final class RegistryReplicationStage implements Stage {
 
     private void finish() throws IOException {
         try {
-            if (replica.isUnfinished()) {
+            if (localVersion.isUnfinished()) {
                 reload.accept(this::write);
             }
         } catch (UncheckedIOException failed) {
@@ -195,7 +196,7 @@ public final class RegistryReplicationStage implements Stage {
     private boolean write() {
         try {
             Optional<PeerRegistryOverwriteResult> done =
-                    replica.finish(registry.running().settings());
+                    localVersion.finish(registry.running().settings());
             done.filter(one -> !one.from().version().equals(one.to().version())).ifPresent(one -> {
                 events.emit(Event.info("registry_fetched")
                         .change(one.from().version(), one.to().version())

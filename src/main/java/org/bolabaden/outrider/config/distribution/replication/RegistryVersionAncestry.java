@@ -9,7 +9,8 @@ import org.bolabaden.outrider.config.registry.RegistryVersion;
  * How an edition came about.
  *
  * @param ancestors the editions that it was made from, the latest first
- * @param commanded the latest of them, or the edition itself, that a command such as {@code outrider node remove} has made
+ * @param commanded the latest of them, or the edition itself, that a command such as {@code outrider node remove} has
+ *     made
  * @param guarded true if the node that made it holds accidents in the node list; releases up to 0946195 do not
  */
 record RegistryVersionAncestry(List<RegistryVersion> ancestors, Optional<RegistryVersion> commanded, boolean guarded) {
@@ -32,8 +33,8 @@ record RegistryVersionAncestry(List<RegistryVersion> ancestors, Optional<Registr
                 Stream.concat(Stream.of(parent), ancestors.stream()).toList(), commanded, true);
     }
 
-    RegistryVersionAncestry commandedIn(RegistryVersion edition) {
-        return new RegistryVersionAncestry(ancestors, Optional.of(edition), guarded);
+    RegistryVersionAncestry commandedIn(RegistryVersion version) {
+        return new RegistryVersionAncestry(ancestors, Optional.of(version), guarded);
     }
 
     /** Returns the latest ancestor with that version of the files. */

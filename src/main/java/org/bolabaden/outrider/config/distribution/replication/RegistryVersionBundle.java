@@ -15,7 +15,7 @@ import org.bolabaden.outrider.config.registry.load.LoadedRegistry;
  * @param readers who may read each file; releases up to 0946195 do not say
  */
 record RegistryVersionBundle(
-        RegistryVersion edition,
+        RegistryVersion version,
         RegistryVersionAncestry lineage,
         String source,
         SortedMap<String, byte[]> contents,
@@ -39,32 +39,35 @@ record RegistryVersionBundle(
      */
     RegistryVersionBundle editedTo(
             LoadedRegistry loaded, Map<String, RegistryFileReadPermission> now, long above, boolean commanded) {
-        RegistryVersion next = edition(Math.max(edition.generation(), above) + 1, loaded);
-        RegistryVersionAncestry below = lineage.below(edition);
+        RegistryVersion next = edition(Math.max(version.generation(), above) + 1, loaded);
+        RegistryVersionAncestry below = lineage.below(version);
         return new RegistryVersionBundle(
                 next, commanded ? below.commandedIn(next) : below, loaded.source(), loaded.contents(), now);
     }
 
     /** Returns the same files as an edition that replaces the rival. */
     RegistryVersionBundle above(RegistryVersion rival) {
-        RegistryVersion next = new RegistryVersion(rival.generation() + 1, edition.services(), edition.version());
-        return new RegistryVersionBundle(next, lineage.below(edition), source, contents, readers);
+        RegistryVersion next = new RegistryVersion(rival.generation() + 1, version.services(), version.version());
+        return new RegistryVersionBundle(next, lineage.below(version), source, contents, readers);
     }
 
     /**
-     * Returns the same files with those readers. If a file has fewer readers than before, the result is the next edition, which the peers
-     * fetch.
+     * Returns the same files with those readers. If a file has fewer readers than before, the result is the next
+     * edition, which the peers fetch.
      */
     RegistryVersionBundle readBy(Map<String, RegistryFileReadPermission> now) {
         boolean closed = now.entrySet().stream()
                 .anyMatch(file ->
                         file.getValue() != readers.getOrDefault(file.getKey(), RegistryFileReadPermission.EVERYBODY));
-        RegistryVersion next = new RegistryVersion(edition.generation() + 1, edition.services(), edition.version());
+        RegistryVersion next = new RegistryVersion(version.generation() + 1, version.services(), version.version());
         return new RegistryVersionBundle(
-                closed ? next : edition, closed ? lineage.below(edition) : lineage, source, contents, now);
+                closed ? next : version, closed ? lineage.below(version) : lineage, source, contents, now);
     }
 
-    /** Returns true if this edition was made from the other, or from the same files as a node has found after it lost its state. */
+    /**
+     * Returns true if this edition was made from the other, or from the same files as a node has found after it lost
+     * its state.
+     */
     boolean isMadeFrom(RegistryVersion other) {
         return lineage.ancestors().contains(other)
                 || (other.generation() == 1
@@ -72,8 +75,8 @@ record RegistryVersionBundle(
     }
 
     /**
-     * Returns whether this registry version can replace the other without losing an edit: it is made from the other, or the other is a
-     * node's initial registry without services.
+     * Returns whether this registry version can replace the other without losing an edit: it is made from the other, or
+     * the other is a node's initial registry without services.
      */
     boolean descendsFrom(RegistryVersion other) {
         return isMadeFrom(other) || (other.generation() == 1 && other.services() == 0);
@@ -83,7 +86,7 @@ record RegistryVersionBundle(
     boolean hasCommandUnknownTo(RegistryVersionBundle other) {
         return lineage.commanded()
                 .filter(one ->
-                        !one.equals(other.edition) && !other.lineage.ancestors().contains(one))
+                        !one.equals(other.version) && !other.lineage.ancestors().contains(one))
                 .isPresent();
     }
 
@@ -97,6 +100,6 @@ record RegistryVersionBundle(
     /** Omits the files' contents, which may have password hashes. */
     @Override
     public String toString() {
-        return edition + " of " + contents.keySet();
+        return version + " of " + contents.keySet();
     }
 }

@@ -17,11 +17,13 @@ import org.bolabaden.outrider.config.registry.RegistryVersion;
 import org.bolabaden.outrider.support.json.JsonTrees;
 import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 
-/** Encodes {@link RegistryVersionBundle} as one text for the disk and for peers: JSON, compressed by gzip, in base64. */
+/**
+ * Encodes {@link RegistryVersionBundle} as one text for the disk and for peers: JSON, compressed by gzip, in base64.
+ */
 final class RegistryVersionCodec {
     // The text must fit into a peer's response of 4 MiB, after sealing has added a third.
-    private static final int LONGEST = 3_000_000;
-    private static final int LARGEST_UNPACKED = 16 * 1024 * 1024;
+    private static final int MAX = 3_000_000;
+    private static final int MAX_UNPACKED = 16 * 1024 * 1024;
     private static final String TOO_LARGE =
             "services.yaml is too large to share between peers, expected at most 12 MB, and 2 MB after gzip;"
                     + " use method: git in distribution.yaml";
@@ -35,9 +37,9 @@ final class RegistryVersionCodec {
      */
     static String write(RegistryVersionBundle files) throws IOException {
         ObjectNode root =
-                JsonTrees.object().put("edition", files.edition().toString()).put("source", files.source());
+                JsonTrees.object().put("edition", files.version().toString()).put("source", files.source());
         files.lineage().ancestors().stream().map(RegistryVersion::toString).forEach(root.putArray("ancestors")::add);
-        files.lineage().commanded().ifPresent(edition -> root.put("commanded", edition.toString()));
+        files.lineage().commanded().ifPresent(version -> root.put("commanded", version.toString()));
         root.put("guarded", files.lineage().guarded());
         ObjectNode contents = root.putObject("files");
         files.contents()
@@ -50,7 +52,7 @@ final class RegistryVersionCodec {
             out.write(json);
         }
         String text = Base64.getEncoder().encodeToString(packed.toByteArray());
-        if (json.length > LARGEST_UNPACKED || text.length() > LONGEST) {
+        if (json.length > MAX_UNPACKED || text.length() > MAX) {
             throw new IOException(TOO_LARGE);
         }
         return text;
@@ -65,8 +67,8 @@ final class RegistryVersionCodec {
         byte[] json;
         try (InputStream in =
                 new GZIPInputStream(new ByteArrayInputStream(Base64.getDecoder().decode(text)))) {
-            json = in.readNBytes(LARGEST_UNPACKED + 1);
-            if (json.length <= LARGEST_UNPACKED) {
+            json = in.readNBytes(MAX_UNPACKED + 1);
+            if (json.length <= MAX_UNPACKED) {
                 return files(JsonTrees.parse(json));
             }
         } catch (IOException | IllegalArgumentException foreign) {

@@ -12,23 +12,29 @@ import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.RegistryVersion;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 
-/** Fetches the peers' greater editions, and carries out the {@link PeerRegistryAcceptanceDecision} for each. It blocks, and is not thread-safe. */
+/**
+ * Fetches the peers' greater editions, and carries out the {@link PeerRegistryAcceptanceDecision} for each. It blocks,
+ * and is not thread-safe.
+ */
 final class RegistryVersionFetcher {
     // An unlisted node's edition that was of no use is fetched again after this many rounds.
     private static final int ROUNDS_IGNORED = 20;
 
-    private final LocalRegistryVersion replica;
+    private final LocalRegistryVersion localVersion;
     private final ReplicationPeers peers;
     private final Map<Map.Entry<NodeName, RegistryVersion>, Integer> ignored = new HashMap<>();
     private final Set<String> outbid = new HashSet<>();
     private long passedOver;
 
-    RegistryVersionFetcher(LocalRegistryVersion replica, ReplicationPeers peers) {
-        this.replica = replica;
+    RegistryVersionFetcher(LocalRegistryVersion localVersion, ReplicationPeers peers) {
+        this.localVersion = localVersion;
         this.peers = peers;
     }
 
-    /** Returns the greatest generation that was offered and not taken. The next edit exceeds it, so that a correction wins. */
+    /**
+     * Returns the greatest generation that was offered and not taken. The next edit exceeds it, so that a correction
+     * wins.
+     */
     long passedOver() {
         return passedOver;
     }
@@ -71,8 +77,10 @@ final class RegistryVersionFetcher {
 
     private List<Map.Entry<NodeName, RegistryVersion>> greater() {
         return peers.editions().entrySet().stream()
-                .filter(offer ->
-                        replica.edition().filter(offer.getValue()::replaces).isPresent())
+                .filter(offer -> localVersion
+                        .edition()
+                        .filter(offer.getValue()::replaces)
+                        .isPresent())
                 .map(offer -> Map.entry(offer.getKey(), offer.getValue()))
                 .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
                 .toList();
@@ -80,25 +88,30 @@ final class RegistryVersionFetcher {
 
     private boolean settle(NodeName peer, boolean listed, Configuration running)
             throws IOException, InterruptedException {
-        Optional<LocalRegistryVersion.Offer> tried = replica.tryOut(peers.fetchEdition(peer), running.settings());
+        Optional<LocalRegistryVersion.Offer> tried = localVersion.tryOut(peers.fetchEdition(peer), running.settings());
         if (tried.isEmpty()) {
             return false;
         }
         LocalRegistryVersion.Offer offer = tried.get();
-        RegistryVersion edition = offer.files().edition();
+        RegistryVersion version = offer.files().version();
         switch (PeerRegistryAcceptanceDecision.of(
-                replica.own(), running.registry(), offer, peers.known(), listed, !outbid.contains(edition.version()))) {
-            case PeerRegistryAcceptanceDecision.Take _ -> replica.accept(offer);
+                localVersion.own(),
+                running.registry(),
+                offer,
+                peers.known(),
+                listed,
+                !outbid.contains(version.version()))) {
+            case PeerRegistryAcceptanceDecision.Take _ -> localVersion.accept(offer);
             case PeerRegistryAcceptanceDecision.Outbid _ -> {
-                outbid.add(edition.version());
-                replica.outbid(edition);
+                outbid.add(version.version());
+                localVersion.outbid(version);
             }
             case PeerRegistryAcceptanceDecision.Ignore _ -> {
-                passedOver = Math.max(passedOver, edition.generation());
+                passedOver = Math.max(passedOver, version.generation());
                 return false;
             }
             case PeerRegistryAcceptanceDecision.Refuse(String why) -> {
-                passedOver = Math.max(passedOver, edition.generation());
+                passedOver = Math.max(passedOver, version.generation());
                 throw new IOException(
                         why + "; correct the file on that peer, or if the change is intended, make it on this node");
             }

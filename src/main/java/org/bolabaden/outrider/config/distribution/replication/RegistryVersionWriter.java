@@ -29,7 +29,7 @@ record RegistryVersionWriter(Path base) {
         List<Path> copies = new ArrayList<>();
         for (String name : names) {
             Path file = base.resolve(name);
-            byte[] wanted = next.contents().get(name);
+            byte[] desired = next.contents().get(name);
             byte[] present = Files.exists(file) ? Files.readAllBytes(file) : null;
             // A file may hold a secret. So a new one is closed to other users if the peer's release does not say who
             // may read it.
@@ -37,28 +37,28 @@ record RegistryVersionWriter(Path base) {
                     .getOrDefault(
                             name,
                             present == null ? RegistryFileReadPermission.GROUP : RegistryFileReadPermission.EVERYBODY);
-            if (Arrays.equals(present, wanted)) {
+            if (Arrays.equals(present, desired)) {
                 close(name, readers);
                 continue;
             }
             if (present != null
-                    && !(next.descendsFrom(held.edition())
+                    && !(next.descendsFrom(held.version())
                             && Arrays.equals(present, held.contents().get(name)))) {
-                copies.add(keepBeside(file, present, held.edition(), readers));
+                copies.add(keepBeside(file, present, held.version(), readers));
             }
-            if (wanted == null) {
+            if (desired == null) {
                 Files.delete(file);
             } else {
                 DurableDirectory.make(file.resolveSibling("").normalize());
-                AtomicFile.replaceUsersFile(file, wanted, file, readers::limit);
+                AtomicFile.replaceUsersFile(file, desired, file, readers::limit);
             }
         }
         return copies;
     }
 
     /**
-     * Takes the right to read the file from all but those readers. No file is ever opened to more. The file is written anew, since only its
-     * owner could change its mode, and an editor may have made it root's.
+     * Takes the right to read the file from all but those readers. No file is ever opened to more. The file is written
+     * anew, since only its owner could change its mode, and an editor may have made it root's.
      */
     void close(String name, RegistryFileReadPermission readers) throws IOException {
         Path file = base.resolve(name);
@@ -72,12 +72,12 @@ record RegistryVersionWriter(Path base) {
      * {@code lint} report it.
      */
     private static Path keepBeside(
-            Path file, byte[] content, RegistryVersion edition, RegistryFileReadPermission readers) throws IOException {
+            Path file, byte[] content, RegistryVersion version, RegistryFileReadPermission readers) throws IOException {
         String name = String.valueOf(file.getFileName());
         int dot = name.lastIndexOf('.') > 0 ? name.lastIndexOf('.') : name.length();
         for (int count = 1; ; count++) {
             Path copy = file.resolveSibling(
-                    name.substring(0, dot) + ".sync-conflict-" + edition.version() + "-" + count + name.substring(dot));
+                    name.substring(0, dot) + ".sync-conflict-" + version.version() + "-" + count + name.substring(dot));
             if (!Files.exists(copy) || Arrays.equals(Files.readAllBytes(copy), content)) {
                 AtomicFile.replaceUsersFile(copy, content, file, readers::limit);
                 return copy;

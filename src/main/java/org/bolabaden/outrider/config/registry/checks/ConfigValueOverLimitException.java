@@ -1,6 +1,9 @@
 package org.bolabaden.outrider.config.registry.checks;
 
-/** A value is well-formed, but beyond a limit. The message has the fault and the remedy, and never the value, which may be a secret. */
+/**
+ * A value is well-formed, but beyond a limit. The message has the fault and the remedy, and never the value, which may
+ * be a secret.
+ */
 public final class ConfigValueOverLimitException extends IllegalArgumentException {
     private static final long serialVersionUID = 1L;
 

@@ -89,10 +89,10 @@ public sealed interface HealthCheckDefinition {
      *
      * @param interval from the start of one check to the start of the next; 50 ms to 1 day
      * @param timeout the limit for the whole check, including name resolution; 1 ms to 1 minute
-     * @param patience set only for a check that Outrider chose itself: its timeout grows with the round-trip time, and
+     * @param maxWait set only for a check that Outrider chose itself: its timeout grows with the round-trip time, and
      *     the response may take this long after the request; if empty, only the timeout applies
      */
-    record Schedule(Duration interval, Duration timeout, Optional<Duration> patience) {
+    record Schedule(Duration interval, Duration timeout, Optional<Duration> maxWait) {
         /** Creates a schedule with a fixed timeout, as the user wrote it. */
         public Schedule(Duration interval, Duration timeout) {
             this(interval, timeout, Optional.empty());
@@ -102,8 +102,8 @@ public sealed interface HealthCheckDefinition {
          * Returns this schedule with a separate time limit for the response. It is for checks that Outrider sets up
          * itself, where the user has chosen no timeout.
          */
-        public Schedule patient(Duration forAnswer) {
-            return new Schedule(interval, timeout, Optional.of(forAnswer));
+        public Schedule patient(Duration forResponse) {
+            return new Schedule(interval, timeout, Optional.of(forResponse));
         }
 
         public Schedule {
@@ -140,8 +140,8 @@ public sealed interface HealthCheckDefinition {
          * @param host the {@code Host} header (and TLS server name); empty: the service's name, or the URL's host
          * @param headers additional headers, by name; never shown, as they may hold a credential
          * @param followRedirects whether a redirect within the backend is followed, five times at most
-         * @param literalVersion set for a copy of HAProxy's check: its version, such as {@code HTTP/1.0}; such a request gets no
-         *     {@code Host} or {@code Accept} header that is not written
+         * @param literalVersion set for a copy of HAProxy's check: its version, such as {@code HTTP/1.0}; such a
+         *     request gets no {@code Host} or {@code Accept} header that is not written
          */
         public record Request(
                 String method,
@@ -308,10 +308,10 @@ public sealed interface HealthCheckDefinition {
      * @param common the settings that every kind of check has
      * @param query the name asked for
      * @param record the type of record asked for
-     * @param answer what one of the records must be, as text; empty for any value
+     * @param response what one of the records must be, as text; empty for any value
      * @param transport UDP or TCP
      */
-    record Dns(Common common, String query, RecordType record, Optional<String> answer, Transport transport)
+    record Dns(Common common, String query, RecordType record, Optional<String> response, Transport transport)
             implements HealthCheckDefinition {
         /** The DNS record types that a check can query, named as in the protocol. */
         public enum RecordType {

@@ -21,7 +21,7 @@ public record HttpStatusRanges(List<Range> ranges) {
      * The codes that pass when no request is configured either: any response that is not a server error. At "/" many
      * applications have no page (404) or a login (401, 403).
      */
-    public static final HttpStatusRanges ANY_ANSWER = new HttpStatusRanges(List.of(new Range(200, 499)));
+    public static final HttpStatusRanges ANY_RESPONSE = new HttpStatusRanges(List.of(new Range(200, 499)));
 
     /** One inclusive range of codes. */
     public record Range(int from, int to) {

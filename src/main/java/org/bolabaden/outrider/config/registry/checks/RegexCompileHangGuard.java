@@ -5,8 +5,8 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * Finds the expressions that RE2/J 1.8 never finishes compiling. To ignore case, it walks from a letter through its other cases until it
- * is back at that letter. From nine old Cyrillic letters the walk does not come back. Pure.
+ * Finds the expressions that RE2/J 1.8 never finishes compiling. To ignore case, it walks from a letter through its
+ * other cases until it is back at that letter. From nine old Cyrillic letters the walk does not come back. Pure.
  */
 final class RegexCompileHangGuard {
     private static final int FIRST = 0x1c80;

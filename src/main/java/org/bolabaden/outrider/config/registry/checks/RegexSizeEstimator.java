@@ -7,8 +7,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Tells from an expression's text how many steps RE2/J would compile it to, at most. The library has no limit of its own, and writes
- * every counted repeat out: the 23 characters of {@code ((a{1000}){1000}){1000}} become a billion steps. Pure.
+ * Tells from an expression's text how many steps RE2/J would compile it to, at most. The library has no limit of its
+ * own, and writes every counted repeat out: the 23 characters of {@code ((a{1000}){1000}){1000}} become a billion
+ * steps. Pure.
  */
 public final class RegexSizeEstimator {
     /** The most steps of one expression. They take about a megabyte. */
@@ -52,9 +53,9 @@ public final class RegexSizeEstimator {
 
     private void read(Matcher token) {
         if (token.group("least") != null) {
-            int least = Integer.parseInt(token.group("least"));
-            int most = token.group("most") == null ? least : Integer.parseInt(token.group("most"));
-            grow(last * Math.max(0, most - 1) + Math.max(0, most - least) + 2);
+            int min = Integer.parseInt(token.group("least"));
+            int max = token.group("most") == null ? min : Integer.parseInt(token.group("most"));
+            grow(last * Math.max(0, max - 1) + Math.max(0, max - min) + 2);
         } else if (token.group("quoted") != null) {
             token.group("quoted").chars().forEach(_ -> add(1));
         } else if (token.group("flags") == null) {

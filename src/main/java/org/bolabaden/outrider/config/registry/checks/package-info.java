@@ -1,5 +1,5 @@
 /**
- * Describes how a backend is checked: the kinds of check, their schedule, and what an answer must contain. The loader
+ * Describes how a backend is checked: the kinds of check, their schedule, and what a response must contain. The loader
  * makes these values, and the probe engine reads them. Nothing here runs a check.
  */
 @NullMarked

@@ -11,8 +11,9 @@ import org.bolabaden.outrider.config.registry.values.LoopbackHostMatcher;
 import org.bolabaden.outrider.support.names.HostName;
 
 /**
- * Finds the addresses that would lead to another program if a setting were copied to another node. Every key counts, unless it is known
- * to name no program. An address at which the shared settings themselves listen is the same program on every node. Pure.
+ * Finds the addresses that would lead to another program if a setting were copied to another node. Every key counts,
+ * unless it is known to name no program. An address at which the shared settings themselves listen is the same program
+ * on every node. Pure.
  *
  * @param dockerNetworks the container networks of both nodes
  * @param loopbackNames the names that /etc/hosts of either node gives to the loopback
@@ -40,7 +41,10 @@ public record HostLocalAddresses(
     /** The texts of a node's files, by their paths below the configuration directory. */
     public record Change(Map<String, String> present, Map<String, String> sent, Map<String, String> merged) {}
 
-    /** Returns a line for each new or changed setting of that file that has such an address, and is not marked as shared. */
+    /**
+     * Returns a line for each new or changed setting of that file that has such an address, and is not marked as
+     * shared.
+     */
     public List<String> in(String file, Change change) {
         List<Setting> accepted = Stream.of(
                         settings(file, change.present()), marked(file, change.sent()), marked(file, change.merged()))

@@ -7,8 +7,8 @@ import java.util.regex.Pattern;
 /**
  * A node's move from one IP address to another, in watcher.yaml or in a file of the registry. Pure.
  *
- * <p>Only the keys that say where a node listens or is reached change. The former address may mean something else at other keys: a
- * node that began at Docker's 172.17.0.1 keeps that address in {@code discovery.hop_bind}.
+ * <p>Only the keys that say where a node listens or is reached change. The former address may mean something else at
+ * other keys: a node that began at Docker's 172.17.0.1 keeps that address in {@code discovery.hop_bind}.
  */
 public record NodeAddressEdit(String from, String to) {
     private static final Pattern KEYS = Pattern.compile(String.join(

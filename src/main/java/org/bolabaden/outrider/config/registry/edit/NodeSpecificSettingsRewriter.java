@@ -9,7 +9,8 @@ import java.util.stream.Stream;
 /**
  * Rewrites one node's settings for another node, which keeps its name, its addresses and its own certificates. Pure.
  *
- * <p>An address changes only where a program listens at it. Elsewhere, as in the URL of an auth server, it means the first node.
+ * <p>An address changes only where a program listens at it. Elsewhere, as in the URL of an auth server, it means the
+ * first node.
  */
 public record NodeSpecificSettingsRewriter(Host from, Host to) {
     private static final List<String> DNS_ADDRESS = List.of("dns", "address");
@@ -81,7 +82,10 @@ public record NodeSpecificSettingsRewriter(Host from, Host to) {
                 .text();
     }
 
-    /** Empty if the other node's public address is unknown. That node then gets no {@code dns}, since it must not publish this one's. */
+    /**
+     * Empty if the other node's public address is unknown. That node then gets no {@code dns}, since it must not
+     * publish this one's.
+     */
     private Optional<String> recordAddress(String written) {
         return to.value(DNS_ADDRESS)
                 .or(() -> Optional.of(to.publicAddress)

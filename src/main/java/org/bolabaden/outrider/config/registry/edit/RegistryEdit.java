@@ -22,11 +22,14 @@ import org.bolabaden.outrider.support.files.DirectoryListing;
 import org.bolabaden.outrider.support.files.ScratchDirectory;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
-/** A change of the registry's files. It is loaded from a copy first, so a change that would be a mistake is never written. */
+/**
+ * A change of the registry's files. It is loaded from a copy first, so a change that would be an error is never
+ * written.
+ */
 public final class RegistryEdit {
     private static final String BYTE_ORDER_MARK = "\uFEFF";
 
-    private final ConfigurationDirectory files;
+    private final ConfigurationDirectory directory;
     private final NodeSettings settings;
     private final LoadedRegistry before;
     private final SortedMap<String, String> texts = new TreeMap<>();
@@ -34,13 +37,13 @@ public final class RegistryEdit {
     /**
      * Reads the registry.
      *
-     * @throws ConfigurationException if it has a mistake
+     * @throws ConfigurationException if it has an error
      * @throws IOException if one of its files is not UTF-8
      */
-    public RegistryEdit(ConfigurationDirectory files) throws ConfigurationException, IOException {
-        this.files = files;
-        this.settings = files.settings();
-        this.before = files.load(settings);
+    public RegistryEdit(ConfigurationDirectory directory) throws ConfigurationException, IOException {
+        this.directory = directory;
+        this.settings = directory.settings();
+        this.before = directory.load(settings);
         for (String name : before.contents().keySet()) {
             texts.put(name, original(name).replaceFirst("^" + BYTE_ORDER_MARK, ""));
         }
@@ -71,7 +74,7 @@ public final class RegistryEdit {
     /**
      * Returns the registry that the changed files make.
      *
-     * @throws IOException if they would have a mistake
+     * @throws IOException if they would have an error
      */
     public Registry after() throws IOException {
         Path copy = ScratchDirectory.create("outrider-registry", settings.stateDir());
@@ -81,20 +84,20 @@ public final class RegistryEdit {
                 Files.createDirectories(path.resolveSibling("").normalize());
                 Files.writeString(path, marked(file.getKey(), file.getValue()));
             }
-            return files.registryOf(copy.resolve(before.source()), settings);
-        } catch (ConfigurationException mistakes) {
+            return directory.registryOf(copy.resolve(before.source()), settings);
+        } catch (ConfigurationException errors) {
             throw new IOException(
                     "services.yaml would be invalid after this change; first fix this by hand: "
-                            + mistakes.errors().getFirst().toString().replace(copy + "/", ""),
-                    mistakes);
+                            + errors.errors().getFirst().toString().replace(copy + "/", ""),
+                    errors);
         } finally {
             DirectoryListing.delete(copy);
         }
     }
 
     /**
-     * Replaces the files that have changed, and tells the sidecar that their node list is intended. The file with {@code nodes} comes last,
-     * because the others may depend on a node in it.
+     * Replaces the files that have changed, and tells the sidecar that their node list is intended. The file with
+     * {@code nodes} comes last, because the others may depend on a node in it.
      */
     public void write() throws IOException {
         String version = after().version();

@@ -21,7 +21,10 @@ record Setting(int line, String key, String value) {
     private static final Pattern SECTION = Pattern.compile(
             "(global|defaults|frontend|backend|listen|peers|resolvers|mailers|ring|log-forward|userlist|cache)( .*)?");
 
-    /** Reads the file with that path below the configuration directory. A file that it names, such as a secret, has no settings. */
+    /**
+     * Reads the file with that path below the configuration directory. A file that it names, such as a secret, has no
+     * settings.
+     */
     static List<Setting> of(String file, String text) {
         if (file.equals(HAPROXY_FILE)) {
             return ofHaproxy(text);

@@ -13,7 +13,9 @@ public final class SettingsDiff {
 
     private SettingsDiff() {}
 
-    /** Returns a line with {@code -} or {@code +} for each value that goes or comes. The order of keys does not count. */
+    /**
+     * Returns a line with {@code -} or {@code +} for each value that goes or comes. The order of keys does not count.
+     */
     public static List<String> ofYaml(String before, String after) {
         return between(values(before), values(after));
     }

@@ -6,8 +6,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A setting's value without the parts that may be a secret. Any key of a plugin or a header may hold one, so a value is shown only as
- * far as its key or its form is known to hold none. Pure.
+ * A setting's value without the parts that may be a secret. Any key of a plugin or a header may hold one, so a value is
+ * shown only as far as its key or its form is known to hold none. Pure.
  */
 final class ShownValue {
     private static final String HIDDEN = "(hidden)";

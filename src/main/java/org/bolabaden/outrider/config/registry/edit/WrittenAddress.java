@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.support.names.HostName;
 
 /**
- * A word of a setting that may be an address, in the spellings of Traefik, HAProxy and Outrider. It has no user, password or path of
- * a URL, so it may be shown. Pure.
+ * A word of a setting that may be an address, in the spellings of Traefik, HAProxy and Outrider. It has no user,
+ * password or path of a URL, so it may be shown. Pure.
  *
  * @param host in lower case and without brackets; empty if only a port is written; the path for a UNIX socket
  * @param port empty if neither the word nor its scheme has one
@@ -79,10 +79,10 @@ record WrittenAddress(String host, String port) {
 
     /** Returns true if a program that listens here gets the connections to that address of the loopback. */
     boolean takes(WrittenAddress target) {
-        String wanted = target.host.replaceFirst("^(localhost)?$", "127.0.0.1");
+        String desired = target.host.replaceFirst("^(localhost)?$", "127.0.0.1");
         return port.equals(target.port)
-                && (host.replace("localhost", "127.0.0.1").equals(wanted)
-                        || (host.matches("|0\\.0\\.0\\.0|::") && wanted.matches("127\\.0\\.0\\.1|::1")));
+                && (host.replace("localhost", "127.0.0.1").equals(desired)
+                        || (host.matches("|0\\.0\\.0\\.0|::") && desired.matches("127\\.0\\.0\\.1|::1")));
     }
 
     @Override

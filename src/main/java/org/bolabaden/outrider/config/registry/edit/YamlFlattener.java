@@ -5,13 +5,16 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.edit.YamlTextEditor.Entry;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
 
-/** The keys and values of a YAML file in one spelling, so that a script need not know YAML's quotes, comments and styles. Pure. */
+/**
+ * The keys and values of a YAML file in one spelling, so that a script need not know YAML's quotes, comments and
+ * styles. Pure.
+ */
 public final class YamlFlattener {
     private YamlFlattener() {}
 
     /**
-     * Returns a line such as {@code api:} for each mapping and list, and one such as {@code api: listen: 10.8.0.1:9180} for each value.
-     * The items of a list have the keys of the list.
+     * Returns a line such as {@code api:} for each mapping and list, and one such as {@code api: listen: 10.8.0.1:9180}
+     * for each value. The items of a list have the keys of the list.
      */
     public static List<String> of(String file) {
         return new YamlTextEditor(file)

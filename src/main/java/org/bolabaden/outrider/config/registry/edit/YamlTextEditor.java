@@ -23,7 +23,10 @@ import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
 import org.snakeyaml.engine.v2.nodes.SequenceNode;
 
-/** The text of a YAML file, whose mappings and lists gain and lose members while every other character stays. Immutable and pure. */
+/**
+ * The text of a YAML file, whose mappings and lists gain and lose members while every other character stays. Immutable
+ * and pure.
+ */
 record YamlTextEditor(String text) {
 
     /** An entry of a mapping, or an item of a list. An item is its own {@code key}. */
@@ -45,7 +48,9 @@ record YamlTextEditor(String text) {
     /** A value, with the keys that lead to it. The items of a list have the keys of the list. */
     record Entry(List<String> path, Node value) {}
 
-    /** Every value below the top of the file, in the order of the text. An alias of a mapping or list is not followed. */
+    /**
+     * Every value below the top of the file, in the order of the text. An alias of a mapping or list is not followed.
+     */
     List<Entry> entries() {
         List<Entry> all = new ArrayList<>();
         at(List.of()).ifPresent(top -> collect(new Entry(List.of(), top), all, new IdentityHashMap<>()));
@@ -66,11 +71,14 @@ record YamlTextEditor(String text) {
         }
     }
 
-    /** Changes the scalars at the wanted keys. A plain scalar gets quotes if its new value has a bracket or may be read as a key. */
-    YamlTextEditor withScalars(Predicate<List<String>> wanted, UnaryOperator<String> change) {
+    /**
+     * Changes the scalars at the wanted keys. A plain scalar gets quotes if its new value has a bracket or may be read
+     * as a key.
+     */
+    YamlTextEditor withScalars(Predicate<List<String>> desired, UnaryOperator<String> change) {
         SortedMap<Integer, ScalarNode> lastFirst = new TreeMap<>(Comparator.reverseOrder());
         for (Entry entry : entries()) {
-            if (entry.value() instanceof ScalarNode scalar && wanted.test(entry.path())) {
+            if (entry.value() instanceof ScalarNode scalar && desired.test(entry.path())) {
                 lastFirst.put(endOf(scalar), scalar);
             }
         }
@@ -151,7 +159,10 @@ record YamlTextEditor(String text) {
                 .collect(Collectors.joining(", ", mapping ? "{" : "[", mapping ? "}" : "]"));
     }
 
-    /** Sets the value at those keys, or with an empty one removes the last key. Nothing changes if that key's mapping is missing. */
+    /**
+     * Sets the value at those keys, or with an empty one removes the last key. Nothing changes if that key's mapping is
+     * missing.
+     */
     YamlTextEditor withValue(List<String> path, Optional<String> value) {
         List<String> parent = path.subList(0, path.size() - 1);
         if (value.equals(value(path))

@@ -1,4 +1,7 @@
-/** Writes a node into the files of a registry, changes its address, and takes it out again. The user's comments, order and spelling stay as they are. */
+/**
+ * Writes a node into the files of a registry, changes its address, and takes it out again. The user's comments, order
+ * and spelling stay as they are.
+ */
 @NullMarked
 package org.bolabaden.outrider.config.registry.edit;
 

@@ -16,12 +16,12 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.RegistryLoader.Origin;
 import org.bolabaden.outrider.config.registry.load.services.RegistryAssembler;
 import org.bolabaden.outrider.config.registry.load.services.SyncthingRsyncTempFileMatcher;
-import org.bolabaden.outrider.config.registry.load.settings.NodeSettingsSchema;
 import org.bolabaden.outrider.config.registry.load.settings.DistributionSchema;
+import org.bolabaden.outrider.config.registry.load.settings.NodeSettingsSchema;
 import org.bolabaden.outrider.config.registry.load.settings.TemplateOutputPathValidator;
+import org.bolabaden.outrider.config.registry.settings.DistributionSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.RegistryRightsCheck;
-import org.bolabaden.outrider.config.registry.settings.DistributionSettings;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationError;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.config.registry.yaml.EnvironmentOverlay;
@@ -37,8 +37,8 @@ import org.bolabaden.outrider.config.registry.yaml.YamlReader;
 import org.bolabaden.outrider.support.files.DirectoryListing;
 
 /**
- * The directory with the user's configuration files. Each call reads the files again; of the registry it decodes only what differs from the last good load. All
- * mistakes of all files are reported at once. The class is thread-safe.
+ * The directory with the user's configuration files. Each call reads the files again; of the registry it decodes only
+ * what differs from the last good load. All errors of all files are reported at once. The class is thread-safe.
  */
 public final class ConfigurationDirectory {
     private final Path directory;
@@ -65,8 +65,8 @@ public final class ConfigurationDirectory {
     }
 
     /**
-     * Returns the directory of a file, for checking that file in place of the usual one of its {@link ConfigFileKind}. A registry is then
-     * not taken from git, and the other kinds need no registry beside them.
+     * Returns the directory of a file, for checking that file in place of the usual one of its {@link ConfigFileKind}.
+     * A registry is then not taken from git, and the other kinds need no registry beside them.
      *
      * @param environment the process's variables, as for the constructor
      */
@@ -95,12 +95,12 @@ public final class ConfigurationDirectory {
     /**
      * Reads watcher.yaml; a missing one, or one with comments alone, means the defaults.
      *
-     * @throws ConfigurationException with every mistake of the file and the environment
+     * @throws ConfigurationException with every error of the file and the environment
      */
     public NodeSettings settings() throws ConfigurationException {
-        ErrorCollector mistakes = new ErrorCollector();
-        NodeSettings settings = settings(mistakes);
-        mistakes.throwIfAny();
+        ErrorCollector errors = new ErrorCollector();
+        NodeSettings settings = settings(errors);
+        errors.throwIfAny();
         return settings;
     }
 
@@ -108,7 +108,7 @@ public final class ConfigurationDirectory {
      * Reads the registry with everything that it includes.
      *
      * @param settings supply the file's path, this node's name and the fallback defaults of checks
-     * @throws ConfigurationException with every mistake of all its files
+     * @throws ConfigurationException with every error of all its files
      */
     public Registry registry(NodeSettings settings) throws ConfigurationException {
         return load(settings).registry();
@@ -117,12 +117,12 @@ public final class ConfigurationDirectory {
     /**
      * Reads the registry, and returns it together with the bytes of its files.
      *
-     * @throws ConfigurationException with every mistake of all its files
+     * @throws ConfigurationException with every error of all its files
      */
     public LoadedRegistry load(NodeSettings settings) throws ConfigurationException {
-        ErrorCollector mistakes = new ErrorCollector();
-        LoadedRegistry loaded = registry(settings, mistakes);
-        mistakes.throwIfAny();
+        ErrorCollector errors = new ErrorCollector();
+        LoadedRegistry loaded = registry(settings, errors);
+        errors.throwIfAny();
         return loaded;
     }
 
@@ -131,28 +131,28 @@ public final class ConfigurationDirectory {
      * the same version, and its paths are relative to this directory.
      *
      * @param source the copy of the first file
-     * @throws ConfigurationException with every mistake of all its files
+     * @throws ConfigurationException with every error of all its files
      */
     public Registry registryOf(Path source, NodeSettings settings) throws ConfigurationException {
-        ErrorCollector mistakes = new ErrorCollector();
-        Registry registry = loader(Origin.GENERATION, source, settings, RegistryLoadCache.NONE, mistakes)
+        ErrorCollector errors = new ErrorCollector();
+        Registry registry = loader(Origin.GENERATION, source, settings, RegistryLoadCache.NONE, errors)
                 .load(source)
                 .registry();
-        mistakes.throwIfAny();
+        errors.throwIfAny();
         return registry;
     }
 
     /**
      * Returns the registry of a copy in another directory, if it has the given version and exactly the given files.
      *
-     * @throws ConfigurationException with every mistake of all its files
+     * @throws ConfigurationException with every error of all its files
      */
     public Optional<Registry> wholeCopy(Path source, NodeSettings settings, Set<String> names, String version)
             throws ConfigurationException {
-        ErrorCollector mistakes = new ErrorCollector();
-        LoadedRegistry loaded = loader(Origin.GENERATION, source, settings, RegistryLoadCache.NONE, mistakes)
+        ErrorCollector errors = new ErrorCollector();
+        LoadedRegistry loaded = loader(Origin.GENERATION, source, settings, RegistryLoadCache.NONE, errors)
                 .load(source);
-        mistakes.throwIfAny();
+        errors.throwIfAny();
         return loaded.contents().keySet().equals(names)
                         && loaded.registry().version().equals(version)
                 ? Optional.of(loaded.registry())
@@ -167,40 +167,40 @@ public final class ConfigurationDirectory {
     /**
      * Reads distribution.yaml; empty when there is none.
      *
-     * @throws ConfigurationException with every mistake of the file
+     * @throws ConfigurationException with every error of the file
      */
     public Optional<DistributionSettings> distribution() throws ConfigurationException {
-        ErrorCollector mistakes = new ErrorCollector();
-        Optional<DistributionSettings> settings = distribution(mistakes);
-        mistakes.throwIfAny();
+        ErrorCollector errors = new ErrorCollector();
+        Optional<DistributionSettings> settings = distribution(errors);
+        errors.throwIfAny();
         return settings;
     }
 
-    /** Every mistake of every file, sorted by file, line and column; empty when all is well. */
+    /** Every error of every file, sorted by file, line and column; empty when all is well. */
     public List<ConfigurationError> lint() {
         return lint(any -> {});
     }
 
     /**
-     * Returns every mistake of every file, and passes on the registry if there is no mistake.
+     * Returns every error of every file, and passes on the registry if there is no error.
      *
      * @param found receives the registry, if there is one and it is valid
      */
     public List<ConfigurationError> lint(Consumer<Registry> found) {
-        ErrorCollector mistakes = new ErrorCollector();
-        NodeSettings settings = settings(mistakes);
-        Optional<DistributionSettings> distribution = distribution(mistakes);
+        ErrorCollector errors = new ErrorCollector();
+        NodeSettings settings = settings(errors);
+        Optional<DistributionSettings> distribution = distribution(errors);
         boolean settingsAlone = !given.isEmpty()
                 && !given.containsKey(ConfigFileKind.SERVICES)
                 && distribution.flatMap(DistributionSettings::git).isEmpty()
                 && Files.notExists(settings.source());
         if (source(settings, distribution).isThere() && !settingsAlone) {
-            Registry registry = registry(settings, mistakes).registry();
-            if (mistakes.none()) {
+            Registry registry = registry(settings, errors).registry();
+            if (errors.none()) {
                 found.accept(registry);
             }
         }
-        return mistakes.sorted();
+        return errors.sorted();
     }
 
     /**
@@ -257,19 +257,19 @@ public final class ConfigurationDirectory {
         return given.getOrDefault(ConfigFileKind.DISTRIBUTION, ConfigFileKind.DISTRIBUTION.in(directory));
     }
 
-    private NodeSettings settings(ErrorCollector mistakes) {
+    private NodeSettings settings(ErrorCollector errors) {
         Path path = watcherFile();
         YamlNode nothing = new YamlNode.Mapping(SourcePosition.startOf(path), List.of());
         YamlNode written = Files.notExists(path)
                 ? nothing
-                : SourceFile.read(path, mistakes)
-                        .flatMap(file -> settings(file, nothing, mistakes))
+                : SourceFile.read(path, errors)
+                        .flatMap(file -> settings(file, nothing, errors))
                         .orElse(nothing);
-        TemplateOutputPathValidator.check(written, directory, mistakes);
+        TemplateOutputPathValidator.check(written, directory, errors);
         return NodeSettingsSchema.FORM
                 .decode(
                         new EnvironmentOverlay(environment).over(written, NodeSettingsSchema.FORM),
-                        new YamlDecodeCursor(mistakes, ownFile()))
+                        new YamlDecodeCursor(errors, ownFile()))
                 .or(() ->
                         NodeSettingsSchema.FORM.decode(nothing, new YamlDecodeCursor(new ErrorCollector(), ownFile())))
                 .orElseThrow(() -> new IllegalStateException("an empty watcher.yaml means the defaults"));
@@ -280,33 +280,33 @@ public final class ConfigurationDirectory {
     }
 
     /**
-     * Reads watcher.yaml. A file with only comments means the defaults. A completely empty file is a mistake, because a
+     * Reads watcher.yaml. A file with only comments means the defaults. A completely empty file is an error, because a
      * full disk or a broken copy leaves one.
      */
-    private static Optional<YamlNode> settings(SourceFile file, YamlNode nothing, ErrorCollector mistakes) {
+    private static Optional<YamlNode> settings(SourceFile file, YamlNode nothing, ErrorCollector errors) {
         if (YamlReader.isEmpty(file)) {
-            mistakes.add(
+            errors.add(
                     SourcePosition.startOf(file.path()),
                     "the file is empty, expected this node's settings; to use the defaults, delete the file or"
                             + " put a comment in it");
             return Optional.empty();
         }
-        return YamlReader.isBlank(file) ? Optional.of(nothing) : read(file, NodeSettingsSchema.FORM, mistakes);
+        return YamlReader.isBlank(file) ? Optional.of(nothing) : read(file, NodeSettingsSchema.FORM, errors);
     }
 
     /** Parses the file. If none of its keys belongs to the schema, it is reported as the wrong kind of file. */
-    private static Optional<YamlNode> read(SourceFile file, FixedKeyMappingSchema<?> form, ErrorCollector mistakes) {
-        Optional<YamlNode> tree = new YamlReader(mistakes, KnownConfigKeys::has).read(file);
+    private static Optional<YamlNode> read(SourceFile file, FixedKeyMappingSchema<?> form, ErrorCollector errors) {
+        Optional<YamlNode> tree = new YamlReader(errors, KnownConfigKeys::has).read(file);
         if (tree.filter(read -> NonConfigFileDetector.is(read, form)).isEmpty()) {
             return tree;
         }
-        mistakes.add(SourcePosition.startOf(file.path()), "has no recognised key, expected " + form.expected());
+        errors.add(SourcePosition.startOf(file.path()), "has no recognised key, expected " + form.expected());
         return Optional.empty();
     }
 
-    private LoadedRegistry registry(NodeSettings settings, ErrorCollector mistakes) {
-        RegistryFileLocator source = source(settings, distribution(mistakes));
-        Optional<Path> file = source.file(mistakes);
+    private LoadedRegistry registry(NodeSettings settings, ErrorCollector errors) {
+        RegistryFileLocator source = source(settings, distribution(errors));
+        Optional<Path> file = source.file(errors);
         if (file.isEmpty()) {
             registryPaths = source.watched();
             return new LoadedRegistry(Registry.EMPTY, "", Collections.emptySortedMap());
@@ -316,7 +316,7 @@ public final class ConfigurationDirectory {
         RegistryLoader loader = loader(Origin.USER, file.get(), settings, earlier, found);
         LoadedRegistry loaded = loader.load(file.get());
         if (!found.none() && !earlier.files().isEmpty()) {
-            // Only a load of the whole text has the right places and words for a mistake.
+            // Only a load of the whole text has the right places and words for an error.
             found = new ErrorCollector();
             loader = loader(Origin.USER, file.get(), settings, RegistryLoadCache.NONE, found);
             loaded = loader.load(file.get());
@@ -324,7 +324,7 @@ public final class ConfigurationDirectory {
         if (found.none()) {
             lastGood = loader.forNextLoad(loaded.registry());
         }
-        mistakes.addAll(found);
+        errors.addAll(found);
         Set<Path> paths = new TreeSet<>(loader.watched());
         paths.addAll(source.watched());
         registryPaths = Set.copyOf(paths);
@@ -341,24 +341,23 @@ public final class ConfigurationDirectory {
     }
 
     private RegistryLoader loader(
-            Origin origin, Path source, NodeSettings settings, RegistryLoadCache earlier, ErrorCollector mistakes) {
+            Origin origin, Path source, NodeSettings settings, RegistryLoadCache earlier, ErrorCollector errors) {
         return new RegistryLoader(
                 origin,
                 source,
                 new YamlFileDecodeOptions(
                         directory, KnownConfigKeys::has, Optional.of(new RegistryRightsCheck(settings.rights()))),
-                new RegistryAssembler(settings, mistakes),
+                new RegistryAssembler(settings, errors),
                 earlier,
-                mistakes);
+                errors);
     }
 
-    private Optional<DistributionSettings> distribution(ErrorCollector mistakes) {
+    private Optional<DistributionSettings> distribution(ErrorCollector errors) {
         Path path = distributionFile();
         return Files.notExists(path)
                 ? Optional.empty()
-                : SourceFile.read(path, mistakes)
-                        .flatMap(file -> read(file, DistributionSchema.FORM, mistakes))
-                        .flatMap(tree ->
-                                DistributionSchema.FORM.decode(tree, new YamlDecodeCursor(mistakes, ownFile())));
+                : SourceFile.read(path, errors)
+                        .flatMap(file -> read(file, DistributionSchema.FORM, errors))
+                        .flatMap(tree -> DistributionSchema.FORM.decode(tree, new YamlDecodeCursor(errors, ownFile())));
     }
 }

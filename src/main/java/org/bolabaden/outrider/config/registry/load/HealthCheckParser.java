@@ -16,16 +16,16 @@ import org.bolabaden.outrider.config.registry.yaml.YamlReader;
 public final class HealthCheckParser {
     private HealthCheckParser() {}
 
-    /** Returns the single check that the YAML or JSON describes; empty if it has a mistake, or no {@code type}. */
+    /** Returns the single check that the YAML or JSON describes; empty if it has an error, or no {@code type}. */
     public static Optional<HealthCheckDefinition> parse(String text, HealthCheckDefinition.Schedule schedule) {
-        ErrorCollector mistakes = new ErrorCollector();
+        ErrorCollector errors = new ErrorCollector();
         Path nowhere = Path.of("");
-        YamlDecodeCursor where = new YamlDecodeCursor(
-                mistakes, new YamlFileDecodeOptions(nowhere, KnownConfigKeys::has, Optional.empty()));
-        return new YamlReader(mistakes, KnownConfigKeys::has)
+        YamlDecodeCursor cursor = new YamlDecodeCursor(
+                errors, new YamlFileDecodeOptions(nowhere, KnownConfigKeys::has, Optional.empty()));
+        return new YamlReader(errors, KnownConfigKeys::has)
                 .read(SourceFile.of(nowhere, text.getBytes(StandardCharsets.UTF_8)))
-                .flatMap(tree -> CheckSchema.FORM.decode(tree, where))
-                .filter(_ -> mistakes.none())
+                .flatMap(tree -> CheckSchema.FORM.decode(tree, cursor))
+                .filter(_ -> errors.none())
                 .flatMap(raw -> raw.kind()
                         .map(kind -> kind.build(raw.common(schedule, UnaryOperator.identity()), raw.written())));
     }

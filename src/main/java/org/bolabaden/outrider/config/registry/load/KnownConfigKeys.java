@@ -5,8 +5,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.load.services.RegistrySchema;
-import org.bolabaden.outrider.config.registry.load.settings.NodeSettingsSchema;
 import org.bolabaden.outrider.config.registry.load.settings.DistributionSchema;
+import org.bolabaden.outrider.config.registry.load.settings.NodeSettingsSchema;
 
 /**
  * The names of all keys in Outrider's configuration files. An error message may quote such a name from a broken line,
@@ -19,7 +19,7 @@ public final class KnownConfigKeys {
         return All.NAMES.contains(name);
     }
 
-    /** Holds the names of all configuration keys, so that they are computed only when a file first has a mistake. */
+    /** Holds the names of all configuration keys, so that they are computed only when a file first has an error. */
     private static final class All {
         private static final Set<String> NAMES = names();
 

@@ -5,8 +5,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.DistributionSettings;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.SourcePosition;
 
@@ -18,8 +18,8 @@ import org.bolabaden.outrider.config.registry.yaml.SourcePosition;
  */
 record RegistryFileLocator(Path directory, NodeSettings settings, DistributionSettings distribution) {
     /** Returns the registry's first file. If it cannot be located, the problem is reported and the result is empty. */
-    Optional<Path> file(ErrorCollector mistakes) {
-        return distribution.git().isEmpty() ? Optional.of(settings.source()) : pulled(mistakes);
+    Optional<Path> file(ErrorCollector errors) {
+        return distribution.git().isEmpty() ? Optional.of(settings.source()) : pulled(errors);
     }
 
     /** Returns whether there is a registry to read. It is false only before the first commit has been fetched. */
@@ -36,11 +36,11 @@ record RegistryFileLocator(Path directory, NodeSettings settings, DistributionSe
         return DistributionSettings.current(settings.stateDir());
     }
 
-    private Optional<Path> pulled(ErrorCollector mistakes) {
+    private Optional<Path> pulled(ErrorCollector errors) {
         Path home = directory.toAbsolutePath().normalize();
         Path source = settings.source().toAbsolutePath().normalize();
         if (!source.startsWith(home)) {
-            mistakes.add(
+            errors.add(
                     SourcePosition.startOf(directory.resolve("watcher.yaml")),
                     "source: is outside of the configuration directory, but distribution.yaml has method: git; expected a"
                             + " file name relative to the repository directory ('path' in distribution.yaml),"
@@ -51,7 +51,7 @@ record RegistryFileLocator(Path directory, NodeSettings settings, DistributionSe
             // The link is resolved once, so that all files of one load come from the same commit.
             return Optional.of(current().toRealPath().resolve(home.relativize(source)));
         } catch (IOException nothing) {
-            mistakes.add(
+            errors.add(
                     SourcePosition.startOf(directory.resolve("distribution.yaml")),
                     "no commit was fetched yet, expected one in " + current() + "; start 'outrider run' to fetch it");
             return Optional.empty();

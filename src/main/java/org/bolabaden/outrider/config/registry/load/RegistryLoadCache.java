@@ -16,9 +16,7 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
  * @param services the finished services
  */
 record RegistryLoadCache(
-        Optional<RegistryRights> rights,
-        Map<Path, ParsedServicesCache> files,
-        Map<ServiceName, Service> services) {
+        Optional<RegistryRights> rights, Map<Path, ParsedServicesCache> files, Map<ServiceName, Service> services) {
     static final RegistryLoadCache NONE = new RegistryLoadCache(Optional.empty(), Map.of(), Map.of());
 
     /** Returns this load if it was made with the same rights, and else none. */
@@ -30,7 +28,9 @@ record RegistryLoadCache(
         return files.getOrDefault(file, ParsedServicesCache.NONE);
     }
 
-    /** Returns the earlier object of a service that has not changed, so that all later comparisons succeed by identity. */
+    /**
+     * Returns the earlier object of a service that has not changed, so that all later comparisons succeed by identity.
+     */
     Service shared(Service service) {
         Service earlier = services.getOrDefault(service.name(), service);
         return earlier.equals(service) ? earlier : service;

@@ -48,7 +48,7 @@ public final class RegistryLoader {
         USER,
         /**
          * The files are a copy of an earlier registry that Outrider saved, beside a file that describes the copy. A
-         * missing include is not a mistake here, because a file that was reached under two names is saved only under
+         * missing include is not an error here, because a file that was reached under two names is saved only under
          * the first. The registry's hash shows whether the copy is intact.
          */
         GENERATION;
@@ -59,7 +59,7 @@ public final class RegistryLoader {
 
     private final Origin origin;
     private final Path base;
-    private final ErrorCollector mistakes;
+    private final ErrorCollector errors;
     private final RegistryAssembler assembly;
     private final YamlFileDecodeOptions context;
     private final RegistryLoadCache earlier;
@@ -77,17 +77,18 @@ public final class RegistryLoader {
             YamlFileDecodeOptions context,
             RegistryAssembler assembly,
             RegistryLoadCache earlier,
-            ErrorCollector mistakes) {
+            ErrorCollector errors) {
         this.earlier = earlier;
         this.origin = origin;
         this.base = Optional.ofNullable(source.getParent()).orElse(Path.of(""));
-        this.mistakes = mistakes;
+        this.errors = errors;
         this.assembly = assembly;
         this.context = context;
     }
 
     /**
-     * Returns the registry with the bytes that it was read from. The result is valid only if no problem was reported. The problems are fit to be shown only if the loader was given no earlier load.
+     * Returns the registry with the bytes that it was read from. The result is valid only if no problem was reported.
+     * The problems are fit to be shown only if the loader was given no earlier load.
      */
     LoadedRegistry load(Path source) {
         read(source, RegistrySchema.ROOT, new ArrayList<>());
@@ -119,7 +120,7 @@ public final class RegistryLoader {
         Optional<DecodedRegistryFile> written = decode(source.get(), form, !chain.isEmpty());
         bytes += source.get().bytes().length;
         if (isTooLarge()) {
-            mistakes.add(
+            errors.add(
                     SourcePosition.startOf(file),
                     "services.yaml is too large once this file is read, expected at most " + MAX_MIB + " MiB and "
                             + MAX_VALUES + " values in all its files");
@@ -137,7 +138,7 @@ public final class RegistryLoader {
     private Optional<SourceFile> open(Path file, boolean first) {
         return first && assembly.followsHaproxy() && Files.notExists(file, LinkOption.NOFOLLOW_LINKS)
                 ? Optional.of(SourceFile.of(file, "version: 1\n".getBytes(StandardCharsets.UTF_8)))
-                : SourceFile.read(file, mistakes);
+                : SourceFile.read(file, errors);
     }
 
     private boolean isTooLarge() {
@@ -150,15 +151,16 @@ public final class RegistryLoader {
         Optional<ParsedServicesCache.Shortened> text = source.text(own).map(earlier.of(source.path())::shorten);
         Optional<YamlNode> tree = text.flatMap(some -> new YamlReader(own, context.keys()).parse(source, some.text()));
         NavigableSet<Integer> linesWithFiles = new TreeSet<>();
-        YamlDecodeCursor where = new YamlDecodeCursor(own, context.telling(place -> linesWithFiles.add(place.line())));
-        Optional<DecodedRegistryFile> written = tree.flatMap(read -> form.decode(read, where));
+        YamlDecodeCursor cursor =
+                new YamlDecodeCursor(own, context.telling(position -> linesWithFiles.add(position.line())));
+        Optional<DecodedRegistryFile> written = tree.flatMap(read -> form.decode(read, cursor));
         if (written.isPresent() && own.none()) {
             Optional<ParsedServicesCache> all = text.orElseThrow()
                     .complete(written.get().services(), tree.orElseThrow().size(), linesWithFiles);
             values += all.map(ParsedServicesCache::mostValues).orElse(0);
             all.ifPresentOrElse(
                     services -> files.put(source.path(), services),
-                    () -> mistakes.add(SourcePosition.startOf(source.path()), "must be read as a whole"));
+                    () -> errors.add(SourcePosition.startOf(source.path()), "must be read as a whole"));
             return all.map(services -> new DecodedRegistryFile(written.get().keys(), services.services()));
         }
         values += tree.map(YamlNode::size).orElse(0);
@@ -167,14 +169,14 @@ public final class RegistryLoader {
                         ? NonConfigFileDetector.isNoPartOf(form, source, tree)
                         : tree.filter(read -> NonConfigFileDetector.is(read, form))
                                 .isPresent())) {
-            mistakes.add(
+            errors.add(
                     SourcePosition.startOf(source.path()),
                     "cannot be included in services.yaml, expected " + form.expected()
                             + (included
                                     ? "; list only service files in 'include', and keep secrets in another directory"
                                     : ""));
         } else {
-            mistakes.addAll(own);
+            errors.addAll(own);
         }
         return written;
     }
@@ -186,13 +188,13 @@ public final class RegistryLoader {
             if (found.isEmpty() && !IncludePattern.isGlob(pattern.value()) && origin == Origin.USER) {
                 // The missing file is watched, so that it is noticed when it appears.
                 watched.add(directory.resolve(pattern.value()).normalize());
-                mistakes.add(
+                errors.add(
                         pattern,
                         "no such file: " + ConfigExcerptRedactor.name(pattern.value()) + ", expected a file or a glob");
             }
             found.forEach(file -> includeFile(file, pattern, chain));
         } catch (IOException failed) {
-            mistakes.add(
+            errors.add(
                     pattern,
                     "cannot be looked up: " + failed.getMessage() + ", expected directories that can be listed");
         }
@@ -205,18 +207,18 @@ public final class RegistryLoader {
         Optional<Path> real = realPath(file);
         if (real.isEmpty()) {
             watched.add(file);
-            mistakes.add(pattern, "'" + file + "' is a broken symbolic link, expected a file");
+            errors.add(pattern, "'" + file + "' is a broken symbolic link, expected a file");
         } else if (!real.get().startsWith(realPath(base).orElse(base))) {
             watched.add(file);
-            mistakes.add(pattern, "'" + file + "' leads out of the configuration directory, expected a file inside it");
+            errors.add(pattern, "'" + file + "' leads out of the configuration directory, expected a file inside it");
         } else if (chain.stream().anyMatch(open -> realPath(open).equals(real))) {
             List<String> names =
                     new ArrayList<>(chain.stream().map(Path::toString).toList());
             names.add(file.toString());
-            mistakes.add(
+            errors.add(
                     pattern, "include cycle: " + String.join(" -> ", names) + ", expected no file to include itself");
         } else if (begun.size() >= MAX_FILES) {
-            mistakes.add(pattern, "more than " + MAX_FILES + " files, expected fewer");
+            errors.add(pattern, "more than " + MAX_FILES + " files, expected fewer");
         } else if (!begun.contains(real.get())) {
             read(file, RegistrySchema.INCLUDED, chain);
         }

@@ -16,17 +16,17 @@ public final class RegistryTextValidator {
     private RegistryTextValidator() {}
 
     /**
-     * Returns the first mistake in a registry's text, or empty if there is none. Each key is checked by itself only.
+     * Returns the first error in a registry's text, or empty if there is none. Each key is checked by itself only.
      */
-    public static Optional<String> mistake(String yaml) {
-        ErrorCollector mistakes = new ErrorCollector();
-        new YamlReader(mistakes, KnownConfigKeys::has)
+    public static Optional<String> error(String yaml) {
+        ErrorCollector errors = new ErrorCollector();
+        new YamlReader(errors, KnownConfigKeys::has)
                 .read(SourceFile.of(Path.of(""), yaml.getBytes(StandardCharsets.UTF_8)))
                 .ifPresent(tree -> RegistrySchema.INCLUDED.decode(
                         tree,
                         new YamlDecodeCursor(
-                                mistakes,
+                                errors,
                                 new YamlFileDecodeOptions(Path.of(""), KnownConfigKeys::has, Optional.empty()))));
-        return mistakes.sorted().stream().findFirst().map(ConfigurationError::message);
+        return errors.sorted().stream().findFirst().map(ConfigurationError::message);
     }
 }

@@ -25,9 +25,10 @@ import org.bolabaden.outrider.support.time.Deadline;
  * Notices changes of the configuration, however they are made: written in place, renamed over, a link that points
  * elsewhere, the whole directory replaced, a new file that an include matches, a file gone.
  *
- * <p>The watcher compares the files' stamps twice a second, and at once when inotify tells of a change. Inotify alone would not do, since
- * it follows a directory and not a path: after a link is swapped or a parent directory is replaced, as git, Syncthing and Kubernetes do,
- * it goes on watching what is no longer configured. A poll of 100 files takes about a millisecond.
+ * <p>The watcher compares the files' stamps twice a second, and at once when inotify tells of a change. Inotify alone
+ * would not do, since it follows a directory and not a path: after a link is swapped or a parent directory is replaced,
+ * as git, Syncthing and Kubernetes do, it goes on watching what is no longer configured. A poll of 100 files takes
+ * about a millisecond.
  *
  * <p>{@link Patience} decides when a change is reported: by default once no further one was seen for 100 ms, or 500 ms
  * after the first at the latest. A change may be reported although nothing changed in the end; the
@@ -35,13 +36,13 @@ import org.bolabaden.outrider.support.time.Deadline;
  * more, because the new files may have changed meanwhile.
  */
 public final class RegistryWatcher implements Stage {
-    private static final Duration LONGEST_TURN = Duration.ofMinutes(2);
+    private static final Duration MAX_TURN = Duration.ofMinutes(2);
     private static final Duration FIRST_POLL = Duration.ofMillis(250);
     private static final Duration IDLE = Duration.ofMillis(500);
     private static final Duration SETTLING = Duration.ofMillis(50);
     private final Supplier<Set<Path>> watched;
     private final Runnable changed;
-    private final Supplier<Patience> patience;
+    private final Supplier<Patience> timeout;
     private final PeriodicWorker worker;
     private final EventSink events;
     private final BooleanSupplier requested;
@@ -58,10 +59,10 @@ public final class RegistryWatcher implements Stage {
      * How long the watcher waits for a change to finish before reporting it.
      *
      * @param quiet how long no further change must be seen
-     * @param longest after this time the change is reported even if it continues
+     * @param max after this time the change is reported even if it continues
      * @param grace how long a file that vanished may take to come back
      */
-    public record Patience(Duration quiet, Duration longest, Duration grace) {
+    public record Patience(Duration quiet, Duration max, Duration grace) {
         /** The waiting times for files that are written in one step. */
         public static final Patience PLAIN =
                 new Patience(Duration.ofMillis(100), Duration.ofMillis(500), Duration.ZERO);
@@ -80,23 +81,23 @@ public final class RegistryWatcher implements Stage {
      * @param requested is asked once before each poll; if true, the poll reports a change even if it sees none
      * @param changed called on the watcher's thread after a change, never twice at once; it should load the
      *     configuration again
-     * @param patience supplies the waiting times at each change
+     * @param timeout supplies the waiting times at each change
      * @param events gets one event when the listener throws, after which watching goes on
      */
     public RegistryWatcher(
             Supplier<Set<Path>> watched,
             BooleanSupplier requested,
             Runnable changed,
-            Supplier<Patience> patience,
+            Supplier<Patience> timeout,
             EventSink events) {
         this.watched = watched;
         this.requested = requested;
         this.changed = changed;
-        this.patience = patience;
+        this.timeout = timeout;
         this.events = events;
         this.worker = new PeriodicWorker(
                 "registry-watcher",
-                LONGEST_TURN,
+                MAX_TURN,
                 IDLE,
                 Duration.ofSeconds(1),
                 this::turn,
@@ -155,10 +156,10 @@ public final class RegistryWatcher implements Stage {
 
     private Map<Path, FileChangeFingerprint> settle(Map<Path, FileChangeFingerprint> first)
             throws InterruptedException {
-        Patience wait = patience.get();
+        Patience wait = timeout.get();
         Map<Path, FileChangeFingerprint> last = first;
         Set<Path> there = new HashSet<>(known.isEmpty() ? atStart : present(known));
-        Deadline latest = Deadline.after(wait.longest());
+        Deadline latest = Deadline.after(wait.max());
         Deadline grace = Deadline.after(wait.grace());
         Deadline quiet = Deadline.after(wait.quiet());
         while (true) {

@@ -5,8 +5,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.load.services.RegistrySchema;
-import org.bolabaden.outrider.config.registry.load.settings.NodeSettingsSchema;
 import org.bolabaden.outrider.config.registry.load.settings.DistributionSchema;
+import org.bolabaden.outrider.config.registry.load.settings.NodeSettingsSchema;
 import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 
 /** The JSON Schemas (draft 2020-12) of the files that users write, made from the descriptions that decode them. */

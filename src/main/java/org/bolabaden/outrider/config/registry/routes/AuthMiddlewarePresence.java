@@ -17,7 +17,7 @@ public enum AuthMiddlewarePresence implements LowerCaseEnum {
 
     /**
      * Returns true if one route certainly has a login and the other certainly has none. Outrider cannot tell whether
-     * two logins, or a login and a plugin, let in the same visitors.
+     * two logins, or a login and a plugin, let in the same clients.
      */
     public boolean contradicts(AuthMiddlewarePresence other) {
         return (this == LOGIN && other == NONE) || (this == NONE && other == LOGIN);

@@ -68,7 +68,10 @@ public enum CopyPolicy {
         return compareTo(other) > 0 ? this : other;
     }
 
-    /** Reads the word in a peer's report, or an empty text. An unknown word of a later release is taken for the strictest that is shared. */
+    /**
+     * Reads the word in a peer's report, or an empty text. An unknown word of a later release is taken for the
+     * strictest that is shared.
+     */
     public static CopyPolicy reported(String word) {
         if (word.isEmpty()) {
             return UNSAID;

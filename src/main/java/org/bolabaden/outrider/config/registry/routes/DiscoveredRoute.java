@@ -4,8 +4,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.names.ClaimedHost;
+import org.bolabaden.outrider.support.names.HostName;
 
 /**
  * The route of a service that container labels define in the Traefik of some nodes, its owners. The owners are the
@@ -23,8 +23,8 @@ import org.bolabaden.outrider.support.names.ClaimedHost;
  * @param here the entry points at which this node accepts the route's requests
  * @param since when the route first appeared on a node
  * @param apart nodes that run another application under the same rule, and get none of this route's requests
- * @param copies how the labels spread traffic over copies; with one at a time, the service's backends are in the order
- *     in which they take over
+ * @param copyPolicy how the labels spread traffic over copies; with one at a time, the service's backends are in the
+ *     order in which they take over
  * @param mark this node's mark, for its own requests to the route
  */
 public record DiscoveredRoute(
@@ -40,7 +40,7 @@ public record DiscoveredRoute(
         TraefikEntryPointNames here,
         Instant since,
         List<NodeName> apart,
-        CopyPolicy copies,
+        CopyPolicy copyPolicy,
         Optional<HopSecret> mark) {
     /** Follows the service's name in Traefik, if a file of the user's has a router or a service of that name. */
     public static final String BESIDE_THE_USERS = ":shared";

@@ -22,7 +22,10 @@ public final class HopBackendNames {
         return PREFIX + "node:" + node.value() + ":" + scheme.word() + (http2 ? ":h2" : "");
     }
 
-    /** Returns the name of the backend that stands in for one of {@link #ofNode} while its node is dead, and gives up at once. */
+    /**
+     * Returns the name of the backend that stands in for one of {@link #ofNode} while its node is dead, and gives up at
+     * once.
+     */
     public static String whileDead(String ofNode) {
         return ofNode + DEAD;
     }
@@ -37,22 +40,30 @@ public final class HopBackendNames {
         return byHost(scheme) + service.value();
     }
 
-    /** Returns the name of the HAProxy backend that leads a sticky service's visitors to the node of their cookie, or to this one. */
+    /**
+     * Returns the name of the HAProxy backend that leads a sticky service's clients to the node of their cookie, or to
+     * this one.
+     */
     public static String ofSessions(ServiceName service, EntryPointScheme scheme) {
         return PREFIX + "sticky:" + scheme.word() + ":" + service.value();
     }
 
-    /** Returns the name of the HAProxy backend that spreads the visitors of this node's busy copy over all copies. */
+    /** Returns the name of the HAProxy backend that spreads the clients of this node's busy copy over all copies. */
     public static String ofShare(ServiceName service, EntryPointScheme scheme) {
         return PREFIX + "share:" + scheme.word() + ":" + service.value();
     }
 
-    /** Returns the name of the HAProxy backend for the WebSockets of a {@code one-at-a-time} service. The template derives it likewise. */
+    /**
+     * Returns the name of the HAProxy backend for the WebSockets of a {@code one-at-a-time} service. The template
+     * derives it likewise.
+     */
     public static String ofWebSockets(ServiceName service, EntryPointScheme scheme) {
         return ofPool(service, scheme) + ":websockets";
     }
 
-    /** Returns the name of the HAProxy backend for the connections of a passed name, which is given with its port. */
+    /**
+     * Returns the name of the HAProxy backend for the connections of a passthrough name, which is given with its port.
+     */
     public static String ofRelay(String passed) {
         return PREFIX + "passed:" + passed;
     }

@@ -10,8 +10,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.ClaimedHost;
+import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
  * What this node's proxies need for discovered routes besides the routes themselves.
@@ -20,10 +20,10 @@ import org.bolabaden.outrider.support.names.ClaimedHost;
  * @param closed routes of other nodes that this node refuses, so that no other router gets their requests
  * @param peers the addresses of the other nodes
  * @param authorities the certificates of {@code discovery.ca_file} as PEM text; empty: the system's are used
- * @param here the entry points at which this node takes visitors
+ * @param here the entry points at which this node takes clients
  * @param marks by which the nodes know each other's requests
- * @param waysBack for each route whose copy here may share its visitors, this node's entry points by which the visitors that it keeps
- *     come back to its labels
+ * @param waysBack for each route whose copy here may share its clients, this node's entry points by which the clients
+ *     that it keeps come back to its labels
  */
 public record HopConfig(
         Optional<Listener> listener,
@@ -35,13 +35,8 @@ public record HopConfig(
         Map<ServiceName, List<Target>> waysBack) {
 
     /** The forwarding settings of a node without discovery: no listener, no refused routes and no peers. */
-    public static final HopConfig NONE = new HopConfig(
-            Optional.empty(),
-            List.of(),
-            List.of(),
-            "",
-            TraefikEntryPointNames.UNKNOWN,
-            HopSecrets.NONE);
+    public static final HopConfig NONE =
+            new HopConfig(Optional.empty(), List.of(), List.of(), "", TraefikEntryPointNames.UNKNOWN, HopSecrets.NONE);
 
     public HopConfig {
         closed = List.copyOf(closed);
@@ -49,7 +44,7 @@ public record HopConfig(
         waysBack = Collections.unmodifiableMap(new TreeMap<>(waysBack));
     }
 
-    /** Creates the settings of a node none of whose copies may share its visitors. */
+    /** Creates the settings of a node none of whose copies may share its clients. */
     public HopConfig(
             Optional<Listener> listener,
             List<Closed> closed,
@@ -64,7 +59,10 @@ public record HopConfig(
         return new HopConfig(listener, closed, peers, authorities, here, marks, ways);
     }
 
-    /** Returns this node's entry point as one more owner of the route; empty if its copy never shares the visitors of that scheme. */
+    /**
+     * Returns this node's entry point as one more owner of the route; empty if its copy never shares the clients of
+     * that scheme.
+     */
     public Optional<Target> wayBack(ServiceName service, EntryPointScheme scheme) {
         return waysBack.getOrDefault(service, List.of()).stream()
                 .filter(own -> own.scheme() == scheme)
@@ -80,7 +78,8 @@ public record HopConfig(
      * @param nodes the addresses of all nodes, including this one
      * @param targets the entry points of other nodes that accept the PROXY protocol from this node
      * @param ownTargets those of this node, where it has a sticky or {@code one-at-a-time} container
-     * @param ownProven the schemes of those that a {@code one-at-a-time} container has, and to which HAProxy is seen to lead
+     * @param ownProven the schemes of those that a {@code one-at-a-time} container has, and to which HAProxy is seen to
+     *     lead
      */
     public record Listener(
             Endpoint bind,
@@ -109,8 +108,8 @@ public record HopConfig(
         }
 
         /** Returns true if the WebSockets for this node's own copy of a route can go through HAProxy. */
-        public boolean leadsBack(HopRouterSettings variant) {
-            return ownProven.contains(variant.scheme()) && variant.above().isPresent();
+        public boolean leadsBack(HopRouterSettings router) {
+            return ownProven.contains(router.scheme()) && router.above().isPresent();
         }
 
         public URI url() {
@@ -136,7 +135,8 @@ public record HopConfig(
      * A route of another node whose requests this node refuses.
      *
      * @param rule the route's rule for this host only, in the syntax of Traefik 3
-     * @param tlsOptions the owner's TLS options, if they are not the default ones and no router of this node names the host
+     * @param tlsOptions the owner's TLS options, if they are not the default ones and no router of this node names the
+     *     host
      */
     public record Closed(
             ClaimedHost host, String rule, EntryPointScheme scheme, int priority, Optional<String> tlsOptions) {

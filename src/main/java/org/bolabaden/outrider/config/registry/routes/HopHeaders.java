@@ -11,8 +11,8 @@ import java.util.Optional;
  * <p>A node without the container passes a request on with one hop more, and passes on none that has made two. So no
  * request passes more than three nodes, whatever the nodes believe of each other.
  *
- * <p>A visitor can send these headers too. They count only in a request that has a {@link #MARK} or a {@link #NODE}, or that
- * comes from another node's address.
+ * <p>A client can send these headers too. They count only in a request that has a {@link #MARK} or a {@link #NODE}, or
+ * that comes from another node's address.
  */
 public final class HopHeaders {
     /** The header that counts the hops. */
@@ -34,14 +34,14 @@ public final class HopHeaders {
     public static final String LAST = "2";
 
     /**
-     * The header that says how the client's address was handled: {@link #OF_VISITOR}, {@link #OF_PRIVATE},
+     * The header that says how the client's address was handled: {@link #OF_CLIENT}, {@link #OF_PRIVATE},
      * {@link #OF_NODE}, or the IP allow list that the first node has applied. Every release overwrites the header at
      * the first node, so a client cannot forge it.
      */
     public static final String LIST = "X-Outrider-List";
 
     /** The value of X-Outrider-List when the PROXY protocol carries the client's address, and that is public. */
-    public static final String OF_VISITOR = "visitor";
+    public static final String OF_CLIENT = "visitor";
 
     /**
      * The value of X-Outrider-List when the PROXY protocol carries the client's address, and that is private but not a
@@ -53,8 +53,8 @@ public final class HopHeaders {
     public static final String OF_NODE = "node";
 
     /**
-     * The header with the sender's {@link HopSecret}. HTTP forbids a proxy to pass this header on, so Traefik's rules see
-     * it and the application does not, which might show it to a visitor. No client has a use for it in a request.
+     * The header with the sender's {@link HopSecret}. HTTP forbids a proxy to pass this header on, so Traefik's rules
+     * see it and the application does not, which might show it to a client. No client has a use for it in a request.
      */
     public static final String MARK = "Proxy-Authenticate";
 
@@ -62,25 +62,28 @@ public final class HopHeaders {
     public static final String MARK_PREFIX = "Outrider ";
 
     /**
-     * The value of {@link #MARK} on a request that has been held. It is no node's secret, so it opens nothing. It has the prefix, so
-     * a request that came from another node still meets the limit of hops and the guards.
+     * The value of {@link #MARK} on a request that has been held. It is no node's secret, so it opens nothing. It has
+     * the prefix, so a request that came from another node still meets the limit of hops and the guards.
      */
     public static final String RELEASED = MARK_PREFIX + "released";
 
-    /** The header with the {@linkplain HopSecret#tag tag} of the sender on the hop by headers, since Traefik cannot send a {@link #MARK}. */
+    /**
+     * The header with the {@linkplain HopSecret#tag tag} of the sender on the hop by headers, since Traefik cannot send
+     * a {@link #MARK}.
+     */
     public static final String NODE = "X-Outrider-Node";
 
     private HopHeaders() {}
 
     /** Returns the headers for a request of Outrider's own that must be answered by a single node and not forwarded. */
     public static Map<String, String> ofLastHop(
-            String host, ClientIpRequirements terms, Optional<HopSecret> mark) {
+            String host, ClientIpRequirements requirements, Optional<HopSecret> mark) {
         Map<String, String> headers = new LinkedHashMap<>();
         headers.put(HEADER, LAST);
         headers.put(FOR, host);
         mark.ifPresent(own -> headers.put(MARK, own.header()));
-        if (terms.matter()) {
-            headers.put(LIST, terms.forwarded() ? OF_NODE : terms.ticket());
+        if (requirements.matter()) {
+            headers.put(LIST, requirements.forwarded() ? OF_NODE : requirements.ticket());
         }
         return headers;
     }

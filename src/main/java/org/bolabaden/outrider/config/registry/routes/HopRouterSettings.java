@@ -19,7 +19,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
  *     had no container lately, or if a router with an unknown rule has that priority
  * @param except rules of requests that these routers leave to other routers, whose priority may be no higher
  * @param tlsOptions the name of the routers' TLS options; empty for those of the entry point
- * @param terms what the route's owners require about the client's address
+ * @param requirements what the route's owners require about the client's address
  * @param guard the router that keeps other nodes' requests from the local container if it would misjudge the client's
  *     address; empty if none is needed or there is no such container
  * @param edges the other nodes that may get the requests, the first owner first, each with the URL of its entry point
@@ -32,7 +32,7 @@ public record HopRouterSettings(
         OptionalInt above,
         List<String> except,
         Optional<String> tlsOptions,
-        ClientIpRequirements terms,
+        ClientIpRequirements requirements,
         Optional<Guard> guard,
         Map<NodeName, URI> edges,
         HopKind hopKind,
@@ -45,11 +45,11 @@ public record HopRouterSettings(
             OptionalInt above,
             List<String> except,
             Optional<String> tlsOptions,
-            ClientIpRequirements terms,
+            ClientIpRequirements requirements,
             Optional<Guard> guard,
             Map<NodeName, URI> edges,
             HopKind hopKind) {
-        this(scheme, priority, above, except, tlsOptions, terms, guard, edges, hopKind, List.of());
+        this(scheme, priority, above, except, tlsOptions, requirements, guard, edges, hopKind, List.of());
     }
 
     public HopRouterSettings {

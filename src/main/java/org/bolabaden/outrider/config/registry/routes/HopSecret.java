@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.support.files.Sha256;
 
 /**
- * The secret by which a node's requests are told from a visitor's. Each node makes its own, and tells it to its peers.
+ * The secret by which a node's requests are told from a client's. Each node makes its own, and tells it to its peers.
  *
  * @param secret 128 random bits in hexadecimal
  */
@@ -31,7 +31,9 @@ public record HopSecret(String secret) {
         return HopHeaders.MARK_PREFIX + secret;
     }
 
-    /** The value of {@link HopHeaders#NODE}. Applications get it, so it tells nothing of the secret and opens nothing. */
+    /**
+     * The value of {@link HopHeaders#NODE}. Applications get it, so it tells nothing of the secret and opens nothing.
+     */
     public String tag() {
         return HexFormat.of()
                 .formatHex(Sha256.digest().digest(secret.getBytes(StandardCharsets.US_ASCII)), 0, TAG_BYTES);

@@ -12,15 +12,12 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
  *
  * @param own empty until this node has read its Traefik
  * @param all those of all nodes, this one included. It is empty while a node has none, as one with an earlier release:
- *     its requests cannot be told from a visitor's, so the headers of {@link HopHeaders} are then believed from every client
+ *     its requests cannot be told from a client's, so the headers of {@link HopHeaders} are then believed from every
+ *     client
  * @param byNode the mark of each node that has one
  */
-public record HopSecrets(
-        Optional<HopSecret> own,
-        List<HopSecret> all,
-        Map<NodeName, HopSecret> byNode) {
-    public static final HopSecrets NONE =
-            new HopSecrets(Optional.empty(), List.of(), Map.of());
+public record HopSecrets(Optional<HopSecret> own, List<HopSecret> all, Map<NodeName, HopSecret> byNode) {
+    public static final HopSecrets NONE = new HopSecrets(Optional.empty(), List.of(), Map.of());
 
     public HopSecrets {
         all = List.copyOf(all);

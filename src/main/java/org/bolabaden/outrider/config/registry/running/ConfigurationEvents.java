@@ -109,12 +109,12 @@ final class ConfigurationEvents {
     }
 
     private Optional<Event> rejected(RegistryReloadDecision.Reject reject) {
-        String mistakes = reject.mistakes().errors().stream()
+        String errors = reject.errors().errors().stream()
                 .map(ConfigurationError::toString)
                 .collect(Collectors.joining("; "));
         String stays =
                 "the last good services.yaml " + reject.stays().registry().version() + " stays in use";
-        return fault(mistakes, Event.error("registry_rejected").reason(mistakes + "; " + stays));
+        return fault(errors, Event.error("registry_rejected").reason(errors + "; " + stays));
     }
 
     private Optional<Event> held(RegistryReloadDecision.Hold hold, Path source) {

@@ -19,8 +19,9 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
  * such an accident is that more than half of the services, or of the backends, are gone and their number has fallen.
  * Renaming everything keeps the number and passes. Removing one of two is not more than half, and passes too.
  *
- * <p>Where labels make most services, the file has few, and an ordinary edit removes most of those. So a change of a few services passes
- * beside at least as many with labels. A file that loses many is still held, however many containers run.
+ * <p>Where labels make most services, the file has few, and an ordinary edit removes most of those. So a change of a
+ * few services passes beside at least as many with labels. A file that loses many is still held, however many
+ * containers run.
  */
 public final class MassRemovalGuard {
     private static final int MAX_NAMED = 5;
@@ -73,7 +74,7 @@ public final class MassRemovalGuard {
     /**
      * Judges the change on a node that may have services from labels too.
      *
-     * @param labelled counts those, and is called only if the answer depends on it
+     * @param labelled counts those, and is called only if the response depends on it
      */
     public static Optional<Loss> suspect(Registry before, Registry after, IntSupplier labelled) {
         boolean emptied = after.nodes().isEmpty() && !before.nodes().isEmpty();

@@ -13,13 +13,17 @@ import org.bolabaden.outrider.support.names.HostName;
 /**
  * Tells an accident in {@code nodes:} from an edit. Pure.
  *
- * <p>Only machines count: this node, and the peers that have ever answered it. An entry for a host without Outrider, or one that was
- * mistyped, may go at any time. An entry whose address stays under another name is renamed, and not dropped.
+ * <p>Only machines count: this node, and the peers that have ever answered it. An entry for a host without Outrider, or
+ * one that was mistyped, may go at any time. An entry whose address stays under another name is renamed, and not
+ * dropped.
  */
 public record NodeListChangeGuard(KnownNodes known, Registry before, Registry after) {
     private static final int MAX_NAMED = 5;
 
-    /** Returns why the change is held: it drops half of the nodes or more, or gives a node an address that it does not have. */
+    /**
+     * Returns why the change is held: it drops half of the nodes or more, or gives a node an address that it does not
+     * have.
+     */
     public Optional<SuspiciousRegistryChange> suspect() {
         List<NodeName> dropped = dropped();
         long nodes = machines().count();

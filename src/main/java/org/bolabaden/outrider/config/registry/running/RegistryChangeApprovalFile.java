@@ -5,8 +5,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * The note by which a command tells the sidecar that it has made a version of the registry on purpose. It is an empty file in the state
- * directory, so the sidecar can see and delete it whichever user has run the command.
+ * The note by which a command tells the sidecar that it has made a version of the registry on purpose. It is an empty
+ * file in the state directory, so the sidecar can see and delete it whichever user has run the command.
  */
 public record RegistryChangeApprovalFile(Path stateDirectory, String version) {
 

@@ -13,7 +13,8 @@ public interface RegistryChangeGuard {
     /**
      * Returns why the change is held, or empty if it may take effect.
      *
-     * @param fresh true if {@code before} took effect in this process some minutes ago at most, so that the change may be its undoing
+     * @param fresh true if {@code before} took effect in this process some minutes ago at most, so that the change may
+     *     be its undoing
      */
     Optional<SuspiciousRegistryChange> suspect(NodeSettings settings, Registry before, Registry after, boolean fresh);
 }

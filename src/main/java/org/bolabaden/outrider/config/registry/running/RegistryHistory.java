@@ -37,7 +37,7 @@ public final class RegistryHistory {
     private static final String LOST_PIN =
             "an active rollback lasts only until Outrider restarts; delete pinned.json to end it, or roll back again";
 
-    private final ConfigurationDirectory files;
+    private final ConfigurationDirectory directory;
     private final SavedRegistryStore store;
     private final EventSink events;
     private final Map<String, String> lastWarnings = new ConcurrentHashMap<>();
@@ -50,12 +50,12 @@ public final class RegistryHistory {
     /**
      * Creates the history without reading or writing anything.
      *
-     * @param files loads the saved generations
+     * @param directory loads the saved generations
      * @param stateDir {@link NodeSettings#stateDir}; the history is its subdirectory {@code registry}
      * @param events gets {@code state_not_written} and {@code state_unreadable}, once for each fault
      */
-    public RegistryHistory(ConfigurationDirectory files, Path stateDir, EventSink events) {
-        this.files = files;
+    public RegistryHistory(ConfigurationDirectory directory, Path stateDir, EventSink events) {
+        this.directory = directory;
         this.store = new SavedRegistryStore(stateDir.resolve("registry"));
         this.events = events;
     }
@@ -74,7 +74,7 @@ public final class RegistryHistory {
             List<Stored> own = ownGenerations();
             if (own.isEmpty()
                     || !own.getFirst().version().equals(loaded.registry().version())) {
-                store.add(loaded, since, files.location());
+                store.add(loaded, since, directory.location());
                 deleteOldest();
             }
             unsaved = Optional.empty();
@@ -209,7 +209,7 @@ public final class RegistryHistory {
 
     private Optional<LastGoodRegistry> load(Stored stored, NodeSettings settings) {
         try {
-            Registry registry = files.registryOf(stored.at().resolve(stored.source()), settings);
+            Registry registry = directory.registryOf(stored.at().resolve(stored.source()), settings);
             if (registry.version().equals(stored.version())) {
                 return Optional.of(new LastGoodRegistry(registry, stored.since()));
             }
@@ -234,7 +234,7 @@ public final class RegistryHistory {
 
     private List<Stored> ownGenerations() throws IOException {
         return store.list().stream()
-                .filter(stored -> stored.configuration().equals(files.location()))
+                .filter(stored -> stored.configuration().equals(directory.location()))
                 .toList();
     }
 

@@ -17,11 +17,11 @@ sealed interface RegistryReloadDecision {
     sealed interface Reading {
         NodeSettings settings();
 
-        /** The files were read without a mistake. */
+        /** The files were read without an error. */
         record Good(NodeSettings settings, LoadedRegistry loaded) implements Reading {}
 
-        /** The files have mistakes. The settings are the last valid ones. */
-        record Broken(NodeSettings settings, ConfigurationException mistakes) implements Reading {}
+        /** The files have errors. The settings are the last valid ones. */
+        record Broken(NodeSettings settings, ConfigurationException errors) implements Reading {}
     }
 
     /** The decision to use the registry as its files have it now, which ends any rollback. */
@@ -42,8 +42,8 @@ sealed interface RegistryReloadDecision {
      */
     record Hold(LastGoodRegistry stays, String version, SuspiciousRegistryChange change) implements Stay {}
 
-    /** The files have mistakes. */
-    record Reject(LastGoodRegistry stays, ConfigurationException mistakes) implements Stay {}
+    /** The files have errors. */
+    record Reject(LastGoodRegistry stays, ConfigurationException errors) implements Stay {}
 
     /**
      * Decides whether the files take effect.
@@ -52,7 +52,7 @@ sealed interface RegistryReloadDecision {
      * @param before supplies the previous registry, and is called only if that is needed
      * @param force whether the change is intended, whatever it does
      * @param guard judges a change from the previous registry to that of the files
-     * @throws ConfigurationException when the files have mistakes and there is no previous registry
+     * @throws ConfigurationException when the files have errors and there is no previous registry
      */
     static RegistryReloadDecision of(
             Reading reading,
@@ -64,7 +64,7 @@ sealed interface RegistryReloadDecision {
         Supplier<Optional<LastGoodRegistry>> last =
                 () -> pinned.map(RollbackPinnedRegistry::lastGood).or(before);
         return switch (reading) {
-            case Reading.Broken broken -> new Reject(last.get().orElseThrow(broken::mistakes), broken.mistakes());
+            case Reading.Broken broken -> new Reject(last.get().orElseThrow(broken::errors), broken.errors());
             case Reading.Good good -> {
                 Registry registry = good.loaded().registry();
                 if (pinned.isPresent() && pinned.get().overrides().equals(registry.version())) {

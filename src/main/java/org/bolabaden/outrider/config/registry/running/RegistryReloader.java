@@ -26,14 +26,14 @@ import org.bolabaden.outrider.support.observe.EventSink;
 
 /**
  * Holds the registry in force, which is the last one that could take effect. It reads the files and carries out the
- * {@link RegistryReloadDecision}. {@link RegistryHistory} saves the registries, and {@link ConfigurationEvents} reports what
- * happened.
+ * {@link RegistryReloadDecision}. {@link RegistryHistory} saves the registries, and {@link ConfigurationEvents} reports
+ * what happened.
  */
 public final class RegistryReloader implements FailedWriteRetrier {
     // An edit counts as the undoing of the last one if it follows within this time.
     private static final Duration UNDOING = Duration.ofMinutes(10);
 
-    private final ConfigurationDirectory files;
+    private final ConfigurationDirectory directory;
     private final RegistryHistory history;
     private final InstantSource clock;
     private final ConfigurationEvents notices;
@@ -78,12 +78,16 @@ public final class RegistryReloader implements FailedWriteRetrier {
      * Loads the registry for the first time. Unusable files do not prevent the start if the history has an earlier
      * registry.
      *
-     * @throws ConfigurationException when services.yaml has a mistake, with nothing to fall back on
+     * @throws ConfigurationException when services.yaml has an error, with nothing to fall back on
      */
     public RegistryReloader(
-            ConfigurationDirectory files, RegistryHistory history, InstantSource clock, EventSink events, Start start)
+            ConfigurationDirectory directory,
+            RegistryHistory history,
+            InstantSource clock,
+            EventSink events,
+            Start start)
             throws ConfigurationException {
-        this(files, history, clock, events, start, historyThread());
+        this(directory, history, clock, events, start, historyThread());
     }
 
     /**
@@ -92,7 +96,7 @@ public final class RegistryReloader implements FailedWriteRetrier {
      * @param disk runs the writes of the history, one after the other
      */
     public RegistryReloader(
-            ConfigurationDirectory files,
+            ConfigurationDirectory directory,
             RegistryHistory history,
             InstantSource clock,
             EventSink events,
@@ -100,7 +104,7 @@ public final class RegistryReloader implements FailedWriteRetrier {
             Executor disk)
             throws ConfigurationException {
         this.disk = disk;
-        this.files = files;
+        this.directory = directory;
         this.history = history;
         this.clock = clock;
         this.notices = new ConfigurationEvents(events);
@@ -153,17 +157,17 @@ public final class RegistryReloader implements FailedWriteRetrier {
 
     private Reading readAnew(NodeSettings lastSettings) {
         try {
-            return read(files.settings());
-        } catch (ConfigurationException mistakes) {
-            return new Reading.Broken(lastSettings, mistakes);
+            return read(directory.settings());
+        } catch (ConfigurationException errors) {
+            return new Reading.Broken(lastSettings, errors);
         }
     }
 
     private Reading read(NodeSettings settings) {
         try {
-            return new Reading.Good(settings, files.load(settings));
-        } catch (ConfigurationException mistakes) {
-            return new Reading.Broken(settings, mistakes);
+            return new Reading.Good(settings, directory.load(settings));
+        } catch (ConfigurationException errors) {
+            return new Reading.Broken(settings, errors);
         }
     }
 
@@ -299,7 +303,7 @@ public final class RegistryReloader implements FailedWriteRetrier {
     }
 
     /**
-     * Returns why the registry in force differs from the files: mistakes, a mass removal or a rollback. It is empty if
+     * Returns why the registry in force differs from the files: errors, a mass removal or a rollback. It is empty if
      * they agree.
      */
     public Optional<String> error() {
@@ -308,7 +312,7 @@ public final class RegistryReloader implements FailedWriteRetrier {
 
     /** Returns the files and directories whose change requires a {@link #reload}. */
     public Set<Path> watched() {
-        Set<Path> all = new TreeSet<>(files.watched());
+        Set<Path> all = new TreeSet<>(directory.watched());
         all.add(history.pinFile());
         return all;
     }
@@ -327,6 +331,6 @@ public final class RegistryReloader implements FailedWriteRetrier {
 
     /** Returns the directory of the user's files. */
     public Path directory() {
-        return Path.of(files.location());
+        return Path.of(directory.location());
     }
 }

@@ -17,7 +17,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * @param provider the host of the zone
  * @param names the names whose records get this node's address, in lower case; a wildcard begins with {@code *.}
  * @param types the record types to publish
- * @param ttl how long resolvers may cache an answer, in whole seconds
+ * @param ttl how long resolvers may cache a response, in whole seconds
  * @param proxied whether clients come through Cloudflare's proxy, which has its own TTL
  * @param address how this node's public address is found
  * @param adopt whether to take over a record that has no owner mark but already has this node's address
@@ -39,7 +39,10 @@ public record DnsSettings(
         types = Set.copyOf(types);
     }
 
-    /** Returns the zone's domain. If a Cloudflare zone is known only by its id, returns the names that are certain to be in it. */
+    /**
+     * Returns the zone's domain. If a Cloudflare zone is known only by its id, returns the names that are certain to be
+     * in it.
+     */
     public List<String> domains() {
         Optional<String> zone =
                 switch (provider) {

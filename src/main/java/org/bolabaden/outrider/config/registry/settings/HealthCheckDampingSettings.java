@@ -84,7 +84,7 @@ public record HealthCheckDampingSettings(
      * The hosts that are tried, in addition to other backends, peers and the gateway, to learn whether this node is cut
      * off.
      *
-     * @param witnesses the hosts to connect to; any answer counts, even a refused connection
+     * @param witnesses the hosts to connect to; any response counts, even a refused connection
      */
     public record IsolationGuard(List<Endpoint> witnesses) {
         public static final IsolationGuard DEFAULT = new IsolationGuard(List.of());

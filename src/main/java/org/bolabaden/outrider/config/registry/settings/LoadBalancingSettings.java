@@ -12,7 +12,7 @@ import org.bolabaden.outrider.config.registry.values.Percent;
  * @param latencyWeights how slow answers cost weight; empty: not at all
  * @param panic the share of healthy backends below which a service's verdicts are ignored; 1 to 100 %; empty: never
  *     ignored
- * @param localFirst whether a backend on this node gets all visitors while it keeps up
+ * @param localFirst whether a backend on this node gets all clients while it keeps up
  */
 public record LoadBalancingSettings(
         Optional<Duration> slowStart,
@@ -24,7 +24,7 @@ public record LoadBalancingSettings(
             new LoadBalancingSettings(Optional.empty(), Optional.of(LatencyWeights.DEFAULT), Optional.empty(), true);
 
     /**
-     * Lowers the weight of backends that answer visitors more slowly than the others.
+     * Lowers the weight of backends that answer clients more slowly than the others.
      *
      * @param floor the smallest share of its weight that a backend keeps; 1 to 100 %
      */

@@ -190,10 +190,9 @@ public record NodeSettings(
             }
         }
 
-        private static void requireRange(String key, int value, int least, int most) {
-            if (value < least || value > most) {
-                throw new IllegalArgumentException(
-                        key + " out of range: " + value + " (" + least + " to " + most + ")");
+        private static void requireRange(String key, int value, int min, int max) {
+            if (value < min || value > max) {
+                throw new IllegalArgumentException(key + " out of range: " + value + " (" + min + " to " + max + ")");
             }
         }
     }

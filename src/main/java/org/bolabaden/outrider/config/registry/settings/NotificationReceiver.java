@@ -45,22 +45,22 @@ public record NotificationReceiver(String name, Target target, Optional<Path> ca
      * @param alertAfter how long a problem must last before it is reported; 0 s to 1 h
      * @param groupFor how long to wait for more events before a message is sent; 0 s to 1 h
      * @param repeatAfter how often an open problem is reported again; zero: never; else 1 min to 30 d
-     * @param mostPerHour the most messages in any hour; 1 to 1,000
+     * @param maxPerHour the most messages in any hour; 1 to 1,000
      */
-    public record Pace(Duration alertAfter, Duration groupFor, Duration repeatAfter, int mostPerHour) {
+    public record Pace(Duration alertAfter, Duration groupFor, Duration repeatAfter, int maxPerHour) {
         /** The pace for people. An uptime monitor that wants three failures a minute apart waits as long. */
         public static final Pace DEFAULT =
                 new Pace(Duration.ofMinutes(2), Duration.ofSeconds(10), Duration.ofHours(4), 20);
 
         public static final Pace WEBHOOK =
-                new Pace(Duration.ZERO, DEFAULT.groupFor, DEFAULT.repeatAfter, DEFAULT.mostPerHour);
+                new Pace(Duration.ZERO, DEFAULT.groupFor, DEFAULT.repeatAfter, DEFAULT.maxPerHour);
 
         /** The pace for Alertmanager, which forgets alerts that are not repeated and does its own grouping. */
         public static final Pace ALERTMANAGER = new Pace(Duration.ZERO, DEFAULT.groupFor, Duration.ofMinutes(1), 1_000);
 
         public Pace {
-            if (mostPerHour < 1) {
-                throw new IllegalArgumentException("most_per_hour out of range: " + mostPerHour + " (1 to 1000)");
+            if (maxPerHour < 1) {
+                throw new IllegalArgumentException("most_per_hour out of range: " + maxPerHour + " (1 to 1000)");
             }
         }
     }

@@ -14,9 +14,9 @@ public enum ProxyKind {
     OTHER;
 
     /**
-     * Finds the program that reads a template's output. A built-in template's name says it, also for a copy. Among other templates,
-     * a {@code .cfg} file is HAProxy's, and a YAML file below a directory with {@code traefik} in its name is
-     * Traefik's.
+     * Finds the program that reads a template's output. A built-in template's name says it, also for a copy. Among
+     * other templates, a {@code .cfg} file is HAProxy's, and a YAML file below a directory with {@code traefik} in its
+     * name is Traefik's.
      */
     public static ProxyKind of(Template template) {
         if (template.isBuiltinOrCopy()) {

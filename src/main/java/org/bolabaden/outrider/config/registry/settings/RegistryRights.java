@@ -19,12 +19,10 @@ import org.bolabaden.outrider.config.registry.values.LoopbackHostMatcher;
  */
 public record RegistryRights(boolean runCommands, Optional<List<Path>> readFilesIn, boolean useLoopback) {
     /** All rights, which is the default if {@code registry_may} is not set. */
-    public static final RegistryRights EVERYTHING =
-            new RegistryRights(true, Optional.empty(), true);
+    public static final RegistryRights EVERYTHING = new RegistryRights(true, Optional.empty(), true);
 
     /** No rights: the registry may only name services. */
-    public static final RegistryRights NOTHING =
-            new RegistryRights(false, Optional.of(List.of()), false);
+    public static final RegistryRights NOTHING = new RegistryRights(false, Optional.of(List.of()), false);
 
     /**
      * The address that Debian gives a machine's own name in /etc/hosts. A server that listens on all addresses answers

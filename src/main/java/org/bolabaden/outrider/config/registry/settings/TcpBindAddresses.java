@@ -8,8 +8,8 @@ import java.util.Set;
 /**
  * The addresses at which HAProxy binds the ports of tcp services: {@code haproxy.tcp_bind}.
  *
- * @param written as a {@code bind} line takes them: {@code 10.8.0.1}, {@code [fd00::1]}, or {@code *} for all of IPv4; empty for all
- *     addresses of both families
+ * @param written as a {@code bind} line takes them: {@code 10.8.0.1}, {@code [fd00::1]}, or {@code *} for all of IPv4;
+ *     empty for all addresses of both families
  */
 public record TcpBindAddresses(List<String> written) {
     public static final TcpBindAddresses ALL = new TcpBindAddresses(List.of());

@@ -46,7 +46,10 @@ public record TraefikVersion(int major, int minor, int patch) implements Compara
         return compareTo(other) >= 0;
     }
 
-    /** Returns true if this release answers 421 where a connection lacks the TLS options of a request's router, and not of its host. */
+    /**
+     * Returns true if this release answers 421 where a connection lacks the TLS options of a request's router, and not
+     * of its host.
+     */
     public boolean checksTlsOptionsByRouter() {
         return isAtLeast(minor == 6 ? new TraefikVersion(3, 6, 21) : new TraefikVersion(3, 7, 5));
     }

@@ -26,12 +26,12 @@ public record AddressRange(InetAddress first, int bits) {
             return Optional.empty();
         }
         InetAddress first = InetAddress.ofLiteral(address);
-        int most = first.getAddress().length * Byte.SIZE;
-        String bits = slash < 0 ? String.valueOf(most) : text.substring(slash + 1);
+        int max = first.getAddress().length * Byte.SIZE;
+        String bits = slash < 0 ? String.valueOf(max) : text.substring(slash + 1);
         return Optional.of(bits)
                 .filter(number -> number.matches("[0-9]{1,3}"))
                 .map(Integer::parseInt)
-                .filter(number -> number <= most)
+                .filter(number -> number <= max)
                 .map(number -> new AddressRange(first, number));
     }
 

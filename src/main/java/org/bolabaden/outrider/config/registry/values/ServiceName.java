@@ -14,11 +14,11 @@ public record ServiceName(String value) implements Comparable<ServiceName> {
     // could take for syntax.
     private static final Pattern VALID = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,252}");
 
-    private static final int LONGEST_SHOWN = 100;
+    private static final int MAX_SHOWN = 100;
 
     public ServiceName {
         if (!VALID.matcher(value).matches()) {
-            throw new IllegalArgumentException("not a service name: '" + PrintableText.escaped(value, LONGEST_SHOWN)
+            throw new IllegalArgumentException("not a service name: '" + PrintableText.escaped(value, MAX_SHOWN)
                     + "' (letters, digits, '.', '-' and '_', at most 253)");
         }
     }

@@ -20,7 +20,9 @@ public record Weight(int value) {
         }
     }
 
-    /** Returns the factor by which all weights of a pool are raised, so that one of them can be lowered in fine steps. */
+    /**
+     * Returns the factor by which all weights of a pool are raised, so that one of them can be lowered in fine steps.
+     */
     public static int scaleFor(int heaviest) {
         return Math.ceilDiv(DEFAULT.value(), Math.max(1, heaviest));
     }

@@ -42,7 +42,7 @@ public final class BoundedYamlParser<V> {
     private final Parser events;
     private final ScalarResolver resolver;
     private final Builder<V> builder;
-    private final int mostValues;
+    private final int maxValues;
     private final Map<Anchor, Anchored<V>> anchors = new HashMap<>();
     // Shares equal strings, because most texts in a large file are repeated.
     private final Map<String, Word> words = new HashMap<>();
@@ -101,10 +101,10 @@ public final class BoundedYamlParser<V> {
      * Creates a composer for one text.
      *
      * @param schema decides which words are numbers, booleans and null
-     * @param mostValues the limit on values; an alias counts as everything it stands for, because ten lines of aliases
+     * @param maxValues the limit on values; an alias counts as everything it stands for, because ten lines of aliases
      *     can expand to billions
      */
-    public BoundedYamlParser(String text, Schema schema, int mostValues, Builder<V> builder) {
+    public BoundedYamlParser(String text, Schema schema, int maxValues, Builder<V> builder) {
         LoadSettings settings = LoadSettings.builder()
                 .setCodePointLimit(Integer.MAX_VALUE)
                 // The buffer grows with the longest line, because the library copies a whole line again for each buffer
@@ -113,18 +113,18 @@ public final class BoundedYamlParser<V> {
                 .build();
         this.events = new ParserImpl(settings, new StreamReader(settings, new SurrogatePairPreservingReader(text)));
         this.resolver = schema.getScalarResolver();
-        this.mostValues = mostValues;
+        this.maxValues = maxValues;
         this.builder = builder;
     }
 
     private static int longestLine(String text) {
-        int longest = 0;
+        int max = 0;
         int begin = 0;
         for (int end = text.indexOf('\n'); end >= 0; end = text.indexOf('\n', begin)) {
-            longest = Math.max(longest, end - begin);
+            max = Math.max(max, end - begin);
             begin = end + 1;
         }
-        return Math.max(longest, text.length() - begin);
+        return Math.max(max, text.length() - begin);
     }
 
     /**
@@ -151,8 +151,8 @@ public final class BoundedYamlParser<V> {
             return aliased(alias);
         }
         int before = values++;
-        if (values > mostValues) {
-            throw refused(event, "more than " + mostValues + " values in one file, expected fewer: split it");
+        if (values > maxValues) {
+            throw refused(event, "more than " + maxValues + " values in one file, expected fewer: split it");
         }
         Optional<Anchor> anchor = event.getAnchor();
         if (anchor.isEmpty()) {
@@ -178,10 +178,10 @@ public final class BoundedYamlParser<V> {
         }
         reach(depth + anchored.height(), alias);
         values += anchored.size();
-        if (values > mostValues) {
+        if (values > maxValues) {
             throw refused(
                     alias,
-                    "more than " + mostValues + " values, expected fewer (a YAML alias counts as"
+                    "more than " + maxValues + " values, expected fewer (a YAML alias counts as"
                             + " all the values that it expands to)");
         }
         characters += anchored.characters();

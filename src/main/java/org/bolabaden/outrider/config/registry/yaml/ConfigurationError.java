@@ -3,9 +3,9 @@ package org.bolabaden.outrider.config.registry.yaml;
 import java.nio.file.Path;
 
 /**
- * One mistake in a file that a user wrote.
+ * One error in a file that a user wrote.
  *
- * @param file the file that has the mistake
+ * @param file the file that has the error
  * @param line counted from 1
  * @param column counted from 1
  * @param message what is wrong, and what was expected: one line, no secret

@@ -8,20 +8,20 @@ import java.util.Set;
 /** The decoded values of one mapping, by key. */
 public final class DecodedMapping extends DecodedValuesByKey {
     private final YamlNode.Mapping mapping;
-    private final YamlDecodeCursor where;
+    private final YamlDecodeCursor cursor;
 
     private DecodedMapping(
             YamlNode.Mapping mapping,
-            YamlDecodeCursor where,
+            YamlDecodeCursor cursor,
             Map<String, ValueWithPosition<?>> values,
             Set<String> present) {
         super(values, present);
         this.mapping = mapping;
-        this.where = where;
+        this.cursor = cursor;
     }
 
-    /** Decodes every key that is present, so that every mistake is reported. */
-    static DecodedMapping decode(YamlNode.Mapping mapping, Iterable<Key<?>> keys, YamlDecodeCursor where) {
+    /** Decodes every key that is present, so that every error is reported. */
+    static DecodedMapping decode(YamlNode.Mapping mapping, Iterable<Key<?>> keys, YamlDecodeCursor cursor) {
         Map<String, ValueWithPosition<?>> values = new LinkedHashMap<>();
         Set<String> present = new HashSet<>();
         for (Key<?> key : keys) {
@@ -29,22 +29,22 @@ public final class DecodedMapping extends DecodedValuesByKey {
                 present.add(key.name());
                 key.form()
                         .located()
-                        .decode(entry.value(), where.key(key.name()))
+                        .decode(entry.value(), cursor.key(key.name()))
                         .ifPresent(value -> values.put(key.name(), value));
             });
         }
-        return new DecodedMapping(mapping, where, values, present);
+        return new DecodedMapping(mapping, cursor, values, present);
     }
 
-    /** Reports a mistake in the mapping as a whole. */
+    /** Reports an error in the mapping as a whole. */
     public void error(String message) {
-        where.error(mapping.place(), message);
+        cursor.error(mapping.position(), message);
     }
 
-    /** Reports a mistake in the value of a key. Does nothing if the key is absent. */
+    /** Reports an error in the value of a key. Does nothing if the key is absent. */
     public void error(Key<?> key, String message) {
         mapping.find(key.name())
-                .ifPresent(entry -> where.key(key.name()).error(entry.value().place(), message));
+                .ifPresent(entry -> cursor.key(key.name()).error(entry.value().position(), message));
     }
 
     public YamlNode.Mapping mapping() {
@@ -52,6 +52,6 @@ public final class DecodedMapping extends DecodedValuesByKey {
     }
 
     public YamlDecodeCursor where() {
-        return where;
+        return cursor;
     }
 }

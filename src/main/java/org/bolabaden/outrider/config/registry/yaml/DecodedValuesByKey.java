@@ -66,7 +66,7 @@ public class DecodedValuesByKey {
 
     private static ValueWithPosition<?> over(ValueWithPosition<?> far, ValueWithPosition<?> near) {
         return near.value() instanceof InheritableSetting layered
-                ? new ValueWithPosition<>(layered.over(far.value()), near.place(), near.path())
+                ? new ValueWithPosition<>(layered.over(far.value()), near.position(), near.path())
                 : near;
     }
 

@@ -20,14 +20,14 @@ public record DictionarySchema<K, V>(ScalarSchema<K> name, Schema<V> value, Stri
     public record Row<K, V>(ValueWithPosition<K> name, V value) {}
 
     @Override
-    public Optional<List<Row<K, V>>> decode(YamlNode table, YamlDecodeCursor where) {
+    public Optional<List<Row<K, V>>> decode(YamlNode table, YamlDecodeCursor cursor) {
         if (!(table instanceof YamlNode.Mapping mapping)) {
-            where.unexpected(table, expected);
+            cursor.unexpected(table, expected);
             return Optional.empty();
         }
         List<Row<K, V>> rows = new ArrayList<>();
         for (YamlNode.Entry entry : mapping.entries()) {
-            YamlDecodeCursor inside = where.named(entry.key().text());
+            YamlDecodeCursor inside = cursor.named(entry.key().text());
             Optional<ValueWithPosition<K>> key = name.located().decode(entry.key(), inside);
             Optional<V> decoded = value.decode(entry.value(), inside);
             key.ifPresent(k -> decoded.ifPresent(v -> rows.add(new Row<>(k, v))));

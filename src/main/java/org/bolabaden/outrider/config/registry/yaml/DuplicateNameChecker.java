@@ -4,10 +4,10 @@ import java.util.HashMap;
 import java.util.Map;
 import org.bolabaden.outrider.support.observe.ConfigExcerptRedactor;
 
-/** Checks that names are unique. A second claim of a name is a mistake, whose message gives both positions. */
+/** Checks that names are unique. A second claim of a name is an error, whose message gives both positions. */
 public final class DuplicateNameChecker {
     private final String noun;
-    private final ErrorCollector mistakes;
+    private final ErrorCollector errors;
     private final Map<Object, SourcePosition> claimed = new HashMap<>();
 
     /**
@@ -15,9 +15,9 @@ public final class DuplicateNameChecker {
      *
      * @param noun what is claimed, as in "duplicate backend"
      */
-    public DuplicateNameChecker(String noun, ErrorCollector mistakes) {
+    public DuplicateNameChecker(String noun, ErrorCollector errors) {
         this.noun = noun;
-        this.mistakes = mistakes;
+        this.errors = errors;
     }
 
     /**
@@ -27,11 +27,11 @@ public final class DuplicateNameChecker {
      * @param by the written value with its position
      */
     public boolean claim(Object key, ValueWithPosition<?> by) {
-        SourcePosition first = claimed.putIfAbsent(key, by.place());
+        SourcePosition first = claimed.putIfAbsent(key, by.position());
         if (first != null) {
             String value = String.valueOf(by.value());
-            mistakes.add(
-                    by.place(),
+            errors.add(
+                    by.position(),
                     by.path() + ": " + noun + (ConfigExcerptRedactor.isName(value) ? " '" + value + "'" : "")
                             + ", already at " + first + ", expected it once");
         }

@@ -34,10 +34,10 @@ public final class EnvironmentOverlay {
             replacement(key.form(), written.map(YamlNode.Entry::value), variable)
                     .ifPresent(value -> {
                         written.ifPresent(entries::remove);
-                        entries.add(new YamlNode.Entry(name(key, value.place()), value));
+                        entries.add(new YamlNode.Entry(name(key, value.position()), value));
                     });
         }
-        return new YamlNode.Mapping(mapping.place(), entries);
+        return new YamlNode.Mapping(mapping.position(), entries);
     }
 
     private Optional<YamlNode> replacement(Schema<?> form, Optional<YamlNode> written, String variable) {
@@ -51,8 +51,8 @@ public final class EnvironmentOverlay {
             case ShorthandSchema<?> either ->
                 replacement(either.brief(), written, variable).or(() -> replacement(either.full(), written, variable));
             case FixedKeyMappingSchema<?> inner -> {
-                SourcePosition place = SourcePosition.startOf(Path.of(variable));
-                YamlNode below = written.orElse(new YamlNode.Mapping(place, List.of()));
+                SourcePosition position = SourcePosition.startOf(Path.of(variable));
+                YamlNode below = written.orElse(new YamlNode.Mapping(position, List.of()));
                 yield below instanceof YamlNode.Mapping mapping
                         ? Optional.<YamlNode>of(over(mapping, inner, variable)).filter(laid -> !laid.equals(below))
                         : Optional.empty();
@@ -66,7 +66,7 @@ public final class EnvironmentOverlay {
                 SourcePosition.startOf(Path.of(variable)), PrintableText.text(text), YamlNode.Scalar.Type.ANY);
     }
 
-    private static YamlNode.Scalar name(Key<?> key, SourcePosition place) {
-        return new YamlNode.Scalar(place, key.name(), YamlNode.Scalar.Type.TEXT);
+    private static YamlNode.Scalar name(Key<?> key, SourcePosition position) {
+        return new YamlNode.Scalar(position, key.name(), YamlNode.Scalar.Type.TEXT);
     }
 }

@@ -4,26 +4,26 @@ import java.util.ArrayList;
 import java.util.List;
 import org.bolabaden.outrider.support.observe.PrintableText;
 
-/** Collects the mistakes of one load, so that a user sees all of them at once. It is not thread-safe. */
+/** Collects the errors of one load, so that a user sees all of them at once. It is not thread-safe. */
 public final class ErrorCollector {
     // The number of errors is limited: no user reads more, and a hostile file must not fill the memory.
     private static final int MAX = 500;
-    private static final int LONGEST_MESSAGE = 600;
+    private static final int MAX_MESSAGE = 600;
 
     private final List<ConfigurationError> errors = new ArrayList<>();
 
-    public void add(SourcePosition place, String message) {
+    public void add(SourcePosition position, String message) {
         if (errors.size() > MAX) {
             return;
         }
         String text = errors.size() == MAX
                 ? "too many errors, the rest is not shown"
                 : oneLine(YamlDecodeCursor.shown(message));
-        errors.add(new ConfigurationError(place.file(), place.line(), place.column(), text));
+        errors.add(new ConfigurationError(position.file(), position.line(), position.column(), text));
     }
 
     public void add(ValueWithPosition<?> at, String message) {
-        add(at.place(), at.path() + ": " + message);
+        add(at.position(), at.path() + ": " + message);
     }
 
     public void addAll(ErrorCollector others) {
@@ -47,6 +47,6 @@ public final class ErrorCollector {
 
     private static String oneLine(String message) {
         String visible = PrintableText.text(message);
-        return visible.length() <= LONGEST_MESSAGE ? visible : PrintableText.beginning(visible, LONGEST_MESSAGE) + "…";
+        return visible.length() <= MAX_MESSAGE ? visible : PrintableText.beginning(visible, MAX_MESSAGE) + "…";
     }
 }

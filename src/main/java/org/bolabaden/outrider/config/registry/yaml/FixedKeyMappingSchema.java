@@ -36,15 +36,15 @@ public record FixedKeyMappingSchema<T>(
         return checked(
                 expected,
                 keys,
-                fields -> keys.stream()
+                mapping -> keys.stream()
                                 .filter(Key::required)
-                                .allMatch(key -> fields.located(key).isPresent())
-                        ? Optional.of(build.apply(fields))
+                                .allMatch(key -> mapping.located(key).isPresent())
+                        ? Optional.of(build.apply(mapping))
                         : Optional.empty());
     }
 
     /**
-     * Returns a schema whose builder runs even if required keys are missing, so that other mistakes are reported too.
+     * Returns a schema whose builder runs even if required keys are missing, so that other errors are reported too.
      */
     public static <T> FixedKeyMappingSchema<T> checked(
             String expected, List<Key<?>> keys, Function<DecodedMapping, Optional<T>> build) {
@@ -64,69 +64,70 @@ public record FixedKeyMappingSchema<T>(
     }
 
     @Override
-    public Optional<T> decode(YamlNode value, YamlDecodeCursor where) {
+    public Optional<T> decode(YamlNode value, YamlDecodeCursor cursor) {
         if (!(value instanceof YamlNode.Mapping written)) {
-            where.unexpected(value, expected);
+            cursor.unexpected(value, expected);
             return Optional.empty();
         }
         YamlNode.Mapping mapping = prepare.apply(written);
-        mapping.entries().forEach(entry -> refuseUnknown(entry.key(), where));
+        mapping.entries().forEach(entry -> refuseUnknown(entry.key(), cursor));
         keys.stream()
                 .filter(Key::required)
                 .filter(key -> mapping.find(key.name()).isEmpty())
-                .forEach(key -> where.error(
-                        mapping.place(),
+                .forEach(key -> cursor.error(
+                        mapping.position(),
                         "'" + key.name() + "' is missing, expected "
                                 + key.form().expected()));
-        DecodedMapping fields = DecodedMapping.decode(mapping, keys, where);
+        DecodedMapping fields = DecodedMapping.decode(mapping, keys, cursor);
         requireOneGroup(fields);
         return build.apply(fields);
     }
 
-    private void refuseUnknown(YamlNode.Scalar key, YamlDecodeCursor where) {
+    private void refuseUnknown(YamlNode.Scalar key, YamlDecodeCursor cursor) {
         for (Key<?> known : keys) {
             if (known.name().equals(key.text())) {
                 return;
             }
         }
         // As in Compose files, top-level keys that begin with x- are ignored. They are for anchors and other programs.
-        if (where.path().isEmpty() && key.text().startsWith("x-")) {
+        if (cursor.path().isEmpty() && key.text().startsWith("x-")) {
             return;
         }
         List<String> names = keys.stream().map(Key::name).toList();
         String reason = refused.get(key.text());
         if (reason != null) {
-            where.error(key.place(), "'" + key.text() + "' " + reason);
+            cursor.error(key.position(), "'" + key.text() + "' " + reason);
             return;
         }
         int colon = key.text().indexOf(':');
         if (colon > 0 && names.contains(key.text().substring(0, colon))) {
-            where.error(key.place(), "there is no space after '" + key.text().substring(0, colon) + ":', expected one");
+            cursor.error(
+                    key.position(), "there is no space after '" + key.text().substring(0, colon) + ":', expected one");
             return;
         }
         String remedy = SpellingSuggester.of(key.text(), names)
                 .map(near -> "did you mean '" + near + "'?")
                 .orElse("expected " + (names.size() == 1 ? "" : "one of ") + String.join(", ", names));
         String named = ConfigExcerptRedactor.isKey(key.text()) ? " '" + key.text() + "'" : "";
-        where.error(key.place(), "unknown key" + named + ", " + remedy);
+        cursor.error(key.position(), "unknown key" + named + ", " + remedy);
     }
 
-    private void requireOneGroup(DecodedMapping fields) {
+    private void requireOneGroup(DecodedMapping mapping) {
         if (either.isEmpty()) {
             return;
         }
         List<List<Key<?>>> begun = either.stream()
-                .filter(group -> group.stream().anyMatch(fields::has))
+                .filter(group -> group.stream().anyMatch(mapping::has))
                 .toList();
 
         if (begun.size() != 1) {
             String found = begun.isEmpty() ? "incomplete, " : "too many keys, ";
-            fields.error(found + wanted());
+            mapping.error(found + wanted());
             return;
         }
         for (Key<?> key : begun.getFirst()) {
-            if (!fields.has(key)) {
-                fields.error("'" + key.name() + "' is missing, " + wanted());
+            if (!mapping.has(key)) {
+                mapping.error("'" + key.name() + "' is missing, " + wanted());
             }
         }
     }

@@ -10,25 +10,25 @@ import java.util.Optional;
  * The schema of a list of values of one kind.
  *
  * @param item the schema of each item
- * @param least the minimum number of items, 0 or 1
+ * @param min the minimum number of items, 0 or 1
  * @param expected the description of the list in error messages
  */
-public record ListSchema<T>(Schema<T> item, int least, String expected) implements Schema<List<T>> {
+public record ListSchema<T>(Schema<T> item, int min, String expected) implements Schema<List<T>> {
     @Override
-    public Optional<List<T>> decode(YamlNode value, YamlDecodeCursor where) {
+    public Optional<List<T>> decode(YamlNode value, YamlDecodeCursor cursor) {
         if (isOne(value)) {
-            return item.decode(value, where).map(List::of);
+            return item.decode(value, cursor).map(List::of);
         }
         if (!(value instanceof YamlNode.Sequence sequence)) {
-            where.unexpected(value, expected);
+            cursor.unexpected(value, expected);
             return Optional.empty();
         }
-        if (sequence.items().size() < least) {
-            where.error(sequence.place(), "the list is empty, expected " + expected);
+        if (sequence.items().size() < min) {
+            cursor.error(sequence.position(), "the list is empty, expected " + expected);
         }
         List<T> decoded = new ArrayList<>();
         for (int i = 0; i < sequence.items().size(); i++) {
-            item.decode(sequence.items().get(i), where.index(i)).ifPresent(decoded::add);
+            item.decode(sequence.items().get(i), cursor.index(i)).ifPresent(decoded::add);
         }
         return Optional.of(List.copyOf(decoded));
     }
@@ -48,8 +48,8 @@ public record ListSchema<T>(Schema<T> item, int least, String expected) implemen
     @Override
     public ObjectNode schema() {
         ObjectNode node = JsonNodeFactory.instance.objectNode().put("type", "array");
-        if (least > 0) {
-            node.put("minItems", least);
+        if (min > 0) {
+            node.put("minItems", min);
         }
         node.set("items", item.schema());
         return node;

@@ -6,15 +6,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The schema of a single value, or a list of such values. Unlike a {@link ListSchema}, it has an environment variable and tells editors of
- * both forms.
+ * The schema of a single value, or a list of such values. Unlike a {@link ListSchema}, it has an environment variable
+ * and tells editors of both forms.
  */
 public record OneOrListSchema<T>(ScalarSchema<T> one) implements Schema<List<T>> {
     @Override
-    public Optional<List<T>> decode(YamlNode value, YamlDecodeCursor where) {
+    public Optional<List<T>> decode(YamlNode value, YamlDecodeCursor cursor) {
         return value instanceof YamlNode.Sequence
-                ? several().decode(value, where)
-                : one.decode(value, where).map(List::of);
+                ? several().decode(value, cursor)
+                : one.decode(value, cursor).map(List::of);
     }
 
     private ListSchema<T> several() {

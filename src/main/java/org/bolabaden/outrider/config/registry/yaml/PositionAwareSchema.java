@@ -8,14 +8,15 @@ import java.util.function.BiFunction;
  * A schema that converts the value of another schema, with access to the value's position in the file.
  *
  * @param form the schema of the written value
- * @param make converts the value; it returns empty after reporting a mistake
+ * @param make converts the value; it returns empty after reporting an error
  */
 public record PositionAwareSchema<S, T>(
         Schema<S> form, BiFunction<ValueWithPosition<S>, YamlDecodeCursor, Optional<T>> make) implements Schema<T> {
     @Override
-    public Optional<T> decode(YamlNode value, YamlDecodeCursor where) {
-        return form.decode(value, where)
-                .flatMap(written -> make.apply(new ValueWithPosition<>(written, value.place(), where.path()), where));
+    public Optional<T> decode(YamlNode value, YamlDecodeCursor cursor) {
+        return form.decode(value, cursor)
+                .flatMap(written ->
+                        make.apply(new ValueWithPosition<>(written, value.position(), cursor.path()), cursor));
     }
 
     @Override

@@ -102,31 +102,31 @@ public record ScalarSchema<T>(
 
     /** Decodes a scalar. Unneeded or missing quotes are accepted, because the meaning is still clear. */
     @Override
-    public Optional<T> decode(YamlNode value, YamlDecodeCursor where) {
+    public Optional<T> decode(YamlNode value, YamlDecodeCursor cursor) {
         if (!(value instanceof Scalar scalar)
                 || scalar.type() == Scalar.Type.NOTHING
                 || scalar.type() == Scalar.Type.VARIABLE) {
-            where.unexpected(value, expected);
+            cursor.unexpected(value, expected);
             return Optional.empty();
         }
         try {
             Optional<T> decoded = parser.apply(scalar.text());
             if (decoded.isEmpty()) {
-                refuse(scalar, where);
+                refuse(scalar, cursor);
             }
             return decoded;
         } catch (ConfigValueOverLimitException beyond) {
-            where.error(scalar.place(), String.valueOf(beyond.getMessage()));
+            cursor.error(scalar.position(), String.valueOf(beyond.getMessage()));
         } catch (IllegalArgumentException invalid) {
-            refuse(scalar, where);
+            refuse(scalar, cursor);
         }
         return Optional.empty();
     }
 
-    private void refuse(Scalar scalar, YamlDecodeCursor where) {
+    private void refuse(Scalar scalar, YamlDecodeCursor cursor) {
         boolean shownByName = repeated != Repeated.NONE || scalar.text().contains("${");
         if (shownByName && scalar.variable().isPresent()) {
-            where.variable(scalar, expected);
+            cursor.variable(scalar, expected);
             return;
         }
         boolean ofItsKind = scalar.type() == Scalar.Type.ANY || types.contains(scalar.type());
@@ -138,8 +138,8 @@ public record ScalarSchema<T>(
                                 ? " is not " + noun
                                 : " is " + scalar.type().noun());
         String remedy = shown ? hint.apply(scalar.text()) : ErrorHints.any(scalar.text());
-        where.error(
-                scalar.place(),
+        cursor.error(
+                scalar.position(),
                 found + ", expected " + expected
                         + (remedy.isEmpty() || repeated == Repeated.NONE ? "" : "; " + remedy));
     }

@@ -12,10 +12,10 @@ import java.util.function.BiFunction;
  */
 public interface Schema<T> {
     /**
-     * Decodes a value, and reports every mistake to {@code where}. After a mistake the result may be empty or partial:
-     * the load has failed, and continues only to find other mistakes.
+     * Decodes a value, and reports every error to {@code cursor}. After an error the result may be empty or partial:
+     * the load has failed, and continues only to find other errors.
      */
-    Optional<T> decode(YamlNode value, YamlDecodeCursor where);
+    Optional<T> decode(YamlNode value, YamlDecodeCursor cursor);
 
     /** Returns the value's JSON Schema, as a new tree each time. */
     ObjectNode schema();
@@ -25,7 +25,7 @@ public interface Schema<T> {
 
     /**
      * Returns a schema that converts the decoded value with access to its position. The function returns empty after
-     * reporting a mistake.
+     * reporting an error.
      */
     default <R> Schema<R> then(BiFunction<ValueWithPosition<T>, YamlDecodeCursor, Optional<R>> make) {
         return new PositionAwareSchema<>(this, make);
@@ -33,6 +33,6 @@ public interface Schema<T> {
 
     /** Returns a schema whose values keep their position in the file. */
     default Schema<ValueWithPosition<T>> located() {
-        return then((value, where) -> Optional.of(value));
+        return then((value, cursor) -> Optional.of(value));
     }
 }

@@ -13,13 +13,13 @@ import java.util.Optional;
  */
 public record ShorthandSchema<T>(ScalarSchema<T> brief, FixedKeyMappingSchema<T> full) implements Schema<T> {
     @Override
-    public Optional<T> decode(YamlNode value, YamlDecodeCursor where) {
+    public Optional<T> decode(YamlNode value, YamlDecodeCursor cursor) {
         return switch (value) {
             case YamlNode.Scalar scalar
-            when scalar.type() != YamlNode.Scalar.Type.NOTHING -> brief.decode(scalar, where);
-            case YamlNode.Mapping mapping -> full.decode(mapping, where);
+            when scalar.type() != YamlNode.Scalar.Type.NOTHING -> brief.decode(scalar, cursor);
+            case YamlNode.Mapping mapping -> full.decode(mapping, cursor);
             default -> {
-                where.unexpected(value, expected());
+                cursor.unexpected(value, expected());
                 yield Optional.empty();
             }
         };

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.support.observe.TextFileDecoder;
 /** The bytes of one file, read once. */
 public final class SourceFile {
     /** The size limit of a file, enough for about 30,000 backends. A larger file is assumed to be an accident. */
-    public static final int LARGEST = 4 * 1024 * 1024;
+    public static final int MAX = 4 * 1024 * 1024;
 
     private final Path path;
     private final byte[] bytes;
@@ -42,27 +42,27 @@ public final class SourceFile {
     }
 
     /** Reads a regular file. Pipes and devices are refused, because reading them could block forever. */
-    public static Optional<SourceFile> read(Path path, ErrorCollector mistakes) {
+    public static Optional<SourceFile> read(Path path, ErrorCollector errors) {
         SourcePosition start = SourcePosition.startOf(path);
         try {
             if (Files.exists(path) && !Files.isRegularFile(path)) {
-                mistakes.add(start, "not a regular file, expected a YAML file");
+                errors.add(start, "not a regular file, expected a YAML file");
                 return Optional.empty();
             }
             try (InputStream in = Files.newInputStream(path)) {
-                byte[] bytes = in.readNBytes(LARGEST + 1);
-                if (bytes.length > LARGEST) {
-                    mistakes.add(start, "the file is too large, expected at most " + LARGEST / 1024 / 1024 + " MiB");
+                byte[] bytes = in.readNBytes(MAX + 1);
+                if (bytes.length > MAX) {
+                    errors.add(start, "the file is too large, expected at most " + MAX / 1024 / 1024 + " MiB");
                     return Optional.empty();
                 }
                 return Optional.of(new SourceFile(path, bytes));
             }
         } catch (NoSuchFileException missing) {
-            mistakes.add(start, "no such file, expected a readable YAML file");
+            errors.add(start, "no such file, expected a readable YAML file");
         } catch (AccessDeniedException denied) {
-            mistakes.add(start, "permission denied, expected a file that this user may read");
+            errors.add(start, "permission denied, expected a file that this user may read");
         } catch (IOException failed) {
-            mistakes.add(start, "cannot be read: " + failed.getMessage());
+            errors.add(start, "cannot be read: " + failed.getMessage());
         }
         return Optional.empty();
     }
@@ -70,11 +70,11 @@ public final class SourceFile {
     /**
      * Returns the text without a byte order mark. An invalid byte or a control character is reported with its position.
      */
-    public Optional<String> text(ErrorCollector mistakes) {
+    public Optional<String> text(ErrorCollector errors) {
         TextFileDecoder saved = TextFileDecoder.of(bytes);
         String text = saved.text();
         if (!saved.isWhole()) {
-            mistakes.add(
+            errors.add(
                     placeAfter(text),
                     "not UTF-8 text, expected a YAML file in UTF-8: save it in that encoding, not in a code page such as"
                             + " Latin-1 or Windows-1252");
@@ -83,7 +83,7 @@ public final class SourceFile {
         int forbidden = indexOfForbidden(text);
         if (forbidden >= 0) {
             String name = "U+%04X".formatted((int) text.charAt(forbidden));
-            mistakes.add(placeAfter(text.substring(0, forbidden)), "control character " + name + ", expected text");
+            errors.add(placeAfter(text.substring(0, forbidden)), "control character " + name + ", expected text");
             return Optional.empty();
         }
         return Optional.of(text);

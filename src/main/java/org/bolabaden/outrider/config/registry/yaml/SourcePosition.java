@@ -10,7 +10,7 @@ import java.nio.file.Path;
  * @param column counted from 1
  */
 public record SourcePosition(Path file, int line, int column) {
-    /** Returns the position of a file's first character, for mistakes that concern the whole file. */
+    /** Returns the position of a file's first character, for errors that concern the whole file. */
     public static SourcePosition startOf(Path file) {
         return new SourcePosition(file, 1, 1);
     }

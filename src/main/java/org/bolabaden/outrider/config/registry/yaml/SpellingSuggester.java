@@ -7,13 +7,13 @@ import java.util.Optional;
 
 /** Finds the known name that a misspelt one was meant to be. */
 public final class SpellingSuggester {
-    private static final int LONGEST = 40;
+    private static final int MAX = 40;
 
     private SpellingSuggester() {}
 
     /** Returns the closest candidate, if it is close enough that the guess is more often right than wrong. */
     public static Optional<String> of(String written, List<String> candidates) {
-        if (written.isEmpty() || written.length() > LONGEST) {
+        if (written.isEmpty() || written.length() > MAX) {
             return Optional.empty();
         }
         String plain = plain(written);
@@ -44,7 +44,7 @@ public final class SpellingSuggester {
                 i > 1 && j > 1 && from.charAt(i - 1) == to.charAt(j - 2) && from.charAt(i - 2) == to.charAt(j - 1);
         int inserted = 1 + Math.min(edits[i - 1][j], edits[i][j - 1]);
         int replaced = edits[i - 1][j - 1] + (same ? 0 : 1);
-        int fewest = Math.min(inserted, replaced);
-        return swapped ? Math.min(fewest, 1 + edits[i - 2][j - 2]) : fewest;
+        int min = Math.min(inserted, replaced);
+        return swapped ? Math.min(min, 1 + edits[i - 2][j - 2]) : min;
     }
 }

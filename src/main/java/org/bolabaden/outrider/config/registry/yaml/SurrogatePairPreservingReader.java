@@ -3,8 +3,8 @@ package org.bolabaden.outrider.config.registry.yaml;
 import java.io.Reader;
 
 /**
- * Reads a text so that no buffer ends inside a character of two UTF-16 units, such as an emoji. SnakeYAML Engine 3.0 would read the second
- * unit beyond its buffer.
+ * Reads a text so that no buffer ends inside a character of two UTF-16 units, such as an emoji. SnakeYAML Engine 3.0
+ * would read the second unit beyond its buffer.
  */
 final class SurrogatePairPreservingReader extends Reader {
     private final String text;

@@ -8,23 +8,23 @@ import org.bolabaden.outrider.support.observe.ConfigExcerptRedactor;
  * A decoder's position in a file.
  *
  * @param path the keys from the root, such as {@code http.bolabaden.org.backends[1]}; empty at the root
- * @param mistakes collects what is wrong in the files
+ * @param errors collects what is wrong in the files
  * @param file the settings that apply to the whole file
  */
-public record YamlDecodeCursor(String path, ErrorCollector mistakes, YamlFileDecodeOptions file) {
+public record YamlDecodeCursor(String path, ErrorCollector errors, YamlFileDecodeOptions file) {
     // BEGIN and END, which no key contains, mark a user-chosen key in a path. Whether the key is safe to show is
-    // decided only when a mistake is reported, because most registries are valid, and large.
+    // decided only when an error is reported, because most registries are valid, and large.
     private static final char BEGIN = '\u0002';
     private static final char END = '\u0003';
     private static final Pattern CHOSEN = Pattern.compile(BEGIN + "([^" + END + "]*)" + END);
 
     /** Creates the context for the root of a file. */
-    public YamlDecodeCursor(ErrorCollector mistakes, YamlFileDecodeOptions file) {
-        this("", mistakes, file);
+    public YamlDecodeCursor(ErrorCollector errors, YamlFileDecodeOptions file) {
+        this("", errors, file);
     }
 
     public YamlDecodeCursor key(String name) {
-        return new YamlDecodeCursor(path.isEmpty() ? name : path + "." + name, mistakes, file);
+        return new YamlDecodeCursor(path.isEmpty() ? name : path + "." + name, errors, file);
     }
 
     /**
@@ -44,11 +44,11 @@ public record YamlDecodeCursor(String path, ErrorCollector mistakes, YamlFileDec
     }
 
     YamlDecodeCursor index(int index) {
-        return new YamlDecodeCursor(path + "[" + index + "]", mistakes, file);
+        return new YamlDecodeCursor(path + "[" + index + "]", errors, file);
     }
 
-    public void error(SourcePosition place, String message) {
-        mistakes.add(place, path.isEmpty() ? message : path + ": " + message);
+    public void error(SourcePosition position, String message) {
+        errors.add(position, path.isEmpty() ? message : path + ": " + message);
     }
 
     /** Reports that a value is of another kind than expected. */
@@ -73,7 +73,7 @@ public record YamlDecodeCursor(String path, ErrorCollector mistakes, YamlFileDec
         if (!found.isEmpty()) {
             String remedy =
                     value instanceof YamlNode.Scalar scalar ? ErrorHints.joined(scalar.text(), file.keys()) : "";
-            error(value.place(), found + ", expected " + expected + (remedy.isEmpty() ? "" : "; " + remedy));
+            error(value.position(), found + ", expected " + expected + (remedy.isEmpty() ? "" : "; " + remedy));
         }
     }
 
@@ -81,7 +81,7 @@ public record YamlDecodeCursor(String path, ErrorCollector mistakes, YamlFileDec
     void variable(YamlNode.Scalar scalar, String expected) {
         String name = scalar.variable().orElse("a variable");
         error(
-                scalar.place(),
+                scalar.position(),
                 name + " is not expanded, expected " + expected
                         + "; write the value itself, or substitute variables first, with envsubst for example");
     }

@@ -8,7 +8,7 @@ import org.bolabaden.outrider.support.observe.ConfigExcerptRedactor;
 /** A YAML document as a tree: aliases followed, keys unique strings, every value with its place. */
 public sealed interface YamlNode {
     /** Where the value begins. */
-    SourcePosition place();
+    SourcePosition position();
 
     /** Counts this value and all keys and values in it. */
     default int size() {
@@ -37,11 +37,11 @@ public sealed interface YamlNode {
     /**
      * A single value.
      *
-     * @param place where it begins
+     * @param position where it begins
      * @param text without quotes, escapes resolved
      * @param type what YAML takes it for
      */
-    record Scalar(SourcePosition place, String text, Type type) implements YamlNode {
+    record Scalar(SourcePosition position, String text, Type type) implements YamlNode {
         // Matches a variable and captures only its name, because its default value may be a secret.
         private static final Pattern VARIABLE =
                 Pattern.compile("\\$(?:\\{([A-Za-z_][A-Za-z0-9_]*)[^}]*}|([A-Za-z_][A-Za-z0-9_]*))");
@@ -104,14 +104,14 @@ public sealed interface YamlNode {
     }
 
     /** A YAML list. */
-    record Sequence(SourcePosition place, List<YamlNode> items) implements YamlNode {
+    record Sequence(SourcePosition position, List<YamlNode> items) implements YamlNode {
         public Sequence {
             items = List.copyOf(items);
         }
     }
 
     /** Keys and values, in the file's order. */
-    record Mapping(SourcePosition place, List<Entry> entries) implements YamlNode {
+    record Mapping(SourcePosition position, List<Entry> entries) implements YamlNode {
         public Mapping {
             entries = List.copyOf(entries);
         }
@@ -126,8 +126,8 @@ public sealed interface YamlNode {
         }
     }
 
-    /** A value that has already been reported as a mistake, so that no decoder reports it again. */
-    record Refused(SourcePosition place) implements YamlNode {}
+    /** A value that has already been reported as an error, so that no decoder reports it again. */
+    record Refused(SourcePosition position) implements YamlNode {}
 
     /** One key with its value. */
     record Entry(Scalar key, YamlNode value) {}

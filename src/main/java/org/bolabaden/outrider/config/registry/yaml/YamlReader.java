@@ -10,11 +10,11 @@ import org.snakeyaml.engine.v2.schema.JsonSchema;
 
 /**
  * Reads one YAML document into a {@link YamlNode} tree. Whatever the bytes are, the outcome is a tree or at least one
- * mistake: size, depth, aliases, encoding and the number of documents are bounded before anything is decoded.
+ * error: size, depth, aliases, encoding and the number of documents are bounded before anything is decoded.
  *
  * @param keys tests whether a word is a key of Outrider's files, which a message may quote
  */
-public record YamlReader(ErrorCollector mistakes, Predicate<String> keys) {
+public record YamlReader(ErrorCollector errors, Predicate<String> keys) {
     /** Begins the message about a tag that is not YAML's own, such as Compose's {@code !reset}. */
     public static final String FOREIGN_TAG = "a tag, which begins with !,";
 
@@ -23,7 +23,7 @@ public record YamlReader(ErrorCollector mistakes, Predicate<String> keys) {
 
     /** Parses the file. Returns empty after reporting why it cannot be parsed, or that it has no value at all. */
     public Optional<YamlNode> read(SourceFile file) {
-        return file.text(mistakes).flatMap(text -> parse(file, text));
+        return file.text(errors).flatMap(text -> parse(file, text));
     }
 
     /** Whether the file holds nothing at all, not even a comment. */
@@ -42,19 +42,19 @@ public record YamlReader(ErrorCollector mistakes, Predicate<String> keys) {
 
     /** Parses a text in place of the file's own. */
     public Optional<YamlNode> parse(SourceFile file, String text) {
-        // Mistakes in values are collected separately, and dropped if the file turns out not to be valid YAML.
+        // Errors in values are collected separately, and dropped if the file turns out not to be valid YAML.
         ErrorCollector inValues = new ErrorCollector();
         try {
             Optional<YamlNode> root = new BoundedYamlParser<>(
                             text, new JsonSchema(), MAX_VALUES, new YamlTreeBuilder(file.path(), inValues))
                     .document();
             if (root.isEmpty()) {
-                mistakes.add(SourcePosition.startOf(file.path()), "the file is empty, expected a mapping");
+                errors.add(SourcePosition.startOf(file.path()), "the file is empty, expected a mapping");
             }
-            mistakes.addAll(inValues);
+            errors.addAll(inValues);
             return root.filter(tree -> !(tree instanceof YamlNode.Refused));
         } catch (BoundedYamlParser.RefusedException refused) {
-            mistakes.add(place(file, refused.getProblemMark()), refused.getProblem());
+            errors.add(place(file, refused.getProblemMark()), refused.getProblem());
         } catch (MarkedYamlEngineException malformed) {
             SourcePosition where = place(file, malformed.getProblemMark().or(malformed::getContextMark));
             String remedy = new YamlSyntaxErrorHints(
@@ -65,9 +65,9 @@ public record YamlReader(ErrorCollector mistakes, Predicate<String> keys) {
                             String.valueOf(malformed.getContext()),
                             keys)
                     .remedy();
-            mistakes.add(where, "not valid YAML: " + (remedy.isEmpty() ? sentence(malformed) : remedy));
+            errors.add(where, "not valid YAML: " + (remedy.isEmpty() ? sentence(malformed) : remedy));
         } catch (YamlEngineException malformed) {
-            mistakes.add(
+            errors.add(
                     SourcePosition.startOf(file.path()),
                     "not valid YAML: " + ParserMessageRedactor.of(String.valueOf(malformed.getMessage())));
         }

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 /**
  * Explains why a file is not valid YAML and what to write instead, since the parser talks only of its grammar. It
- * recognises common mistakes with spaces, quotes and copied text.
+ * recognises common errors with spaces, quotes and copied text.
  *
  * @param lines the file's lines, up to the one at which parsing failed
  * @param column the column of the failure, from 1

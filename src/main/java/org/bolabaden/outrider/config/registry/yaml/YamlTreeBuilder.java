@@ -13,7 +13,7 @@ import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.nodes.Tag;
 
 /** Builds the nodes of a {@link YamlNode} tree, and refuses YAML features that Outrider's files may not use. */
-record YamlTreeBuilder(Path file, ErrorCollector mistakes) implements BoundedYamlParser.Builder<YamlNode> {
+record YamlTreeBuilder(Path file, ErrorCollector errors) implements BoundedYamlParser.Builder<YamlNode> {
     private static final Map<Tag, Scalar.Type> TYPES = Map.of(
             Tag.STR, Scalar.Type.TEXT,
             Tag.INT, Scalar.Type.WHOLE_NUMBER,
@@ -25,21 +25,21 @@ record YamlTreeBuilder(Path file, ErrorCollector mistakes) implements BoundedYam
 
     @Override
     public YamlNode scalar(Mark at, String text, Tag tag) {
-        SourcePosition place = place(at);
+        SourcePosition position = place(at);
         Scalar.Type type = TYPES.get(tag);
         if (type == null) {
-            return refused(tag, place);
+            return refused(tag, position);
         }
         for (int i = 0; i < text.length(); i = text.offsetByCodePoints(i, 1)) {
             int c = text.codePointAt(i);
             if (PrintableText.isHidden(c)) {
-                mistakes.add(
-                        place,
+                errors.add(
+                        position,
                         "the value has the invisible character U+%04X, expected visible text on one line".formatted(c));
-                return new YamlNode.Refused(place);
+                return new YamlNode.Refused(position);
             }
         }
-        return new Scalar(place, text, type);
+        return new Scalar(position, text, type);
     }
 
     @Override
@@ -58,15 +58,15 @@ record YamlTreeBuilder(Path file, ErrorCollector mistakes) implements BoundedYam
                 case Scalar key
                 when key.type() == Scalar.Type.TEXT -> add(new YamlNode.Entry(key, pair.value()), entries);
                 case Scalar other ->
-                    mistakes.add(
-                            other.place(),
+                    errors.add(
+                            other.position(),
                             "the key"
                                     + (ConfigExcerptRedactor.isAmount(other.text())
                                             ? " " + PrintableText.text(other.text())
                                             : "")
                                     + " is not text, expected a name (in quotes)");
                 case YamlNode.Refused told -> {}
-                default -> mistakes.add(pair.key().place(), "the key is not text, expected a name");
+                default -> errors.add(pair.key().position(), "the key is not text, expected a name");
             }
         }
         merged.forEach(value -> merge(value, entries));
@@ -77,21 +77,21 @@ record YamlTreeBuilder(Path file, ErrorCollector mistakes) implements BoundedYam
         String name = entry.key().text();
         YamlNode.Entry first = entries.putIfAbsent(name, entry);
         if (first != null) {
-            mistakes.add(
-                    entry.key().place(),
+            errors.add(
+                    entry.key().position(),
                     "duplicate key" + (ConfigExcerptRedactor.isName(name) ? " '" + name + "'" : "") + ", already at "
-                            + first.key().place());
+                            + first.key().position());
         }
     }
 
-    private YamlNode refused(Tag tag, SourcePosition place) {
+    private YamlNode refused(Tag tag, SourcePosition position) {
         // Only YAML's own tags are quoted. Any other word that begins with an exclamation mark might be a secret.
         Matcher own = OWN_TAG.matcher(tag.getValue());
-        mistakes.add(
-                place,
+        errors.add(
+                position,
                 (own.matches() ? "the tag !!" + own.group(1) : YamlReader.FOREIGN_TAG)
                         + " is not supported, expected a plain value");
-        return new YamlNode.Refused(place);
+        return new YamlNode.Refused(position);
     }
 
     /**
@@ -108,8 +108,9 @@ record YamlTreeBuilder(Path file, ErrorCollector mistakes) implements BoundedYam
                 several.items().forEach(one -> merge(one, entries));
             case YamlNode.Refused told -> {}
             default ->
-                mistakes.add(
-                        value.place(), "'<<' merges " + value.shown() + ", expected a mapping or a list of mappings");
+                errors.add(
+                        value.position(),
+                        "'<<' merges " + value.shown() + ", expected a mapping or a list of mappings");
         }
     }
 

@@ -16,7 +16,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
 
 /** Finds the missing links and their detours from the connections to the other nodes' edges. Never blocks. */
 public final class BrokenPeerLinkDetector implements TraefikReachabilityListener {
-    private final TraefikReachabilityMonitor edges;
+    private final TraefikReachabilityMonitor reachability;
     private final Runnable changed;
     private final Map<NodeName, PeerLinkState> states = new HashMap<>();
     private Map<NodeName, Other> others = Map.of();
@@ -37,9 +37,9 @@ public final class BrokenPeerLinkDetector implements TraefikReachabilityListener
      *
      * @param changed is run when {@link #links} has changed
      */
-    public BrokenPeerLinkDetector(NodeLinkReport known, TraefikReachabilityMonitor edges, Runnable changed) {
+    public BrokenPeerLinkDetector(NodeLinkReport known, TraefikReachabilityMonitor reachability, Runnable changed) {
         this.links = known;
-        this.edges = edges;
+        this.reachability = reachability;
         this.changed = changed;
     }
 
@@ -55,7 +55,7 @@ public final class BrokenPeerLinkDetector implements TraefikReachabilityListener
         states.keySet().retainAll(others.keySet());
         others.keySet().forEach(node -> states.putIfAbsent(node, PeerLinkState.of(node, links)));
         publish();
-        edges.connectTo(this, others.values().stream().map(Other::edge).collect(Collectors.toSet()));
+        reachability.connectTo(this, others.values().stream().map(Other::edge).collect(Collectors.toSet()));
     }
 
     @Override

@@ -21,12 +21,12 @@ public enum ConnectOutcome {
 
     /** Returns the outcome of a TCP check; empty if the name server was too slow, which says nothing of the edge. */
     static Optional<ConnectOutcome> of(ProbeResult result) {
-        FailureReason why = result.failure().orElse(null);
-        if (why == null) {
+        FailureReason reason = result.failure().orElse(null);
+        if (reason == null) {
             return Optional.of(ACCEPTED);
         }
-        FailureReason.Kind kind = why.kind();
-        if (kind.equals(FailureReason.Kind.DNS) && why.detail().equals("timeout")) {
+        FailureReason.Kind kind = reason.kind();
+        if (kind.equals(FailureReason.Kind.DNS) && reason.detail().equals("timeout")) {
             return Optional.empty();
         }
         if (kind.equals(FailureReason.Kind.CONNECT_TIMEOUT)) {

@@ -31,7 +31,7 @@ public record ConsecutiveProbeFailures(Optional<ProbeResult> last, int failures,
 
     public boolean failedBy(Kind kind) {
         return last.flatMap(ProbeResult::failure)
-                .filter(why -> why.kind().equals(kind))
+                .filter(reason -> reason.kind().equals(kind))
                 .isPresent();
     }
 

@@ -84,16 +84,16 @@ public final class HaproxyHopProber {
     }
 
     /** Runs the due tests of whether this node's Traefik reaches the peers' entry points through its HAProxy. */
-    public void run(Request question) {
+    public void run(Request request) {
         Stream.of(through, faults.keySet(), retries.keySet())
-                .forEach(entryPoints -> entryPoints.retainAll(question.hosts().keySet()));
-        lost(question).ifPresent(why -> {
+                .forEach(entryPoints -> entryPoints.retainAll(request.hosts().keySet()));
+        lost(request).ifPresent(why -> {
             through.forEach(entryPoint -> faults.put(entryPoint, why));
             through.clear();
         });
-        question.hosts().keySet().stream()
+        request.hosts().keySet().stream()
                 .filter(entryPoint -> !through.contains(entryPoint) && isDue(entryPoint))
-                .forEach(entryPoint -> fault(question, entryPoint)
+                .forEach(entryPoint -> fault(request, entryPoint)
                         .ifPresentOrElse(why -> failed(entryPoint, why), () -> passed(entryPoint)));
     }
 
@@ -101,7 +101,7 @@ public final class HaproxyHopProber {
      * Checks that this node's HAProxy still answers and that Traefik still reaches it. Returns the fault that voids all
      * earlier test results, if there is one.
      */
-    private Optional<String> lost(Request question) {
+    private Optional<String> lost(Request request) {
         if (through.isEmpty() || !nextPing.hasPassed()) {
             return Optional.empty();
         }
@@ -114,13 +114,13 @@ public final class HaproxyHopProber {
         // Both times count from the start of the ping, which may itself take seconds.
         boolean lastChance = silentTooLong.hasPassed();
         Deadline ifAnswered = Deadline.after(SILENCE);
-        Optional<String> silent = pingFault(question, through.iterator().next());
+        Optional<String> silent = pingFault(request, through.iterator().next());
         answered = silent.isEmpty();
         if (!answered) {
             return lastChance || (rested && ifAnswered.hasPassed()) ? silent : Optional.empty();
         }
         silentTooLong = ifAnswered;
-        return nextTraefikLook.hasPassed() ? traefikFault(question, false) : Optional.empty();
+        return nextTraefikLook.hasPassed() ? traefikFault(request, false) : Optional.empty();
     }
 
     private boolean isDue(NodeEntryPoint entryPoint) {
@@ -153,24 +153,24 @@ public final class HaproxyHopProber {
         retries.remove(entryPoint);
     }
 
-    private Optional<String> fault(Request question, NodeEntryPoint entryPoint) {
-        return pingFault(question, entryPoint)
-                .or(() -> traefikFault(question, true))
-                .or(() -> ownerFault(question, entryPoint));
+    private Optional<String> fault(Request request, NodeEntryPoint entryPoint) {
+        return pingFault(request, entryPoint)
+                .or(() -> traefikFault(request, true))
+                .or(() -> ownerFault(request, entryPoint));
     }
 
-    private static Optional<String> pingFault(Request question, NodeEntryPoint entryPoint) {
-        int status = ProxyResponseProbe.status(question.listener(), request(question, entryPoint, "ping"));
+    private static Optional<String> pingFault(Request request, NodeEntryPoint entryPoint) {
+        int status = ProxyResponseProbe.status(request.listener(), request(request, entryPoint, "ping"));
         if (status == NO_CONTENT) {
             return Optional.empty();
         }
         return Optional.of(
                 status == 0
-                        ? "HAProxy does not answer at " + question.listener()
+                        ? "HAProxy does not answer at " + request.listener()
                                 + "; start it with the configuration rendered from the template builtin:haproxy-tcp,"
                                 + " or"
                                 + " set discovery.hop_bind in watcher.yaml to a free address of this machine"
-                        : "the program at " + question.listener()
+                        : "the program at " + request.listener()
                                 + " does not run the latest configuration rendered from the template"
                                 + " builtin:haproxy-tcp;"
                                 + " reload HAProxy, or set discovery.hop_bind in watcher.yaml to another port");
@@ -181,17 +181,17 @@ public final class HaproxyHopProber {
      *
      * @param strict true if a Traefik that does not answer is a fault too
      */
-    private Optional<String> traefikFault(Request question, boolean strict) {
+    private Optional<String> traefikFault(Request request, boolean strict) {
         nextTraefikLook = Deadline.after(BETWEEN_TRAEFIK_LOOKS);
-        ProxyResponseProbe.Reply reply = TraefikToHaproxyProbe.greetListener(question.ownEdges());
+        ProxyResponseProbe.Reply reply = TraefikToHaproxyProbe.greetListener(request.ownEdges());
         if (reply == ProxyResponseProbe.Reply.HTTP || (reply == ProxyResponseProbe.Reply.NONE && !strict)) {
             return Optional.empty();
         }
         return Optional.of(
                 reply == ProxyResponseProbe.Reply.NONE
                         ? "this node's Traefik " + (budgets.own().isBehind() ? "is too slow to" : "does not")
-                                + " answer at " + question.ownEdges().getFirst()
-                        : "this node's Traefik does not reach HAProxy at " + question.listener()
+                                + " answer at " + request.ownEdges().getFirst()
+                        : "this node's Traefik does not reach HAProxy at " + request.listener()
                                 + "; for a Traefik in a bridge"
                                 + " network, set discovery.hop_bind in watcher.yaml to an address of the host that"
                                 + " its container reaches");
@@ -201,13 +201,13 @@ public final class HaproxyHopProber {
      * Tests whether the owner answers through HAProxy. HAProxy verifies the owner's certificate, so the test needs the
      * name of one of its routes.
      */
-    private Optional<String> ownerFault(Request question, NodeEntryPoint entryPoint) {
-        List<String> hosts = question.hosts().getOrDefault(entryPoint, List.of());
+    private Optional<String> ownerFault(Request request, NodeEntryPoint entryPoint) {
+        List<String> hosts = request.hosts().getOrDefault(entryPoint, List.of());
         boolean answers = hosts.isEmpty()
                 || hosts.stream()
                         .limit(NAMES_TRIED)
                         .anyMatch(host -> ProxyResponseProbe.status(
-                                        question.listener(), request(question, entryPoint, "proof/" + host))
+                                        request.listener(), request(request, entryPoint, "proof/" + host))
                                 == NO_CONTENT);
         if (!answers && budgets.of(entryPoint.node()).isBehind()) {
             return Optional.of(
@@ -220,8 +220,8 @@ public final class HaproxyHopProber {
                         + " system CA or is in discovery.ca_file of watcher.yaml");
     }
 
-    private static String request(Request question, NodeEntryPoint entryPoint, String what) {
+    private static String request(Request request, NodeEntryPoint entryPoint, String what) {
         return HopBackendNames.request(
-                question.key(), HopBackendNames.ofNode(entryPoint.node(), entryPoint.scheme(), false), what);
+                request.key(), HopBackendNames.ofNode(entryPoint.node(), entryPoint.scheme(), false), what);
     }
 }

@@ -3,10 +3,11 @@ package org.bolabaden.outrider.fleet.discovery.connectivity;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
- * The result of test connections from this node to one entry point of another node, whose {@code HopProbeRouters} take them.
+ * The result of test connections from this node to one entry point of another node, whose {@code HopProbeRouters} take
+ * them.
  *
  * @param address where the connections went
- * @param atEntryPoint whether that address leads to the entry point for visitors
+ * @param atEntryPoint whether that address leads to the entry point for clients
  * @param asNode whether the owner sees a node's address as their source, and not that of a gateway that masquerades
  * @param carries whether the owner takes the source from this node's PROXY header
  */

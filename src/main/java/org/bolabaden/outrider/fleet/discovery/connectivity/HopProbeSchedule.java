@@ -13,7 +13,7 @@ import org.bolabaden.outrider.support.time.Backoff;
  *
  * @param result the result that counts; empty if there is none yet
  * @param doubts how many results in a row were worse than that
- * @param misses how many tries in a row had no answer or failed a part of the test
+ * @param misses how many tries in a row had no response or failed a part of the test
  */
 record HopProbeSchedule(Optional<HopProbeResult> result, int doubts, int misses) {
     // How many worse results in a row it takes to discard a good connection test result. Few are enough if Outrider's

@@ -18,7 +18,10 @@ import org.bolabaden.outrider.support.json.JsonRecord;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostResolver;
 
-/** {@link HopProbeSnapshot} on the disk: {@code hops.json} in the state directory. With it a restart changes no proxy's file. */
+/**
+ * {@link HopProbeSnapshot} on the disk: {@code hops.json} in the state directory. With it a restart changes no proxy's
+ * file.
+ */
 public record HopProbeSnapshotFile(Path path) {
     private static final StateFile<Stored> FILE = StateFile.of(Stored.class, "tested hops");
 

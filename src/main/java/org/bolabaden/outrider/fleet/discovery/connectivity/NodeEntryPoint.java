@@ -3,7 +3,7 @@ package org.bolabaden.outrider.fleet.discovery.connectivity;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 
-/** One of the two entry points for visitors at one node. */
+/** One of the two entry points for clients at one node. */
 public record NodeEntryPoint(NodeName node, EntryPointScheme scheme) implements Comparable<NodeEntryPoint> {
 
     @Override

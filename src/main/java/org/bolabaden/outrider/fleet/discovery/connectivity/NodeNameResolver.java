@@ -43,7 +43,7 @@ public final class NodeNameResolver {
 
     private void ask(String name) {
         try {
-            // The addresses are sorted, IPv4 first, so that a name server which rotates its answers changes nothing.
+            // The addresses are sorted, IPv4 first, so that a name server which rotates its responses changes nothing.
             known.put(
                     name,
                     Stream.of(InetAddress.getAllByName(name))

@@ -11,16 +11,15 @@ public final class OwnHopProbe {
     private OwnHopProbe() {}
 
     /** Returns what keeps that way from working; empty if it works. Blocks. */
-    public static Optional<String> fault(HopConfig.Listener listener, TraefikProbeRateLimiter budget) {
-        List<Endpoint> edges = listener.ownTargets().stream()
-                .map(HopConfig.Target::address)
-                .toList();
+    public static Optional<String> fault(HopConfig.Listener listener, TraefikProbeRateLimiter rateLimiter) {
+        List<Endpoint> edges =
+                listener.ownTargets().stream().map(HopConfig.Target::address).toList();
         if (ProxyResponseProbe.status(listener.bind(), "") == 0) {
             return Optional.of("HAProxy does not answer at " + listener.bind()
                     + "; set discovery.hop_bind in watcher.yaml to a free address of this machine");
         }
         return edges.stream()
-                .filter(edge -> new ProxyHopProbe(edge, budget)
+                .filter(edge -> new ProxyHopProbe(edge, rateLimiter)
                         .ofEntryPoint(true)
                         .filter(HopProbeResult::carries)
                         .isEmpty())

@@ -17,19 +17,21 @@ import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**
- * Tests whether other nodes' entry points accept the visitor's address in a PROXY header, as passing TLS through
- * requires. The test routers of {@link PassthroughRouters} answer there. Blocks, and only one thread may call {@link #run}.
+ * Tests whether other nodes' entry points accept the client's address in a PROXY header, as passing TLS through
+ * requires. The test routers of {@link PassthroughRouters} answer there. Blocks, and only one thread may call
+ * {@link #run}.
  *
- * <p>If a twin could take over from a node, the {@link TraefikReachabilityMonitor} greets that node every second. A greeting that
- * disagrees with the last test has the entry point tried at once, since the greeting may have had a shorter timeout.
+ * <p>If a copy could take over from a node, the {@link TraefikReachabilityMonitor} greets that node every second. A
+ * greeting that disagrees with the last test has the entry point tried at once, since the greeting may have had a
+ * shorter timeout.
  */
 public final class PassthroughPortProber {
 
     private static final Duration WHILE_WATCHED = Duration.ofSeconds(1);
-    private static final TlsHelloProbe GREETING =
-            new TlsHelloProbe(Optional.empty(), ProxyResponseProbe.CONNECT_TIMEOUT, ProxyResponseProbe.ANSWER_TIMEOUT);
+    private static final TlsHelloProbe GREETING = new TlsHelloProbe(
+            Optional.empty(), ProxyResponseProbe.CONNECT_TIMEOUT, ProxyResponseProbe.RESPONSE_TIMEOUT);
 
-    private final TraefikReachabilityMonitor edges;
+    private final TraefikReachabilityMonitor reachability;
     private final Runnable wake;
     private final TraefikReachabilityListener follower = this::greeted;
     private final Map<Port, Tried> tried = new HashMap<>();
@@ -48,7 +50,7 @@ public final class PassthroughPortProber {
      *
      * @param settings a text that changes with the tested node's reported settings; a change repeats the test at once
      * @param quiet whether that node's Traefik logs nothing for a test
-     * @param watched whether a twin could take over, so that the tested node's silence has to be noticed soon
+     * @param watched whether a copy could take over, so that the tested node's silence has to be noticed soon
      */
     public record Request(String settings, boolean quiet, boolean watched) {}
 
@@ -67,8 +69,8 @@ public final class PassthroughPortProber {
      *
      * @param wake is run when {@link #run} has something to do before its pause is over
      */
-    public PassthroughPortProber(Set<Port> trusting, TraefikReachabilityMonitor edges, Runnable wake) {
-        this.edges = edges;
+    public PassthroughPortProber(Set<Port> trusting, TraefikReachabilityMonitor reachability, Runnable wake) {
+        this.reachability = reachability;
         this.wake = wake;
         trusting.forEach(port ->
                 tried.put(port, first(Optional.of(new HopProbeResult(port.address(), true, true, true)))));
@@ -82,20 +84,20 @@ public final class PassthroughPortProber {
      * Runs the due connection tests for the given entry points, and returns the results. Forgets all other entry
      * points.
      */
-    public Results run(Map<Port, Request> questions) {
+    public Results run(Map<Port, Request> requests) {
         Set<Endpoint> toRetry = Set.copyOf(disputed);
         disputed.removeAll(toRetry);
-        tried.keySet().retainAll(questions.keySet());
+        tried.keySet().retainAll(requests.keySet());
         Map<Endpoint, TlsHelloProbe> watched = new HashMap<>();
-        questions.forEach((port, question) -> {
+        requests.forEach((port, request) -> {
             Tried last = tried.getOrDefault(port, first(Optional.empty()));
-            tried.put(port, next(port, last, question, toRetry.contains(port.address())));
-            if (question.watched()) {
+            tried.put(port, next(port, last, request, toRetry.contains(port.address())));
+            if (request.watched()) {
                 watched.put(port.address(), GREETING);
             }
         });
         silent = those(Tried::silent);
-        edges.greet(follower, watched);
+        reachability.greet(follower, watched);
         return new Results(
                 those(one ->
                         one.schedule().result().filter(HopProbeResult::carries).isPresent()),
@@ -104,7 +106,7 @@ public final class PassthroughPortProber {
 
     private Duration greeted(Endpoint edge, TraefikReachability state) {
         boolean thoughtSilent = silent.stream().anyMatch(port -> port.address().equals(edge));
-        if (state.greetings().passes() == thoughtSilent) {
+        if (state.failures().passes() == thoughtSilent) {
             disputed.add(edge);
             wake.run();
         }
@@ -126,31 +128,30 @@ public final class PassthroughPortProber {
                 .orElse(Duration.ofNanos(Long.MAX_VALUE));
     }
 
-    private Tried next(Port port, Tried last, Request question, boolean retry) {
-        boolean newSettings = !last.settings().equals(question.settings());
+    private Tried next(Port port, Tried last, Request request, boolean retry) {
+        boolean newSettings = !last.settings().equals(request.settings());
         boolean due = newSettings || last.due().hasPassed();
         if (!due && !retry) {
             return last;
         }
         Endpoint address = port.address();
-        boolean down = !newSettings && edges.state(address).isDown();
+        boolean down = !newSettings && reachability.state(address).isDown();
         // An entry point falls silent by two failures in a row, of which the watcher's greeting may be the first.
         boolean answers = !down
-                && (ProxyHopProbe.answers(address)
-                        || (!last.silent() && !retry && ProxyHopProbe.answers(address)));
+                && (ProxyHopProbe.answers(address) || (!last.silent() && !retry && ProxyHopProbe.answers(address)));
         // A Traefik that answers again after a silence may have other settings, so the full test is repeated.
         if (!due && !(answers && last.silent())) {
             return new Tried(last.settings(), last.schedule(), !answers, last.due());
         }
-        TraefikProbeRateLimiter budget = edges.budgets().ofHost(address);
+        TraefikProbeRateLimiter rateLimiter = reachability.budgets().ofHost(address);
         HopProbeSchedule schedule = last.schedule()
                 .after(
                         answers
-                                ? new ProxyHopProbe(address, budget).ofPassedPort(port.number())
+                                ? new ProxyHopProbe(address, rateLimiter).ofPassedPort(port.number())
                                 : Optional.empty(),
                         true);
         Duration pause = Collections.max(
-                List.of(schedule.pause(question.quiet()), budget.spend(TraefikProbeRateLimiter.Cost.LIGHT)));
-        return new Tried(question.settings(), schedule, !answers, Deadline.after(pause));
+                List.of(schedule.pause(request.quiet()), rateLimiter.spend(TraefikProbeRateLimiter.Cost.LIGHT)));
+        return new Tried(request.settings(), schedule, !answers, Deadline.after(pause));
     }
 }

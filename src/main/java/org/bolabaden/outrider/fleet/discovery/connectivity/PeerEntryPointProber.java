@@ -12,11 +12,12 @@ import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**
- * Tests the hops to the other nodes' entry points, each when its {@link HopProbeSchedule} says so. An edge that the {@link
- * TraefikReachabilityMonitor} finds down is not tested, and is tested at once when it is back. It blocks, and is not thread-safe.
+ * Tests the hops to the other nodes' entry points, each when its {@link HopProbeSchedule} says so. An edge that the
+ * {@link TraefikReachabilityMonitor} finds down is not tested, and is tested at once when it is back. It blocks, and is
+ * not thread-safe.
  */
 public final class PeerEntryPointProber {
-    private final TraefikReachabilityMonitor edges;
+    private final TraefikReachabilityMonitor reachability;
     private final Map<NodeEntryPoint, Watched> watched = new TreeMap<>();
 
     /**
@@ -30,11 +31,11 @@ public final class PeerEntryPointProber {
      */
     public record Request(Endpoint address, Optional<String> settings, boolean wantsProxy, boolean quiet) {}
 
-    private record Watched(Optional<Request> question, HopProbeSchedule schedule, boolean wasDown, Deadline due) {}
+    private record Watched(Optional<Request> request, HopProbeSchedule schedule, boolean wasDown, Deadline due) {}
 
     /** Starts with the connection test results that an earlier process saved. */
-    public PeerEntryPointProber(Map<NodeEntryPoint, HopProbeResult> known, TraefikReachabilityMonitor edges) {
-        this.edges = edges;
+    public PeerEntryPointProber(Map<NodeEntryPoint, HopProbeResult> known, TraefikReachabilityMonitor reachability) {
+        this.reachability = reachability;
         known.forEach((entryPoint, result) -> watched.put(
                 entryPoint,
                 new Watched(Optional.empty(), HopProbeSchedule.of(Optional.of(result)), false, Deadline.now())));
@@ -44,10 +45,10 @@ public final class PeerEntryPointProber {
      * Runs the due connection tests for the given entry points, and returns the result in force for each. Forgets all
      * other entry points.
      */
-    public Map<NodeEntryPoint, HopProbeResult> run(Map<NodeEntryPoint, Request> questions) {
-        watched.keySet().retainAll(questions.keySet());
-        questions.forEach((entryPoint, question) ->
-                watched.put(entryPoint, next(Optional.ofNullable(watched.get(entryPoint)), question)));
+    public Map<NodeEntryPoint, HopProbeResult> run(Map<NodeEntryPoint, Request> requests) {
+        watched.keySet().retainAll(requests.keySet());
+        requests.forEach((entryPoint, request) ->
+                watched.put(entryPoint, next(Optional.ofNullable(watched.get(entryPoint)), request)));
         Map<NodeEntryPoint, HopProbeResult> results = new TreeMap<>();
         watched.forEach(
                 (entryPoint, one) -> one.schedule().result().ifPresent(result -> results.put(entryPoint, result)));
@@ -68,35 +69,35 @@ public final class PeerEntryPointProber {
                 .orElse(Duration.ofNanos(Long.MAX_VALUE));
     }
 
-    private Watched next(Optional<Watched> before, Request question) {
-        boolean down = edges.state(question.address()).isDown();
-        Watched same = before.filter(last -> last.question().equals(Optional.of(question)))
+    private Watched next(Optional<Watched> before, Request request) {
+        boolean down = reachability.state(request.address()).isDown();
+        Watched same = before.filter(last -> last.request().equals(Optional.of(request)))
                 .orElse(null);
         HopProbeSchedule schedule;
         if (same == null) {
             // New settings were read from a running Traefik, so they are newer than what the watcher knows.
             Optional<HopProbeResult> kept = before.flatMap(
                             last -> last.schedule().result())
-                    .filter(result -> result.address().equals(question.address()));
-            schedule = tested(HopProbeSchedule.of(kept), question, false);
+                    .filter(result -> result.address().equals(request.address()));
+            schedule = tested(HopProbeSchedule.of(kept), request, false);
         } else if (same.due().hasPassed() || (same.wasDown() && !down)) {
-            schedule = tested(same.schedule(), question, down);
+            schedule = tested(same.schedule(), request, down);
         } else {
             // The last test may have failed before the watcher found the edge down.
             return new Watched(
-                    same.question(), same.schedule(), down && same.schedule().misses() > 0, same.due());
+                    same.request(), same.schedule(), down && same.schedule().misses() > 0, same.due());
         }
-        Duration turn = edges.budgets().ofHost(question.address()).spend(TraefikProbeRateLimiter.Cost.LIGHT);
-        Duration pause = Collections.max(List.of(schedule.pause(question.quiet()), turn));
-        return new Watched(Optional.of(question), schedule, down, Deadline.after(pause));
+        Duration turn = reachability.budgets().ofHost(request.address()).spend(TraefikProbeRateLimiter.Cost.LIGHT);
+        Duration pause = Collections.max(List.of(schedule.pause(request.quiet()), turn));
+        return new Watched(Optional.of(request), schedule, down, Deadline.after(pause));
     }
 
-    private HopProbeSchedule tested(HopProbeSchedule known, Request question, boolean down) {
-        if (question.settings().isEmpty()) {
-            return HopProbeSchedule.of(Optional.of(HopProbeResult.assumed(question.address())));
+    private HopProbeSchedule tested(HopProbeSchedule known, Request request, boolean down) {
+        if (request.settings().isEmpty()) {
+            return HopProbeSchedule.of(Optional.of(HopProbeResult.assumed(request.address())));
         }
         ProxyHopProbe test =
-                new ProxyHopProbe(question.address(), edges.budgets().ofHost(question.address()));
-        return known.after(down ? Optional.empty() : test.ofEntryPoint(question.wantsProxy()), question.wantsProxy());
+                new ProxyHopProbe(request.address(), reachability.budgets().ofHost(request.address()));
+        return known.after(down ? Optional.empty() : test.ofEntryPoint(request.wantsProxy()), request.wantsProxy());
     }
 }

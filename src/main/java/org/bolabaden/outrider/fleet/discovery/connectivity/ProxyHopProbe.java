@@ -7,7 +7,7 @@ import org.bolabaden.outrider.health.ratelimit.TraefikProbeRateLimiter;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
- * Tests whether another node's entry point carries the visitor's address. It blocks.
+ * Tests whether another node's entry point carries the client's address. It blocks.
  *
  * <p>The test routers there confirm a property by closing the connection. That counts only if Traefik answers before
  * and after, since a port that Docker publishes closes every connection while its container is stopped.
@@ -18,16 +18,16 @@ final class ProxyHopProbe {
     private static final String OTHER_SOURCE = "192.0.2.78";
 
     private final Endpoint address;
-    private final TraefikProbeRateLimiter budget;
+    private final TraefikProbeRateLimiter rateLimiter;
     private boolean unanswered;
 
     /** Prepares one test of that entry point. */
-    ProxyHopProbe(Endpoint address, TraefikProbeRateLimiter budget) {
+    ProxyHopProbe(Endpoint address, TraefikProbeRateLimiter rateLimiter) {
         this.address = address;
-        this.budget = budget;
+        this.rateLimiter = rateLimiter;
     }
 
-    /** Tests an entry point for visitors, which has the {@link HopProbeRouters}. Empty if Traefik does not answer. */
+    /** Tests an entry point for clients, which has the {@link HopProbeRouters}. Empty if Traefik does not answer. */
     Optional<HopProbeResult> ofEntryPoint(boolean wantsProxy) {
         if (!answers(address)) {
             return Optional.empty();
@@ -39,8 +39,8 @@ final class ProxyHopProbe {
     }
 
     /**
-     * Tests an entry point that has the {@link PassthroughRouters}, after it has {@linkplain #answers answered}. Empty if it
-     * then stops answering.
+     * Tests an entry point that has the {@link PassthroughRouters}, after it has {@linkplain #answers answered}. Empty
+     * if it then stops answering.
      */
     Optional<HopProbeResult> ofPassedPort(int port) {
         boolean atEntryPoint = confirms(PassthroughRouters.entryPointTest(port));
@@ -60,8 +60,7 @@ final class ProxyHopProbe {
     private boolean trustsHeader() {
         return is(
                         ProxyResponseProbe.Reply.CLOSED,
-                        ProxyResponseProbe.greetAs(
-                                HopProbeRouters.MADE_UP, address, HopProbeRouters.SOURCE))
+                        ProxyResponseProbe.greetAs(HopProbeRouters.MADE_UP, address, HopProbeRouters.SOURCE))
                 && is(
                         ProxyResponseProbe.Reply.TLS,
                         ProxyResponseProbe.greetAs(OTHER_SOURCE, address, HopProbeRouters.SOURCE));
@@ -73,7 +72,7 @@ final class ProxyHopProbe {
     }
 
     private Optional<HopProbeResult> ifStillAnswering(HopProbeResult found) {
-        if (unanswered && budget.isBehind()) {
+        if (unanswered && rateLimiter.isBehind()) {
             return Optional.empty();
         }
         return !found.atEntryPoint() || answers(address) ? Optional.of(found) : Optional.empty();

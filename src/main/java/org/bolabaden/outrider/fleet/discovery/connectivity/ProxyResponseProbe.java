@@ -17,12 +17,12 @@ import org.bolabaden.outrider.fleet.traefik.HopProbeRouters;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
- * Sends one probe to a proxy on a connection of its own, and judges only the first bytes of the answer. Blocks for 4 s
- * at most.
+ * Sends one probe to a proxy on a connection of its own, and judges only the first bytes of the response. Blocks for 4
+ * s at most.
  */
 public final class ProxyResponseProbe {
     static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
-    static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(3);
+    static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(3);
 
     private static final int STATUS_LINE = "HTTP/1.1 204".length();
     private static final Pattern STATUS = Pattern.compile("HTTP/1[.][01] [0-9]{3}");
@@ -33,9 +33,9 @@ public final class ProxyResponseProbe {
     enum Reply {
         /** The proxy answered with TLS, so none of Outrider's test routers took the connection. */
         TLS,
-        /** The answer was HTTP: the ClientHello went to HAProxy, or the PROXY header before it was not understood. */
+        /** The response was HTTP: the ClientHello went to HAProxy, or the PROXY header before it was not understood. */
         HTTP,
-        /** The connection was closed without an answer. */
+        /** The connection was closed without a response. */
         CLOSED,
         /** The proxy took no connection, or did not answer in time. */
         NONE
@@ -66,8 +66,8 @@ public final class ProxyResponseProbe {
     }
 
     /**
-     * The status with which HAProxy's listener answers a request with that {@link HopBackendNames#HEADER}; 0 if it does not
-     * answer.
+     * The status with which HAProxy's listener answers a request with that {@link HopBackendNames#HEADER}; 0 if it does
+     * not answer.
      */
     static int status(Endpoint listener, String to) {
         String request = "GET / HTTP/1.1\r\nHost: " + HopProbeRouters.ENTRY_POINT_TEST + "\r\n"
@@ -84,8 +84,8 @@ public final class ProxyResponseProbe {
                 .orElse(0);
     }
 
-    private static Reply reply(Optional<byte[]> answer) {
-        return answer.map(bytes -> bytes.length == 0 ? Reply.CLOSED : isTls(bytes[0]) ? Reply.TLS : Reply.HTTP)
+    private static Reply reply(Optional<byte[]> response) {
+        return response.map(bytes -> bytes.length == 0 ? Reply.CLOSED : isTls(bytes[0]) ? Reply.TLS : Reply.HTTP)
                 .orElse(Reply.NONE);
     }
 
@@ -94,37 +94,37 @@ public final class ProxyResponseProbe {
     }
 
     /**
-     * Sends the bytes and returns the beginning of the answer. That has no bytes if the connection was closed, and is
-     * empty if there was no connection or no answer.
+     * Sends the bytes and returns the beginning of the response. That has no bytes if the connection was closed, and is
+     * empty if there was no connection or no response.
      */
-    private static Optional<byte[]> exchange(Endpoint address, byte[] question) {
+    private static Optional<byte[]> exchange(Endpoint address, byte[] request) {
         try (Socket socket = new Socket(java.net.Proxy.NO_PROXY)) {
             socket.connect(new InetSocketAddress(address.host(), address.port()), (int) CONNECT_TIMEOUT.toMillis());
-            socket.setSoTimeout((int) ANSWER_TIMEOUT.toMillis());
-            return Optional.of(answer(socket, question));
+            socket.setSoTimeout((int) RESPONSE_TIMEOUT.toMillis());
+            return Optional.of(answer(socket, request));
         } catch (IOException unanswered) {
             return Optional.empty();
         }
     }
 
-    private static byte[] answer(Socket socket, byte[] question) throws IOException {
+    private static byte[] answer(Socket socket, byte[] request) throws IOException {
         byte[] beginning = {};
         try {
-            socket.getOutputStream().write(question);
-            // Every TLS answer ends the handshake, so this read ends even if the answer is short.
+            socket.getOutputStream().write(request);
+            // Every TLS answer ends the handshake, so this read ends even if the response is short.
             beginning = socket.getInputStream().readNBytes(STATUS_LINE);
-            // The rest of the answer is read, because unread bytes would reset the connection and Traefik logs that.
+            // The rest of the response is read, because unread bytes would reset the connection and Traefik logs that.
             socket.shutdownOutput();
             var _ = socket.getInputStream().skip(1 << 16);
         } catch (SocketException reset) {
-            // After a reset, the bytes that were read until then are the answer.
+            // After a reset, the bytes that were read until then are the response.
         }
         return beginning;
     }
 
     /**
-     * A ClientHello (RFC 5246, 7.4.1.2) with that server name, and with the null cipher as its only offer. Every server refuses it with an
-     * alert, so it costs no signature and needs no certificate.
+     * A ClientHello (RFC 5246, 7.4.1.2) with that server name, and with the null cipher as its only offer. Every server
+     * refuses it with an alert, so it costs no signature and needs no certificate.
      */
     public static byte[] hello(String serverName) {
         byte[] name = serverName.getBytes(StandardCharsets.US_ASCII);

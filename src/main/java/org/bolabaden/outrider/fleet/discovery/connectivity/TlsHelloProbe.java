@@ -16,22 +16,22 @@ import org.bolabaden.outrider.fleet.traefik.HopProbeRouters;
  * @param serverName a host that this Traefik serves, since a user's TCP router may take all other names; empty if none
  *     is known
  * @param connectTimeout how long the connection may take
- * @param answerTimeout how long the answer may take after that
+ * @param responseTimeout how long the response may take after that
  */
-public record TlsHelloProbe(Optional<String> serverName, Duration connectTimeout, Duration answerTimeout) {
+public record TlsHelloProbe(Optional<String> serverName, Duration connectTimeout, Duration responseTimeout) {
     /** Returns the one greeting that notices a fault as soon as either of the two would. */
     TlsHelloProbe with(TlsHelloProbe other) {
         return new TlsHelloProbe(
                 serverName.or(other::serverName),
                 Collections.min(List.of(connectTimeout, other.connectTimeout)),
-                Collections.min(List.of(answerTimeout, other.answerTimeout)));
+                Collections.min(List.of(responseTimeout, other.responseTimeout)));
     }
 
     HealthCheckDefinition check(Duration interval) {
         byte[] hello = ProxyResponseProbe.hello(serverName.orElse(HopProbeRouters.SOURCE));
         return new HealthCheckDefinition.Tcp(
                 new HealthCheckDefinition.Common(
-                        new HealthCheckDefinition.Schedule(interval, connectTimeout).patient(answerTimeout)),
+                        new HealthCheckDefinition.Schedule(interval, connectTimeout).patient(responseTimeout)),
                 Optional.of(new EscapedBytes(new String(hello, StandardCharsets.ISO_8859_1))),
                 Optional.empty(),
                 Optional.empty());

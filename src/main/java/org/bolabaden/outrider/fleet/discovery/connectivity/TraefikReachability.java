@@ -8,9 +8,9 @@ import org.bolabaden.outrider.health.probe.ProbeResult;
  *
  * @param connection how the last attempt to connect has ended; empty if none was made
  * @param misses how many attempts to connect have failed in a row
- * @param greetings the recent results of the ClientHellos
+ * @param failures the recent results of the ClientHellos
  */
-public record TraefikReachability(Optional<ConnectOutcome> connection, int misses, ConsecutiveProbeFailures greetings) {
+public record TraefikReachability(Optional<ConnectOutcome> connection, int misses, ConsecutiveProbeFailures failures) {
     static final TraefikReachability UNKNOWN =
             new TraefikReachability(Optional.empty(), 0, ConsecutiveProbeFailures.NONE);
 
@@ -18,11 +18,11 @@ public record TraefikReachability(Optional<ConnectOutcome> connection, int misse
 
     TraefikReachability afterConnection(ConnectOutcome outcome) {
         int more = outcome == ConnectOutcome.ACCEPTED ? 0 : Math.min(misses + 1, MISSES_UNTIL_DOWN);
-        return new TraefikReachability(Optional.of(outcome), more, greetings);
+        return new TraefikReachability(Optional.of(outcome), more, failures);
     }
 
     TraefikReachability afterGreeting(ProbeResult result) {
-        return new TraefikReachability(connection, misses, greetings.after(result));
+        return new TraefikReachability(connection, misses, failures.after(result));
     }
 
     /** Returns this state without the results of a kind of check that is no longer made, since they would go stale. */
@@ -30,7 +30,7 @@ public record TraefikReachability(Optional<ConnectOutcome> connection, int misse
         return new TraefikReachability(
                 connected ? connection : Optional.empty(),
                 connected ? misses : 0,
-                greeted ? greetings : ConsecutiveProbeFailures.NONE);
+                greeted ? failures : ConsecutiveProbeFailures.NONE);
     }
 
     /**
@@ -38,6 +38,6 @@ public record TraefikReachability(Optional<ConnectOutcome> connection, int misse
      * is the user's and may be shorter than a round trip.
      */
     boolean isDown() {
-        return misses >= MISSES_UNTIL_DOWN && !greetings.passes();
+        return misses >= MISSES_UNTIL_DOWN && !failures.passes();
     }
 }

@@ -3,7 +3,10 @@ package org.bolabaden.outrider.fleet.discovery.connectivity;
 import java.time.Duration;
 import org.bolabaden.outrider.support.names.Endpoint;
 
-/** A rule that the {@link TraefikReachabilityMonitor} feeds. It is called on the probe engine's thread, and must not block. */
+/**
+ * A rule that the {@link TraefikReachabilityMonitor} feeds. It is called on the probe engine's thread, and must not
+ * block.
+ */
 @FunctionalInterface
 public interface TraefikReachabilityListener {
     /**

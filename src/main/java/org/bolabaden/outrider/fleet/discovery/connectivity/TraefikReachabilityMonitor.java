@@ -28,12 +28,12 @@ import org.bolabaden.outrider.support.time.Deadline;
 
 /**
  * The one watcher of the nodes' edges. Its followers say which edges they need, the probe engine checks each edge once
- * for all of them at the pace of the most demanding, and they get the resulting {@link TraefikReachability}. Thread-safe, and
- * never blocks.
+ * for all of them at the pace of the most demanding, and they get the resulting {@link TraefikReachability}.
+ * Thread-safe, and never blocks.
  *
  * <p>There are two kinds of check. A <i>connection</i>, on which nothing is sent, shows that the network leads to the
  * edge; detours and dead nodes rest on it. A {@linkplain TlsHelloProbe greeting} shows that Traefik is at work; the
- * checks of containers and the choice among passed twins rest on it. A greeting that passes stands in for the
+ * checks of containers and the choice among passed copies rest on it. A greeting that passes stands in for the
  * connection that is due with it. One that fails does not, because its timeout is the user's.
  *
  * <p>The greetings also feed the edges' {@linkplain #budgets budgets}. They never wait for one, because they cost no
@@ -44,7 +44,7 @@ public final class TraefikReachabilityMonitor {
     private static final ServiceName GREETINGS = new ServiceName("greeting.outrider.invalid");
     private static final ServiceName PATIENT_GREETINGS = new ServiceName("patient-greeting.outrider.invalid");
     // An edge that leaves a greeting unanswered for this long hangs. One that answers sooner is only slow.
-    private static final Duration LONGEST_ANSWER = Duration.ofSeconds(5);
+    private static final Duration MAX_RESPONSE = Duration.ofSeconds(5);
     // The followers set the pace. This interval holds only after a check that no follower has seen.
     private static final Duration INTERVAL = Duration.ofSeconds(1);
     // The check is patient because the probe engine asks only for those whether they may be skipped.
@@ -126,8 +126,8 @@ public final class TraefikReachabilityMonitor {
     }
 
     /**
-     * Brings forward the checks that a follower joins. It comes before {@link #reschedule}, since the engine starts a new
-     * check at once by itself, and a second one right after would count one failure twice.
+     * Brings forward the checks that a follower joins. It comes before {@link #reschedule}, since the engine starts a
+     * new check at once by itself, and a second one right after would count one failure twice.
      */
     private void hasten(ServiceName kind, Set<Endpoint> before, Set<Endpoint> now) {
         engine.get()
@@ -172,7 +172,7 @@ public final class TraefikReachabilityMonitor {
     public Duration onResult(Backend check, ProbeResult result) {
         Endpoint edge = check.address();
         if (check.id().service().equals(GREETINGS)) {
-            budgets.at(edge).ifPresent(budget -> measure(edge, result, budget));
+            budgets.at(edge).ifPresent(rateLimiter -> measure(edge, result, rateLimiter));
             Duration pause = recordGreeting(edge, result).tell();
             return result.passed() ? beat.next(pause, result.at()) : pause;
         }
@@ -182,38 +182,38 @@ public final class TraefikReachabilityMonitor {
     }
 
     /** Tells the budget of a greeting. Timeouts count only at an edge that is known to answer greetings at all. */
-    private void measure(Endpoint edge, ProbeResult result, TraefikProbeRateLimiter budget) {
+    private void measure(Endpoint edge, ProbeResult result, TraefikProbeRateLimiter rateLimiter) {
         ProbeResult.Timings took = result.timings();
         if (took.connect() == 0) {
-            budget.missed();
+            rateLimiter.missed();
             return;
         }
-        budget.connected(took.connect());
+        rateLimiter.connected(took.connect());
         long waited = took.total() - took.dns() - 2 * took.connect();
         if (result.passed()) {
-            budget.answered(waited);
+            rateLimiter.answered(waited);
         } else if (result.failure().filter(FailureReason::isTimeout).isPresent()) {
-            if (state(edge).greetings().everPassed()) {
-                budget.timedOut(waited);
+            if (state(edge).failures().everPassed()) {
+                rateLimiter.timedOut(waited);
             }
-            greetPatiently(edge, budget);
+            greetPatiently(edge, rateLimiter);
         }
     }
 
     /** Finds out whether an edge that has missed the user's timeout answers later. */
-    private synchronized void greetPatiently(Endpoint edge, TraefikProbeRateLimiter budget) {
+    private synchronized void greetPatiently(Endpoint edge, TraefikProbeRateLimiter rateLimiter) {
         TlsHelloProbe usual = greeted.get(edge);
         if (usual == null || !awaited.add(edge)) {
             return;
         }
         HealthCheckDefinition patient =
-                new TlsHelloProbe(usual.serverName(), usual.connectTimeout(), LONGEST_ANSWER).check(INTERVAL);
+                new TlsHelloProbe(usual.serverName(), usual.connectTimeout(), MAX_RESPONSE).check(INTERVAL);
         var _ = engine.get()
                 .probeOnce(SyntheticProbeBackendFactory.of(PATIENT_GREETINGS, edge, patient))
                 .whenComplete((result, _) -> {
                     awaited.remove(edge);
                     if (result != null && result.passed()) {
-                        measure(edge, result, budget);
+                        measure(edge, result, rateLimiter);
                     }
                 });
     }

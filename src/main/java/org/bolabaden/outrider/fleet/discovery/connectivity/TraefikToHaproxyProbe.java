@@ -8,7 +8,7 @@ import org.bolabaden.outrider.fleet.traefik.HopProbeRouters;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
- * Tests whether this node's Traefik hands a connection to HAProxy. Only the entry points for visitors have the router
+ * Tests whether this node's Traefik hands a connection to HAProxy. Only the entry points for clients have the router
  * for that. If the node's private address leads to an internal entry point, they are at another address of this
  * machine.
  */

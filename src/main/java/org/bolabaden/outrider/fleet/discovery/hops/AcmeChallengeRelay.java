@@ -25,19 +25,19 @@ import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostName;
 
 /**
- * Answers a certificate authority's HTTP-01 challenge on behalf of the node that ordered the certificate, since DNS may
- * lead the authority to any node.
+ * Answers a CA's HTTP-01 challenge on behalf of the node that ordered the certificate, since DNS may
+ * lead the CA to any node.
  *
  * <p>Any client on the internet can reach the relay through Traefik. So it has a listener that serves nothing else,
- * asks only the nodes' edges, and passes on only a text that has the form of an answer to that very challenge.
+ * asks only the nodes' edges, and passes on only a text that has the form of a response to that very challenge.
  */
 public final class AcmeChallengeRelay implements AutoCloseable {
     private static final Pattern CHALLENGE =
             Pattern.compile(Pattern.quote(AcmeChallengeRelayRouters.PATH) + "([A-Za-z0-9_-]{16,128})");
-    // In a challenge's answer the token is followed by the SHA-256 of the account's key (RFC 8555, 8.1).
+    // In a challenge's response the token is followed by the SHA-256 of the account's key (RFC 8555, 8.1).
     private static final String THUMBPRINT = "\\.[A-Za-z0-9_-]{43}";
     private static final Duration DEADLINE = Duration.ofSeconds(3);
-    private static final int LONGEST_ANSWER = 512;
+    private static final int MAX_RESPONSE = 512;
     // Limits concurrent challenge requests, since each holds a file descriptor. It is enough for three nodes that order
     // certificates for forty names, each validated from several places at once.
     private static final int MAX_REQUESTS = 1_000;
@@ -58,7 +58,7 @@ public final class AcmeChallengeRelay implements AutoCloseable {
      */
     public AcmeChallengeRelay(Vertx vertx) {
         this.vertx = vertx;
-        this.caller = new VertxHttpClient(vertx, DEADLINE, LONGEST_ANSWER);
+        this.caller = new VertxHttpClient(vertx, DEADLINE, MAX_RESPONSE);
     }
 
     /**
@@ -109,15 +109,15 @@ public final class AcmeChallengeRelay implements AutoCloseable {
     }
 
     /**
-     * Asks all nodes at once for the answer to an HTTP-01 challenge, and returns the first valid one, so that a dead
+     * Asks all nodes at once for the response to an HTTP-01 challenge, and returns the first valid one, so that a dead
      * node causes no delay.
      */
     private Future<String> askAll(String host, String token, String answerer) {
         Promise<String> first = Promise.promise();
         Future.join(edges.stream()
-                        .map(edge -> ask(edge, host, token, answerer).andThen(answer -> {
-                            if (answer.succeeded() && answer.result().matches(token + THUMBPRINT)) {
-                                first.tryComplete(answer.result());
+                        .map(edge -> ask(edge, host, token, answerer).andThen(response -> {
+                            if (response.succeeded() && response.result().matches(token + THUMBPRINT)) {
+                                first.tryComplete(response.result());
                             }
                         }))
                         .toList())
@@ -136,7 +136,7 @@ public final class AcmeChallengeRelay implements AutoCloseable {
         openRequests.incrementAndGet();
         return caller.send(request, "", new HttpClientOptions())
                 .andThen(done -> openRequests.decrementAndGet())
-                .map(answer -> answer.status() == 200 ? answer.body().strip() : "");
+                .map(response -> response.status() == 200 ? response.body().strip() : "");
     }
 
     @Override

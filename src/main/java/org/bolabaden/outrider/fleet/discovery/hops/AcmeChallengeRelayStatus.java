@@ -6,13 +6,16 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.fleet.discovery.localroutes.HopSensitiveSettings;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.fleet.traefik.AcmeChallengeRelayRouters;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostName;
 
-/** Whether this node answers the HTTP-01 challenges of the others' Traefiks. It does while its own lets other routers answer them. Pure. */
+/**
+ * Whether this node answers the HTTP-01 challenges of the others' Traefiks. It does while its own lets other routers
+ * answer them. Pure.
+ */
 public sealed interface AcmeChallengeRelayStatus {
 
     /** Traefik was not read yet, so the relay and its routers stay as they are. */
@@ -44,29 +47,28 @@ public sealed interface AcmeChallengeRelayStatus {
      *
      * @param traefik the settings of this node's Traefik; empty if it was never read
      */
-    static AcmeChallengeRelayStatus of(
-            NodeSettings settings, Optional<TraefikHopRemedies> traefik, HopChoices fleet) {
-        if (traefik.isEmpty() || fleet.own().isEmpty()) {
+    static AcmeChallengeRelayStatus of(NodeSettings settings, Optional<TraefikHopRemedies> traefik, HopChoices hops) {
+        if (traefik.isEmpty() || hops.own().isEmpty()) {
             return new Undecided();
         }
         HopSensitiveSettings edge = traefik.get().edge();
-        NodeRoutes own = fleet.own().orElseThrow();
+        NodeRoutes own = hops.own().orElseThrow();
         if (edge.sharedChallenges().isEmpty() || own.plainEdge().isEmpty()) {
             return new None();
         }
         Endpoint api = settings.api().listen();
         boolean everywhere = HostName.isAddress(api.host())
                 && InetAddress.ofLiteral(api.host()).isAnyLocalAddress();
-        Collection<NodeRoutes> all = fleet.offers().values();
+        Collection<NodeRoutes> all = hops.offers().values();
         return new Relayed(
                 api,
                 everywhere ? Endpoint.of(own.edge()).host() : api.host(),
                 all.stream()
-                        .flatMap(offers -> offers.plainEdge().stream())
+                        .flatMap(routes -> routes.plainEdge().stream())
                         .distinct()
                         .toList(),
                 edge.sharedChallenges(),
                 edge.oldRules(),
-                all.stream().allMatch(offers -> offers.mark().isPresent()));
+                all.stream().allMatch(routes -> routes.mark().isPresent()));
     }
 }

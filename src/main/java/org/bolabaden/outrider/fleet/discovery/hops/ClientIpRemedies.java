@@ -5,19 +5,19 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
+import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
+import org.bolabaden.outrider.fleet.discovery.localroutes.HeaderHopPolicy;
+import org.bolabaden.outrider.fleet.discovery.localroutes.HopSensitiveSettings;
+import org.bolabaden.outrider.fleet.discovery.routes.HeaderHopRequirements;
+import org.bolabaden.outrider.fleet.discovery.routes.LocalOnlyRouter;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
 import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
-import org.bolabaden.outrider.fleet.discovery.routes.LocalOnlyRouter;
-import org.bolabaden.outrider.fleet.discovery.routes.HeaderHopRequirements;
-import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
-import org.bolabaden.outrider.fleet.discovery.localroutes.HopSensitiveSettings;
-import org.bolabaden.outrider.fleet.discovery.localroutes.HeaderHopPolicy;
 
 /**
  * Explains what the hop by headers changes for this node's own containers, and what keeps this node from using the
  * PROXY hop. Pure.
  */
-public record ClientIpRemedies(HopChoices fleet) {
+public record ClientIpRemedies(HopChoices hops) {
 
     /** Returns the advice on hops for {@code lint}: one line for each finding, with the setting to add. */
     Stream<String> lines(HopSensitiveSettings edge) {
@@ -32,7 +32,7 @@ public record ClientIpRemedies(HopChoices fleet) {
                         byHeaders.stream()
                                 .limit(1)
                                 .flatMap(any -> Stream.concat(Stream.of(applications()), limits(edge))),
-                        fleet.entryPoints().flatMap(this::ownHop),
+                        hops.entryPoints().flatMap(this::ownHop),
                         excused()
                                 .map(route -> route
                                         + "; set up the PROXY hop (forwarding between nodes with the PROXY protocol,"
@@ -45,18 +45,18 @@ public record ClientIpRemedies(HopChoices fleet) {
     public Stream<LocalOnlyRouter> atHome() {
         return ownRoutes()
                 .flatMap(route -> route.variants().entrySet().stream()
-                        .filter(variant -> !variant.getValue().needs().excused()
+                        .filter(variant -> !variant.getValue().requirements().excused()
                                 && needsProxy(
-                                        variant.getKey(), variant.getValue().needs()))
+                                        variant.getKey(), variant.getValue().requirements()))
                         .limit(1)
                         .map(variant -> new LocalOnlyRouter(
                                 route.router(),
                                 route.rule(),
-                                variant.getValue().needs().cause() + ". Only nodes that forward with the PROXY"
+                                variant.getValue().requirements().cause() + ". Only nodes that forward with the PROXY"
                                         + " protocol serve it: "
                                         + remedy(variant.getKey())
                                         + HeaderHopPolicy.orHarmless(
-                                                variant.getValue().needs()),
+                                                variant.getValue().requirements()),
                                 List.of(route.host().text()),
                                 List.of())));
     }
@@ -65,33 +65,33 @@ public record ClientIpRemedies(HopChoices fleet) {
     public Stream<String> excused() {
         return ownRoutes()
                 .flatMap(route -> route.variants().entrySet().stream()
-                        .filter(variant -> variant.getValue().needs().excused()
+                        .filter(variant -> variant.getValue().requirements().excused()
                                 && needsProxy(
-                                        variant.getKey(), variant.getValue().needs()))
+                                        variant.getKey(), variant.getValue().requirements()))
                         .limit(1)
                         .map(variant -> route.host() + " is still served through other nodes, as before the"
                                 + " upgrade, but that may be unsafe because "
-                                + variant.getValue().needs().cause()));
+                                + variant.getValue().requirements().cause()));
     }
 
     private Stream<NodeRoute> ownRoutes() {
-        return fleet.own().stream()
-                .flatMap(said -> said.routes().stream())
+        return hops.own().stream()
+                .flatMap(routes -> routes.routes().stream())
                 .filter(route -> route.gone().isEmpty());
     }
 
     /**
      * Returns true if a route with these conditions needs the PROXY hop while some peer still uses the hop by headers.
      */
-    private boolean needsProxy(EntryPointScheme scheme, HeaderHopRequirements needs) {
+    private boolean needsProxy(EntryPointScheme scheme, HeaderHopRequirements requirements) {
         return comesByHeaders(scheme)
-                && (needs.level() == HeaderHopRequirements.Level.ADDRESS
-                        || fleet.entryPoints()
+                && (requirements.level() == HeaderHopRequirements.Level.ADDRESS
+                        || hops.entryPoints()
                                 .filter(entryPoint -> entryPoint.scheme() == scheme)
-                                .anyMatch(entryPoint -> !fleet.settingsOf(entryPoint)
+                                .anyMatch(entryPoint -> !hops.settingsOf(entryPoint)
                                         .orElse(TraefikCapabilities.OfEntryPoint.UNKNOWN)
                                         .guards()
-                                        .containsAll(needs.repeated())));
+                                        .containsAll(requirements.repeated())));
     }
 
     /**
@@ -99,8 +99,8 @@ public record ClientIpRemedies(HopChoices fleet) {
      * first container.
      */
     private boolean isUsed(EntryPointScheme scheme) {
-        return !fleet.ownEntryPoint(scheme).isEmpty()
-                && (scheme == EntryPointScheme.HTTPS || fleet.hasRoutes(fleet.self(), scheme));
+        return !hops.ownEntryPoint(scheme).isEmpty()
+                && (scheme == EntryPointScheme.HTTPS || hops.hasRoutes(hops.self(), scheme));
     }
 
     /**
@@ -108,17 +108,17 @@ public record ClientIpRemedies(HopChoices fleet) {
      * protocol.
      */
     private boolean comesByHeaders(EntryPointScheme scheme) {
-        return !fleet.nodes().peers().isEmpty()
+        return !hops.nodes().peers().isEmpty()
                 && (!takesProxy(scheme) || !withoutHaproxy().isEmpty());
     }
 
     private boolean takesProxy(EntryPointScheme scheme) {
-        return fleet.nodes().areAllIn(fleet.ownSettings(scheme).proxyTrusted());
+        return hops.nodes().areAllIn(hops.ownSettings(scheme).proxyTrusted());
     }
 
     private List<String> withoutHaproxy() {
-        return fleet.offers().entrySet().stream()
-                .filter(one -> !one.getKey().equals(fleet.self())
+        return hops.offers().entrySet().stream()
+                .filter(one -> !one.getKey().equals(hops.self())
                         && one.getValue()
                                 .facts()
                                 .filter(TraefikCapabilities::carries)
@@ -132,7 +132,7 @@ public record ClientIpRemedies(HopChoices fleet) {
                         takesProxy(scheme)
                                 ? ""
                                 : "give this node's Traefik "
-                                        + new HopUnavailableReasons(fleet).proxyLine(fleet.ownEntryPoint(scheme)),
+                                        + new HopUnavailableReasons(hops).proxyLine(hops.ownEntryPoint(scheme)),
                         withoutHaproxy().isEmpty()
                                 ? ""
                                 : "run a HAProxy, with haproxy.socket and the template builtin:haproxy-tcp in"
@@ -143,28 +143,28 @@ public record ClientIpRemedies(HopChoices fleet) {
     }
 
     private Stream<String> proxyLine(EntryPointScheme scheme) {
-        return Stream.of("requests from other nodes arrive at " + fleet.ownEntryPoint(scheme)
+        return Stream.of("requests from other nodes arrive at " + hops.ownEntryPoint(scheme)
                 + " with that node's address in place of the client's, so routes"
                 + " that may depend on that address are local only: " + remedy(scheme));
     }
 
     private Stream<String> trustedIps(EntryPointScheme scheme) {
-        List<String> trusted = fleet.ownSettings(scheme).trusted();
-        String all = Stream.concat(trusted.stream(), fleet.nodes().ofAll().stream())
+        List<String> trusted = hops.ownSettings(scheme).trusted();
+        String all = Stream.concat(trusted.stream(), hops.nodes().ofAll().stream())
                 .distinct()
                 .collect(Collectors.joining(","));
-        if (fleet.nodes().peers().isEmpty() || fleet.nodes().areAllIn(trusted)) {
+        if (hops.nodes().peers().isEmpty() || hops.nodes().areAllIn(trusted)) {
             return Stream.empty();
         }
         return Stream.of((comesByHeaders(scheme) ? "" : "while another node's HAProxy is down, ")
                 + "applications see the forwarding node's address instead of the client's: give Traefik --entryPoints."
-                + fleet.ownEntryPoint(scheme) + ".forwardedHeaders.trustedIPs=" + all);
+                + hops.ownEntryPoint(scheme) + ".forwardedHeaders.trustedIPs=" + all);
     }
 
     private String applications() {
         return "an application with its own list of trusted proxies sees the forwarding"
                 + " node as the client, and may skip authentication: add "
-                + String.join(", ", fleet.nodes().ofAll()) + " to that list";
+                + String.join(", ", hops.nodes().ofAll()) + " to that list";
     }
 
     private static Stream<String> limits(HopSensitiveSettings edge) {
@@ -176,11 +176,11 @@ public record ClientIpRemedies(HopChoices fleet) {
     }
 
     private Stream<String> ownHop(NodeEntryPoint entryPoint) {
-        HopToPeerEntryPoint hop = fleet.to(entryPoint);
-        if (fleet.masquerades(entryPoint)) {
-            return Stream.of(new HopUnavailableReasons(fleet).masquerading(entryPoint));
+        HopToPeerEntryPoint hop = hops.to(entryPoint);
+        if (hops.masquerades(entryPoint)) {
+            return Stream.of(new HopUnavailableReasons(hops).masquerading(entryPoint));
         }
-        if (hop.kind() != HopToPeerEntryPoint.Kind.PROXY && fleet.wantsProxy(entryPoint)) {
+        if (hop.kind() != HopToPeerEntryPoint.Kind.PROXY && hops.wantsProxy(entryPoint)) {
             return Stream.of("requests for " + entryPoint.node() + " are forwarded without the client's address: "
                     + hop.reason());
         }

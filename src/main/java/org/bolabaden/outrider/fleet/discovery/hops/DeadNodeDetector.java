@@ -20,7 +20,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * failed. Thread-safe, and never blocks.
  */
 final class DeadNodeDetector implements TraefikReachabilityListener {
-    private final TraefikReachabilityMonitor edges;
+    private final TraefikReachabilityMonitor reachability;
     private final InstantSource clock;
     private final Runnable changed;
     private final Map<NodeName, Silent> silent = new HashMap<>();
@@ -34,9 +34,12 @@ final class DeadNodeDetector implements TraefikReachabilityListener {
      * @param changed is run when the set of dead nodes has changed
      */
     DeadNodeDetector(
-            Map<NodeName, Instant> known, TraefikReachabilityMonitor edges, InstantSource clock, Runnable changed) {
+            Map<NodeName, Instant> known,
+            TraefikReachabilityMonitor reachability,
+            InstantSource clock,
+            Runnable changed) {
         this.dead = Map.copyOf(known);
-        this.edges = edges;
+        this.reachability = reachability;
         this.clock = clock;
         this.changed = changed;
     }
@@ -66,7 +69,7 @@ final class DeadNodeDetector implements TraefikReachabilityListener {
         next.keySet().retainAll(targets.keySet());
         next.keySet().removeAll(contact.heard());
         publish(next);
-        edges.connectTo(
+        reachability.connectTo(
                 this,
                 silent.values().stream().map(one -> one.target().address()).collect(Collectors.toSet()));
     }

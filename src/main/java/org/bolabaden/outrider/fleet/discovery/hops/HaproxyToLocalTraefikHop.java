@@ -7,21 +7,23 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.HopRouterSettings;
 import org.bolabaden.outrider.config.registry.routes.HopConfig;
-import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
+import org.bolabaden.outrider.config.registry.routes.HopRouterSettings;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
-import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
 import org.bolabaden.outrider.support.names.ClaimedHost;
+import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
- * The PROXY hop from this node to its own Traefik, on which a new visitor of a sticky container gets the node's cookie. The
- * WebSockets of a {@code one-at-a-time} container take it too, so that HAProxy can end them. It is proven like the hop to another node.
- * A busy copy's visitors come back by it, or by headers. Pure.
+ * The PROXY hop from this node to its own Traefik, on which a new client of a sticky container gets the node's cookie.
+ * The WebSockets of a {@code one-at-a-time} container take it too, so that HAProxy can end them. It is proven like the
+ * hop to another node. A busy copy's clients come back by it, or by headers. Pure.
  */
 public record HaproxyToLocalTraefikHop(HopChoices hops) {
 
-    /** Returns this node's entry points that have such a route, and are known to take the PROXY protocol from this node. */
+    /**
+     * Returns this node's entry points that have such a route, and are known to take the PROXY protocol from this node.
+     */
     public List<HopConfig.Target> targets() {
         return hops.targetsAmong(entryPointsOf(takesTurns().or(NodeRoute::sticky)));
     }
@@ -35,16 +37,16 @@ public record HaproxyToLocalTraefikHop(HopChoices hops) {
     }
 
     /**
-     * Returns this node's entry point as one more owner of a route, to be reached by the same kind of hop as the others. It is empty
-     * unless the applications at all of them are then told the visitor's address.
+     * Returns this node's entry point as one more owner of a route, to be reached by the same kind of hop as the
+     * others. It is empty unless the applications at all of them are then told the client's address.
      */
-    public Optional<HopConfig.Target> besideOwners(HopRouterSettings variant) {
-        NodeEntryPoint own = new NodeEntryPoint(hops.self(), variant.scheme());
-        if (variant.hopKind() != HopRouterSettings.HopKind.HEADERS) {
+    public Optional<HopConfig.Target> besideOwners(HopRouterSettings router) {
+        NodeEntryPoint own = new NodeEntryPoint(hops.self(), router.scheme());
+        if (router.hopKind() != HopRouterSettings.HopKind.HEADERS) {
             return hops.targetsAmong(Stream.of(own)).stream().findFirst();
         }
-        boolean told = Stream.concat(Stream.of(hops.self()), variant.edges().keySet().stream())
-                .allMatch(node -> believesHeaders(new NodeEntryPoint(node, variant.scheme())));
+        boolean told = Stream.concat(Stream.of(hops.self()), router.edges().keySet().stream())
+                .allMatch(node -> believesHeaders(new NodeEntryPoint(node, router.scheme())));
         return hops.edge(own)
                 .filter(_ -> told)
                 .flatMap(edge -> hops.address(own)
@@ -60,7 +62,10 @@ public record HaproxyToLocalTraefikHop(HopChoices hops) {
         return hops.wantsProxy(own) ? Optional.empty() : Optional.of(new HopUnavailableReasons(hops).whyNoProxy(own));
     }
 
-    /** Returns the listener that leads to these entry points of this node. {@link #whyNotFor} must have found nothing against them. */
+    /**
+     * Returns the listener that leads to these entry points of this node. {@link #whyNotFor} must have found nothing
+     * against them.
+     */
     public HopConfig.Listener listener(Endpoint bind, List<EntryPointScheme> schemes) {
         return new HopConfig.Listener(
                 bind,
@@ -97,11 +102,11 @@ public record HaproxyToLocalTraefikHop(HopChoices hops) {
     Stream<NodeEntryPoint> entryPoints() {
         return Stream.concat(
                         entryPointsOf(takesTurns().or(NodeRoute::sticky)),
-                        ownEntryPoints(hasTwin()).filter(own -> hops.wantsProxy(own) || trustsNodes(own)))
+                        ownEntryPoints(hasCopy()).filter(own -> hops.wantsProxy(own) || trustsNodes(own)))
                 .distinct();
     }
 
-    private Predicate<NodeRoute> hasTwin() {
+    private Predicate<NodeRoute> hasCopy() {
         Set<String> elsewhere = hops.offers().entrySet().stream()
                 .filter(node -> !node.getKey().equals(hops.self()))
                 .flatMap(node -> node.getValue().routes().stream())
@@ -117,21 +122,21 @@ public record HaproxyToLocalTraefikHop(HopChoices hops) {
     /** The label of one copy counts for all. A node that is alone has no hop. */
     private Predicate<NodeRoute> takesTurns() {
         Set<ClaimedHost> hosts = hops.offers().values().stream()
-                .flatMap(offers -> offers.routes().stream())
-                .filter(route -> route.copies().standsIn())
+                .flatMap(routes -> routes.routes().stream())
+                .filter(route -> route.copyPolicy().standsIn())
                 .map(NodeRoute::host)
                 .collect(Collectors.toSet());
         return route -> hops.offers().size() > 1 && hosts.contains(route.host());
     }
 
-    private Stream<NodeEntryPoint> entryPointsOf(Predicate<NodeRoute> wanted) {
-        return ownEntryPoints(wanted).filter(hops::wantsProxy);
+    private Stream<NodeEntryPoint> entryPointsOf(Predicate<NodeRoute> desired) {
+        return ownEntryPoints(desired).filter(hops::wantsProxy);
     }
 
-    private Stream<NodeEntryPoint> ownEntryPoints(Predicate<NodeRoute> wanted) {
+    private Stream<NodeEntryPoint> ownEntryPoints(Predicate<NodeRoute> desired) {
         return hops.own().stream()
-                .flatMap(offers -> offers.routes().stream())
-                .filter(wanted)
+                .flatMap(routes -> routes.routes().stream())
+                .filter(desired)
                 .flatMap(route -> route.variants().keySet().stream())
                 .distinct()
                 .sorted()

@@ -15,13 +15,13 @@ import org.bolabaden.outrider.config.registry.routes.HopSecret;
 import org.bolabaden.outrider.config.registry.routes.HopSecrets;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
-import org.bolabaden.outrider.fleet.discovery.routes.NodeAddresses;
-import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
-import org.bolabaden.outrider.fleet.discovery.routes.PeerTraefikUrlValidator;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeResult;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeAddresses;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
+import org.bolabaden.outrider.fleet.discovery.routes.PeerTraefikUrlValidator;
+import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostResolver;
 import org.jspecify.annotations.Nullable;
@@ -31,13 +31,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param offers the offers of each node, without the peers whose edge is refused
  */
-public record HopChoices(
-        NodeName self, Map<NodeName, NodeRoutes> offers, NodeAddresses nodes, HopProbeSnapshot known) {
+public record HopChoices(NodeName self, Map<NodeName, NodeRoutes> offers, NodeAddresses nodes, HopProbeSnapshot known) {
     public static HopChoices of(
-            NodeSettings settings,
-            Registry registry,
-            Map<NodeName, NodeRoutes> nodeOffers,
-            HopProbeSnapshot known) {
+            NodeSettings settings, Registry registry, Map<NodeName, NodeRoutes> nodeOffers, HopProbeSnapshot known) {
         NodeName self = registry.nameOf(settings.node());
         Map<NodeName, NodeRoutes> offers =
                 new TreeMap<>(new PeerTraefikUrlValidator(settings, registry, known.resolved()).accepted(nodeOffers));
@@ -55,15 +51,15 @@ public record HopChoices(
     /** Returns these choices without the routes of named hosts, of which they are independent for any one route. */
     public HopChoices withoutNamedHosts() {
         Map<NodeName, NodeRoutes> left = new TreeMap<>(offers);
-        left.replaceAll((_, said) -> said.withoutRoutes()
-                .withRoutes(said.routes().stream()
+        left.replaceAll((_, routes) -> routes.withoutRoutes()
+                .withRoutes(routes.routes().stream()
                         .filter(route -> route.host().isPattern())
                         .toList()));
         return new HopChoices(self, left, nodes, known);
     }
 
-    private static boolean redirects(@Nullable NodeRoutes offers) {
-        return offers != null && offers.entryPoints().redirects();
+    private static boolean redirects(@Nullable NodeRoutes routes) {
+        return routes != null && routes.entryPoints().redirects();
     }
 
     public Optional<NodeRoutes> own() {
@@ -78,7 +74,7 @@ public record HopChoices(
         List<HopSecret> all =
                 offers.values().stream().flatMap(one -> one.mark().stream()).toList();
         Map<NodeName, HopSecret> byNode = new HashMap<>();
-        offers.forEach((node, said) -> said.mark().ifPresent(mark -> byNode.put(node, mark)));
+        offers.forEach((node, routes) -> routes.mark().ifPresent(mark -> byNode.put(node, mark)));
         return new HopSecrets(
                 ownMark(), ownMark().isPresent() && all.size() == offers.size() ? all : List.of(), byNode);
     }
@@ -91,7 +87,7 @@ public record HopChoices(
                 && !known.key().isEmpty();
     }
 
-    /** The names of this node's entry points for visitors. */
+    /** The names of this node's entry points for clients. */
     public List<String> ownEntryPoints() {
         return Stream.of(EntryPointScheme.values())
                 .map(this::ownEntryPoint)
@@ -133,9 +129,9 @@ public record HopChoices(
     }
 
     /**
-     * Returns the entry point to which this node connects in order to reach another node's entry point {@code entryPoint}.
-     * That is {@code entryPoint} itself, unless a third node relays the requests. The kind of hop is chosen for the returned
-     * one.
+     * Returns the entry point to which this node connects in order to reach another node's entry point
+     * {@code entryPoint}. That is {@code entryPoint} itself, unless a third node relays the requests. The kind of hop
+     * is chosen for the returned one.
      */
     NodeEntryPoint entered(NodeEntryPoint entryPoint) {
         return detour(entryPoint.node())
@@ -149,8 +145,7 @@ public record HopChoices(
     }
 
     public TraefikCapabilities.OfEntryPoint ownSettings(EntryPointScheme scheme) {
-        return own().flatMap(nodeOffers -> nodeOffers.factsAt(scheme))
-                .orElse(TraefikCapabilities.OfEntryPoint.UNKNOWN);
+        return own().flatMap(nodeOffers -> nodeOffers.factsAt(scheme)).orElse(TraefikCapabilities.OfEntryPoint.UNKNOWN);
     }
 
     Optional<TraefikCapabilities.OfEntryPoint> settingsOf(NodeEntryPoint entryPoint) {
@@ -163,7 +158,10 @@ public record HopChoices(
                 .anyMatch(route -> route.variant(scheme).isPresent());
     }
 
-    /** Returns true if the hop to each entry point of the nodes was tested, and has passed all tests if it is a PROXY hop. */
+    /**
+     * Returns true if the hop to each entry point of the nodes was tested, and has passed all tests if it is a PROXY
+     * hop.
+     */
     public boolean areTested() {
         return entryPoints()
                 .allMatch(entryPoint -> offersOf(entryPoint)

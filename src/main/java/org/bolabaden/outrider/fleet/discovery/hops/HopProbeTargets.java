@@ -8,13 +8,13 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
-import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
 import org.bolabaden.outrider.fleet.discovery.connectivity.BrokenPeerLinkDetector;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HaproxyHopProber;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeResult;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
 import org.bolabaden.outrider.fleet.discovery.connectivity.PeerEntryPointProber;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
+import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /** Says what this node has to test and to watch of its hops. Pure. */
@@ -40,12 +40,12 @@ record HopProbeTargets(HopChoices choices) {
      * Returns the entry points that this node has to test. A node without a direct link is left out, so
      * that it is tested anew as soon as the link is back.
      */
-    Map<NodeEntryPoint, PeerEntryPointProber.Request> ownerQuestions() {
-        Map<NodeEntryPoint, PeerEntryPointProber.Request> questions = new TreeMap<>();
+    Map<NodeEntryPoint, PeerEntryPointProber.Request> ownerRequests() {
+        Map<NodeEntryPoint, PeerEntryPointProber.Request> requests = new TreeMap<>();
         Stream.concat(choices.entryPoints(), new HaproxyToLocalTraefikHop(choices).entryPoints())
                 .filter(entryPoint -> !isMissing(entryPoint.node()))
                 .forEach(entryPoint -> choices.address(entryPoint)
-                        .ifPresent(address -> questions.put(
+                        .ifPresent(address -> requests.put(
                                 entryPoint,
                                 new PeerEntryPointProber.Request(
                                         address,
@@ -60,7 +60,7 @@ record HopProbeTargets(HopChoices choices) {
                                                 .facts()
                                                 .filter(TraefikCapabilities::quiet)
                                                 .isPresent()))));
-        return questions;
+        return requests;
     }
 
     private boolean isMissing(NodeName node) {
@@ -74,7 +74,7 @@ record HopProbeTargets(HopChoices choices) {
      * Returns what to test through this node's own Traefik and HAProxy: the other nodes' entry points that accept the
      * PROXY header according to {@code results}, each with its host names.
      */
-    HaproxyHopProber.Request listenerQuestion(Endpoint bind, Map<NodeEntryPoint, HopProbeResult> results) {
+    HaproxyHopProber.Request listenerRequest(Endpoint bind, Map<NodeEntryPoint, HopProbeResult> results) {
         Map<NodeEntryPoint, List<String>> hosts = new TreeMap<>();
         choices.entryPoints()
                 .filter(entryPoint -> choices.wantsProxy(entryPoint)

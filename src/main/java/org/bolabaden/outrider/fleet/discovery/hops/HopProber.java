@@ -14,8 +14,6 @@ import java.util.function.Supplier;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
-import org.bolabaden.outrider.fleet.discovery.routes.PeerTraefikUrlValidator;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HaproxyHopProber;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeResult;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
@@ -24,6 +22,8 @@ import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeNameResolver;
 import org.bolabaden.outrider.fleet.discovery.connectivity.PeerEntryPointProber;
 import org.bolabaden.outrider.fleet.discovery.connectivity.TraefikReachabilityMonitor;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
+import org.bolabaden.outrider.fleet.discovery.routes.PeerTraefikUrlValidator;
 import org.bolabaden.outrider.health.ratelimit.TraefikProbeRateLimiters;
 import org.bolabaden.outrider.support.files.FailureReportingStateWriter;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -34,13 +34,13 @@ import org.bolabaden.outrider.support.observe.PeriodicWorker;
 import org.bolabaden.outrider.support.observe.TimerCoalescer;
 
 /**
- * Tests this node's connections to the other nodes, and saves the results as {@link HopProbeSnapshot}. It has its own thread,
- * because a test may wait for a dead node.
+ * Tests this node's connections to the other nodes, and saves the results as {@link HopProbeSnapshot}. It has its own
+ * thread, because a test may wait for a dead node.
  */
 final class HopProber implements AutoCloseable {
     private static final Duration PACE = Duration.ofSeconds(1);
     // The worker counts as stuck if one round takes longer. Testing a node or resolving a name may take seconds each.
-    private static final Duration LONGEST_TURN = Duration.ofMinutes(10);
+    private static final Duration MAX_TURN = Duration.ofMinutes(10);
     private static final int KEY_BYTES = 16;
 
     private final Supplier<Configuration> files;
@@ -58,8 +58,8 @@ final class HopProber implements AutoCloseable {
     private final PeerEntryPointProber owners;
     // These two take a time that grows with the square of the number of nodes.
     private final MemoizedResult<Set<String>> hosts = new MemoizedResult<>();
-    private final MemoizedResult<Requests> questions = new MemoizedResult<>();
-    private final MemoizedResult<HaproxyHopProber.Request> listenerQuestion = new MemoizedResult<>();
+    private final MemoizedResult<Requests> requests = new MemoizedResult<>();
+    private final MemoizedResult<HaproxyHopProber.Request> listenerRequest = new MemoizedResult<>();
     private HaproxyHopProber listener;
 
     private record Requests(HopProbeTargets all, Map<NodeEntryPoint, PeerEntryPointProber.Request> ofOwners) {}
@@ -76,7 +76,7 @@ final class HopProber implements AutoCloseable {
             Supplier<Map<NodeName, NodeRoutes>> offers,
             Path stateDirectory,
             Optional<String> renderedKey,
-            TraefikReachabilityMonitor edges,
+            TraefikReachabilityMonitor reachability,
             Runnable changed,
             EventSink events) {
         this.files = files;
@@ -88,12 +88,12 @@ final class HopProber implements AutoCloseable {
         this.known = disk.read();
         this.key = known.key().isEmpty() ? renderedKey.orElseGet(HopProber::newKey) : known.key();
         this.names = new NodeNameResolver(known.resolved());
-        this.owners = new PeerEntryPointProber(known.results(), edges);
-        this.budgets = edges.budgets();
+        this.owners = new PeerEntryPointProber(known.results(), reachability);
+        this.budgets = reachability.budgets();
         this.listener = new HaproxyHopProber(known.through(), budgets);
         this.worker = new PeriodicWorker(
                 "discovery-hops",
-                LONGEST_TURN,
+                MAX_TURN,
                 PACE,
                 Duration.ZERO,
                 this::turn,
@@ -116,8 +116,8 @@ final class HopProber implements AutoCloseable {
 
     private Duration turn() {
         Configuration now = files.get();
-        Optional<DiscoverySettings> wanted = now.settings().discovery();
-        if (wanted.isEmpty()) {
+        Optional<DiscoverySettings> desired = now.settings().discovery();
+        if (desired.isEmpty()) {
             return PACE;
         }
         Map<NodeName, NodeRoutes> offersByNode = offers.get();
@@ -126,18 +126,18 @@ final class HopProber implements AutoCloseable {
                 () -> PeerTraefikUrlValidator.names(now.settings(), now.registry(), offersByNode)));
         publish(new HopProbeSnapshot(
                 key, resolved, known.results(), known.listener(), known.through(), known.faults()));
-        Requests asked = questions.of(List.of(now, offersByNode, known), () -> {
+        Requests asked = requests.of(List.of(now, offersByNode, known), () -> {
             HopProbeTargets all =
                     new HopProbeTargets(HopChoices.of(now.settings(), now.registry(), offersByNode, known));
-            return new Requests(all, all.ownerQuestions());
+            return new Requests(all, all.ownerRequests());
         });
         Map<NodeEntryPoint, HopProbeResult> results = owners.run(asked.ofOwners());
-        Endpoint bind = wanted.get().hopBind();
+        Endpoint bind = desired.get().hopBind();
         if (!bind.toString().equals(known.listener())) {
             listener = new HaproxyHopProber(Set.of(), budgets);
         }
-        listener.run(listenerQuestion.of(
-                List.of(asked, bind, results), () -> asked.all().listenerQuestion(bind, results)));
+        listener.run(listenerRequest.of(
+                List.of(asked, bind, results), () -> asked.all().listenerRequest(bind, results)));
         publish(new HopProbeSnapshot(key, resolved, results, bind.toString(), listener.through(), listener.faults()));
         // An event tells of a HAProxy that has ended, if its socket is known.
         if (owners.allPass()

@@ -18,10 +18,10 @@ public record HopToPeerEntryPoint(
 
     /** The kind of hop. */
     public enum Kind {
-        /** The hop keeps the visitor's address, so every route may use it. */
+        /** The hop keeps the client's address, so every route may use it. */
         PROXY,
         /**
-         * The hop by headers. The owner sees this node's address in place of the visitor's, so it is only for routes
+         * The hop by headers. The owner sees this node's address in place of the client's, so it is only for routes
          * whose guards are known to work despite that.
          */
         HEADERS;

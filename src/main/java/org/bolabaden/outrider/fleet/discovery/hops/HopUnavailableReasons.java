@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.AddressRange;
-import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
-import org.bolabaden.outrider.fleet.discovery.routes.HeaderHopRequirements;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeResult;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
 import org.bolabaden.outrider.fleet.discovery.localroutes.HeaderHopPolicy;
+import org.bolabaden.outrider.fleet.discovery.routes.HeaderHopRequirements;
+import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
 
 /** Says why a route cannot take the hop by headers or the PROXY hop, and what would mend that. Pure. */
 public record HopUnavailableReasons(HopChoices choices) {
@@ -20,44 +20,47 @@ public record HopUnavailableReasons(HopChoices choices) {
      * Returns why the hop by headers to another node's entry point does not meet a route's conditions, with the
      * remedies; empty if it does.
      */
-    public Optional<String> whyNotByHeaders(NodeEntryPoint entryPoint, HeaderHopRequirements needs) {
-        if (needs.exactEntryPoint()
+    public Optional<String> whyNotByHeaders(NodeEntryPoint entryPoint, HeaderHopRequirements requirements) {
+        if (requirements.exactEntryPoint()
                 && choices.proof(entryPoint)
                         .filter(HopProbeResult::atEntryPoint)
                         .isEmpty()) {
             return Optional.of(atOtherEntryPoint(choices.entered(entryPoint)));
         }
-        return unmet(entryPoint, needs)
+        return unmet(entryPoint, requirements)
                 .map(why -> why + ". The route must be forwarded with the PROXY protocol,"
                         + " but " + whyNoProxy(choices.entered(entryPoint))
-                        + HeaderHopPolicy.orHarmless(needs));
+                        + HeaderHopPolicy.orHarmless(requirements));
     }
 
-    /** Returns why a pattern of hosts does not reach that entry point. By headers, all its names would share one certificate check. */
+    /**
+     * Returns why a pattern of hosts does not reach that entry point. By headers, all its names would share one
+     * certificate check.
+     */
     public String ofPattern(NodeEntryPoint entryPoint) {
         return "a host pattern must be forwarded with the PROXY protocol," + " but "
                 + whyNoProxy(choices.entered(entryPoint));
     }
 
-    private Optional<String> unmet(NodeEntryPoint entryPoint, HeaderHopRequirements needs) {
+    private Optional<String> unmet(NodeEntryPoint entryPoint, HeaderHopRequirements requirements) {
         TraefikCapabilities.OfEntryPoint here = choices.ownSettings(entryPoint.scheme());
-        if (needs.excused()) {
+        if (requirements.excused()) {
             return Optional.empty();
         }
-        if (needs.level() == HeaderHopRequirements.Level.ADDRESS) {
-            return Optional.of(needs.cause());
+        if (requirements.level() == HeaderHopRequirements.Level.ADDRESS) {
+            return Optional.of(requirements.cause());
         }
-        if (!here.guards().containsAll(needs.repeated())) {
+        if (!here.guards().containsAll(requirements.repeated())) {
             return Optional.of("the entry point of " + entryPoint.node()
                     + " has a middleware that may depend on the client's address,"
                     + " and this node's entry point does not have the same middleware");
         }
-        return needs.level() == HeaderHopRequirements.Level.FORWARDED
-                ? untrusted(entryPoint, here).map(why -> needs.cause() + ", but " + why)
+        return requirements.level() == HeaderHopRequirements.Level.FORWARDED
+                ? untrusted(entryPoint, here).map(why -> requirements.cause() + ", but " + why)
                 : Optional.empty();
     }
 
-    /** Why the owner would not get the visitor's address from X-Forwarded-For, or could get a forged one. */
+    /** Why the owner would not get the client's address from X-Forwarded-For, or could get a forged one. */
     private Optional<String> untrusted(NodeEntryPoint entryPoint, TraefikCapabilities.OfEntryPoint here) {
         if (choices.proof(entryPoint).filter(HopProbeResult::asNode).isEmpty()) {
             return Optional.of(

@@ -16,8 +16,9 @@ import org.bolabaden.outrider.support.files.FileAttributesFingerprint;
 import org.bolabaden.outrider.support.files.FileContent;
 
 /**
- * The certificates of {@code discovery.ca_file} for the proxies, whose containers may see no other directory than that of their rendered
- * file. Traefik gets them as text in its file, and HAProxy gets a copy beside its file. Safe for use by several threads.
+ * The certificates of {@code discovery.ca_file} for the proxies, whose containers may see no other directory than that
+ * of their rendered file. Traefik gets them as text in its file, and HAProxy gets a copy beside its file. Safe for use
+ * by several threads.
  */
 public final class NodeCaCertificates {
     private static final String COPY = "outrider-nodes.pem";

@@ -21,13 +21,13 @@ public record NodeLivenessProbeTarget(Endpoint address, boolean hostOnly) {
      * @param accepted the offers of the nodes whose edge is their own
      */
     public static Map<NodeName, NodeLivenessProbeTarget> ofPeers(
-            Configuration files, Map<NodeName, NodeRoutes> accepted) {
+            Configuration configured, Map<NodeName, NodeRoutes> accepted) {
         Map<NodeName, NodeLivenessProbeTarget> targets = new HashMap<>();
-        PeerList.of(files.settings(), files.registry())
+        PeerList.of(configured.settings(), configured.registry())
                 .forEach((node, url) -> targets.put(
                         node,
                         Optional.ofNullable(accepted.get(node))
-                                .map(said -> new NodeLivenessProbeTarget(Endpoint.of(said.edge()), false))
+                                .map(routes -> new NodeLivenessProbeTarget(Endpoint.of(routes.edge()), false))
                                 .orElseGet(() -> new NodeLivenessProbeTarget(Endpoint.of(url), true))));
         return targets;
     }

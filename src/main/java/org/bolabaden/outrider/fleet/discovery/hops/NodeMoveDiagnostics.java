@@ -42,7 +42,7 @@ public final class NodeMoveDiagnostics {
                 node + " is still reached at its former address",
                 "the node's new Traefik URL does not answer, or does not match its address in services.yaml;"
                         + " the former address is used for "
-                        + NodeMoves.LONGEST_HOLD.toMinutes() + " minutes at the most",
+                        + NodeMoves.MAX_HOLD.toMinutes() + " minutes at the most",
                 "Give all nodes the same services.yaml, and check the Traefik URL (discovery.edge) in watcher.yaml"
                         + " on " + node + ".",
                 since);

@@ -10,9 +10,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeAddresses;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
-import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.ownership.AbsentNodes;
 
 /**
@@ -38,11 +38,11 @@ public record NodeMoves(
         Map<NodeName, NodeRoutes> offers,
         HopProbeSnapshot hops,
         Map<NodeName, NodeName> renamed) {
-    public static final NodeMoves NONE = new NodeMoves(
-            Map.of(), Map.of(), Map.of(), Map.of(), HopProbeSnapshot.NOTHING, Map.of());
+    public static final NodeMoves NONE =
+            new NodeMoves(Map.of(), Map.of(), Map.of(), Map.of(), HopProbeSnapshot.NOTHING, Map.of());
 
     /** A node's former address is used no longer than this, because it may be given to another machine. */
-    static final Duration LONGEST_HOLD = Duration.ofMinutes(10);
+    static final Duration MAX_HOLD = Duration.ofMinutes(10);
 
     private static final Duration OVERLAP = Duration.ofMinutes(1);
 
@@ -59,8 +59,8 @@ public record NodeMoves(
      * @param proven the results of the connection tests to the nodes' present addresses
      */
     public NodeMoves after(
-            Configuration files, Map<NodeName, NodeRoutes> said, HopProbeSnapshot proven, Instant now) {
-        Step step = new Step(files, said, proven, now);
+            Configuration configured, Map<NodeName, NodeRoutes> said, HopProbeSnapshot proven, Instant now) {
+        Step step = new Step(configured, said, proven, now);
         reaches.values().forEach(reach -> {
             if (step.peers.peers().containsKey(reach.node())) {
                 step.ofPeer(reach);
@@ -68,8 +68,7 @@ public record NodeMoves(
                 step.successor(reach).ifPresent(name -> step.ofRenamed(reach, name));
             }
         });
-        return new NodeMoves(
-                step.nextReaches, step.nextHeld, step.nextLeft, step.words, step.nextHops, step.names);
+        return new NodeMoves(step.nextReaches, step.nextHeld, step.nextLeft, step.words, step.nextHops, step.names);
     }
 
     /** Returns the dead and the renamed nodes. A renamed node that is dead counts as dead under both its names. */
@@ -90,8 +89,8 @@ public record NodeMoves(
         private final Instant now;
         private HopProbeSnapshot nextHops;
 
-        Step(Configuration files, Map<NodeName, NodeRoutes> said, HopProbeSnapshot proven, Instant now) {
-            HopChoices choices = HopChoices.of(files.settings(), files.registry(), said, proven);
+        Step(Configuration configured, Map<NodeName, NodeRoutes> said, HopProbeSnapshot proven, Instant now) {
+            HopChoices choices = HopChoices.of(configured.settings(), configured.registry(), said, proven);
             this.peers = choices.nodes();
             this.words = new TreeMap<>(said);
             this.nextHops = proven;
@@ -111,9 +110,9 @@ public record NodeMoves(
             } else if (words.containsKey(node)
                     && !old.results().isEmpty()
                     && fresh.filter(reach -> reach.canReplace(old)).isEmpty()
-                    && !isOver(held, node, LONGEST_HOLD)) {
+                    && !isOver(held, node, MAX_HOLD)) {
                 nextHeld.put(node, held.getOrDefault(node, now));
-                keep(old, old.carrying(words.getOrDefault(node, old.said())));
+                keep(old, old.carrying(words.getOrDefault(node, old.routes())));
             }
         }
 
@@ -139,16 +138,18 @@ public record NodeMoves(
             NodeName former = old.node();
             Optional<PeerTraefikReachability> fresh = Optional.ofNullable(present.get(name));
             boolean done = left.containsKey(former)
-                    || fresh.filter(reach -> reach.canReplace(old) || isOver(held, former, LONGEST_HOLD))
+                    || fresh.filter(reach -> reach.canReplace(old) || isOver(held, former, MAX_HOLD))
                             .isPresent();
             if (!done) {
                 nextHeld.put(former, held.getOrDefault(former, now));
                 names.put(former, name);
-                keep(old, old.carrying(fresh.map(PeerTraefikReachability::said).orElse(old.said())));
+                keep(
+                        old,
+                        old.carrying(fresh.map(PeerTraefikReachability::routes).orElse(old.routes())));
                 words.computeIfPresent(name, (_, nodeOffers) -> nodeOffers.withoutRoutes());
             } else if (!isOver(left, former, OVERLAP)) {
                 nextLeft.put(former, left.getOrDefault(former, now));
-                keep(old, old.said().withoutRoutes());
+                keep(old, old.routes().withoutRoutes());
             }
         }
 
@@ -160,8 +161,8 @@ public record NodeMoves(
             nextHops = old.in(nextHops);
         }
 
-        private boolean isOver(Map<NodeName, Instant> since, NodeName node, Duration longest) {
-            return since.getOrDefault(node, now).plus(longest).isBefore(now);
+        private boolean isOver(Map<NodeName, Instant> since, NodeName node, Duration max) {
+            return since.getOrDefault(node, now).plus(max).isBefore(now);
         }
     }
 }

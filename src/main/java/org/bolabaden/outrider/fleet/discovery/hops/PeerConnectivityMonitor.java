@@ -8,11 +8,11 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.fleet.discovery.connectivity.BrokenPeerLinkDetector;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
 import org.bolabaden.outrider.fleet.discovery.connectivity.TraefikReachabilityMonitor;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.FaultTracker;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * dead nodes. No method blocks. Any thread may read the results, and one thread calls {@link #follow}.
  */
 public final class PeerConnectivityMonitor implements AutoCloseable {
-    private final TraefikReachabilityMonitor edges;
+    private final TraefikReachabilityMonitor reachability;
     private final HopProber hops;
     private final BrokenPeerLinkDetector watch;
     private final DeadNodeDetector dead;
@@ -51,20 +51,20 @@ public final class PeerConnectivityMonitor implements AutoCloseable {
             Supplier<Map<NodeName, NodeRoutes>> offers,
             Path stateDirectory,
             Restored restored,
-            TraefikReachabilityMonitor edges,
+            TraefikReachabilityMonitor reachability,
             Runnable changed,
             EventSink events,
             InstantSource clock) {
-        this.edges = edges;
+        this.reachability = reachability;
         this.events = events;
-        this.hops = new HopProber(files, offers, stateDirectory, restored.key(), edges, changed, events);
-        this.watch = new BrokenPeerLinkDetector(restored.links(), edges, changed);
-        this.dead = new DeadNodeDetector(restored.dead(), edges, clock, changed);
+        this.hops = new HopProber(files, offers, stateDirectory, restored.key(), reachability, changed, events);
+        this.watch = new BrokenPeerLinkDetector(restored.links(), reachability, changed);
+        this.dead = new DeadNodeDetector(restored.dead(), reachability, clock, changed);
     }
 
     /** Returns the watcher whose results feed the links and the dead nodes. */
     public TraefikReachabilityMonitor edges() {
-        return edges;
+        return reachability;
     }
 
     public HopProbeSnapshot hops() {
@@ -85,21 +85,19 @@ public final class PeerConnectivityMonitor implements AutoCloseable {
      *
      * @param targets the address at which each other node shows that it is alive
      */
-    public void follow(
-            HopChoices fleet,
-            PeerContact contact,
-            Map<NodeName, NodeLivenessProbeTarget> targets) {
+    public void follow(HopChoices choices, PeerContact contact, Map<NodeName, NodeLivenessProbeTarget> targets) {
         dead.follow(contact, targets);
-        if (!fleet.equals(followed)) {
+        if (!choices.equals(followed)) {
             hops.worker().wake();
-            watch.follow(new HopProbeTargets(fleet).linked());
+            watch.follow(new HopProbeTargets(choices).linked());
         }
-        followed = fleet;
+        followed = choices;
         reportSlowEdges();
     }
 
     private void reportSlowEdges() {
-        FaultTracker.Changes<NodeName> changes = slow.update(edges.budgets().slow());
+        FaultTracker.Changes<NodeName> changes =
+                slow.update(reachability.budgets().slow());
         changes.begun()
                 .forEach(node -> events.emit(Event.warn("traefik_slow")
                         .backend(node)

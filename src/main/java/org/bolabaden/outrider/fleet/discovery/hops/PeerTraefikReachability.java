@@ -10,11 +10,11 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.routes.NodeAddresses;
-import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeResult;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeAddresses;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostResolver;
 
@@ -27,7 +27,7 @@ import org.bolabaden.outrider.support.names.HostResolver;
  */
 public record PeerTraefikReachability(
         NodeName node,
-        NodeRoutes said,
+        NodeRoutes routes,
         List<InetAddress> addresses,
         Map<NodeEntryPoint, HopProbeResult> results,
         Set<NodeEntryPoint> through) {
@@ -35,8 +35,8 @@ public record PeerTraefikReachability(
      * Records how a node is reached now: the addresses of its Traefik, and the results of the connection tests to these
      * addresses.
      */
-    static PeerTraefikReachability of(NodeName node, NodeRoutes said, HopProbeSnapshot hops) {
-        List<InetAddress> addresses = NodeAddresses.addresses(Stream.of(host(said)), hops.resolved());
+    static PeerTraefikReachability of(NodeName node, NodeRoutes routes, HopProbeSnapshot hops) {
+        List<InetAddress> addresses = NodeAddresses.addresses(Stream.of(host(routes)), hops.resolved());
         Set<String> texts = addresses.stream().map(HostResolver::text).collect(Collectors.toSet());
         Map<NodeEntryPoint, HopProbeResult> results = new TreeMap<>(hops.results());
         results.entrySet()
@@ -44,15 +44,16 @@ public record PeerTraefikReachability(
                         || !texts.contains(result.getValue().address().host()));
         Set<NodeEntryPoint> through = new HashSet<>(hops.through());
         through.retainAll(results.keySet());
-        return new PeerTraefikReachability(node, said, addresses, results, through);
+        return new PeerTraefikReachability(node, routes, addresses, results, through);
     }
 
-    private static String host(NodeRoutes said) {
-        return Endpoint.of(said.edge()).host();
+    private static String host(NodeRoutes routes) {
+        return Endpoint.of(routes.edge()).host();
     }
 
     boolean leadsToTheSamePlaceAs(PeerTraefikReachability other) {
-        return said.edge().equals(other.said.edge()) && Set.copyOf(addresses).equals(Set.copyOf(other.addresses));
+        return routes.edge().equals(other.routes.edge())
+                && Set.copyOf(addresses).equals(Set.copyOf(other.addresses));
     }
 
     /**
@@ -61,7 +62,7 @@ public record PeerTraefikReachability(
      */
     PeerTraefikReachability orProvenAs(PeerTraefikReachability earlier) {
         return results.isEmpty()
-                ? new PeerTraefikReachability(node, said, addresses, earlier.results, earlier.through)
+                ? new PeerTraefikReachability(node, routes, addresses, earlier.results, earlier.through)
                 : this;
     }
 
@@ -72,7 +73,7 @@ public record PeerTraefikReachability(
     boolean canReplace(PeerTraefikReachability old) {
         return !addresses.isEmpty()
                 && old.results.keySet().stream()
-                        .filter(entryPoint -> said.edge(entryPoint.scheme()).isPresent())
+                        .filter(entryPoint -> routes.edge(entryPoint.scheme()).isPresent())
                         .allMatch(entryPoint -> isReady(
                                 new NodeEntryPoint(node, entryPoint.scheme()), old.through.contains(entryPoint)));
     }
@@ -85,17 +86,18 @@ public record PeerTraefikReachability(
 
     /** Returns the node's latest offers, with its Traefik's URLs replaced by those recorded here. */
     NodeRoutes carrying(NodeRoutes latest) {
-        return latest.at(said.edge(), said.plainEdge());
+        return latest.at(routes.edge(), routes.plainEdge());
     }
 
     /**
      * Returns a copy of {@code hops} with the addresses and connection test results that are recorded here for one
-     * node. {@code PeerTraefikUrlValidator} then accepts the node's Traefik at these addresses, even if the node has moved.
+     * node. {@code PeerTraefikUrlValidator} then accepts the node's Traefik at these addresses, even if the node has
+     * moved.
      */
     HopProbeSnapshot in(HopProbeSnapshot hops) {
         Map<String, List<InetAddress>> resolved = new TreeMap<>(hops.resolved());
         resolved.put(node.value(), addresses);
-        resolved.put(host(said), addresses);
+        resolved.put(host(routes), addresses);
         Map<NodeEntryPoint, HopProbeResult> allResults = new TreeMap<>(hops.results());
         allResults.keySet().removeIf(entryPoint -> entryPoint.node().equals(node));
         allResults.putAll(results);

@@ -8,36 +8,35 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
+import org.bolabaden.outrider.fleet.discovery.localroutes.HopSensitiveSettings;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
 import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
-import org.bolabaden.outrider.fleet.discovery.localroutes.HopSensitiveSettings;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
- * Finds the settings of this node's Traefik that will fail for visitors who come through another node, by either hop,
+ * Finds the settings of this node's Traefik that will fail for clients who come through another node, by either hop,
  * and says what to set. Pure.
  *
  * @param edge Traefik's settings
  * @param tlsChallenge true if one of its resolvers uses TLS-ALPN-01
  * @param hasResolver true if it gets certificates for the names of other nodes
  */
-public record TraefikHopRemedies(
-        HopSensitiveSettings edge, boolean tlsChallenge, boolean hasResolver) {
+public record TraefikHopRemedies(HopSensitiveSettings edge, boolean tlsChallenge, boolean hasResolver) {
     // Suffixes that public DNS does not have (RFC 8375, RFC 6762 and its appendix G).
     private static final Pattern PRIVATE_NAME =
             Pattern.compile(".+[.](home[.]arpa|internal|local|localdomain|lan|home|corp|intranet|private)");
 
     /** Returns one line for each piece of advice. A node without peers gets none. */
-    public List<String> lines(HopChoices fleet, DiscoveryRules rules) {
-        if (fleet.nodes().peers().isEmpty()) {
+    public List<String> lines(HopChoices hops, DiscoveryRules rules) {
+        if (hops.nodes().peers().isEmpty()) {
             return List.of();
         }
         return Stream.of(
                         certificates(),
-                        new ClientIpRemedies(fleet).lines(edge),
-                        uploads(fleet),
-                        encodedCharacters(fleet),
-                        privateNames(fleet, rules))
+                        new ClientIpRemedies(hops).lines(edge),
+                        uploads(hops),
+                        encodedCharacters(hops),
+                        privateNames(hops, rules))
                 .flatMap(Function.identity())
                 .toList();
     }
@@ -60,9 +59,9 @@ public record TraefikHopRemedies(
         return lines.stream();
     }
 
-    private Stream<String> uploads(HopChoices fleet) {
+    private Stream<String> uploads(HopChoices hops) {
         return edge.readTimeout().stream()
-                .flatMap(own -> fleet.offers().entrySet().stream()
+                .flatMap(own -> hops.offers().entrySet().stream()
                         .filter(one -> !one.getValue().routes().isEmpty()
                                 && one.getValue()
                                         .readTimeout()
@@ -78,13 +77,13 @@ public record TraefikHopRemedies(
                                         .toSeconds() + "s, as on that node"));
     }
 
-    private static Stream<String> encodedCharacters(HopChoices fleet) {
-        return fleet.entryPoints()
-                .filter(entryPoint -> fleet.hasRoutes(entryPoint.node(), entryPoint.scheme()))
+    private static Stream<String> encodedCharacters(HopChoices hops) {
+        return hops.entryPoints()
+                .filter(entryPoint -> hops.hasRoutes(entryPoint.node(), entryPoint.scheme()))
                 .flatMap(entryPoint -> {
                     List<String> refused = new ArrayList<>(
-                            fleet.ownSettings(entryPoint.scheme()).refusedCharacters());
-                    refused.removeAll(fleet.settingsOf(entryPoint)
+                            hops.ownSettings(entryPoint.scheme()).refusedCharacters());
+                    refused.removeAll(hops.settingsOf(entryPoint)
                             .map(TraefikCapabilities.OfEntryPoint::refusedCharacters)
                             .orElse(refused.stream().toList()));
                     return refused.stream()
@@ -93,7 +92,7 @@ public record TraefikHopRemedies(
                                     + " allows for its containers: give"
                                     + " Traefik "
                                     + refused.stream()
-                                            .map(key -> "--entryPoints." + fleet.ownEntryPoint(entryPoint.scheme())
+                                            .map(key -> "--entryPoints." + hops.ownEntryPoint(entryPoint.scheme())
                                                     + ".http.encodedCharacters." + key + "=true")
                                             .collect(Collectors.joining(" ")));
                 });
@@ -103,9 +102,9 @@ public record TraefikHopRemedies(
      * Warns of private names on every node: the owner may never have needed a login, and it is the public node that
      * exposes the name.
      */
-    private static Stream<String> privateNames(HopChoices fleet, DiscoveryRules rules) {
-        return fleet.offers().values().stream()
-                .flatMap(said -> said.routes().stream())
+    private static Stream<String> privateNames(HopChoices hops, DiscoveryRules rules) {
+        return hops.offers().values().stream()
+                .flatMap(routes -> routes.routes().stream())
                 .filter(route -> route.gone().isEmpty() && route.allowed().isEmpty())
                 .map(NodeRoute::host)
                 .map(ClaimedHost::text)

@@ -15,7 +15,7 @@ import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.drain.MaintenancePageSettings;
 
 /**
- * Asks this node's Traefik whether drained containers still get visitors. A busy Traefik takes seconds to load a new
+ * Asks this node's Traefik whether drained containers still get clients. A busy Traefik takes seconds to load a new
  * file, and stopping the container before that loses requests.
  */
 public final class ContainerDrainVerifier {
@@ -29,7 +29,7 @@ public final class ContainerDrainVerifier {
     }
 
     /**
-     * Asks Traefik whether the routers that send visitors to other nodes rank above the drained containers' labels.
+     * Asks Traefik whether the routers that send clients to other nodes rank above the drained containers' labels.
      * Blocks.
      */
     public void look(TraefikApi api) {
@@ -57,7 +57,7 @@ public final class ContainerDrainVerifier {
                                 api.priority(service.name().value() + suffix).equals(above));
     }
 
-    /** Returns for each drained container whether it still gets visitors, from the last reading. Sends no request. */
+    /** Returns for each drained container whether it still gets clients, from the last reading. Sends no request. */
     public Map<BackendId, Boolean> serving() {
         return own().collect(Collectors.toMap(backend -> backend, backend -> !passedOver.contains(backend)));
     }

@@ -33,22 +33,21 @@ record CopyLabels(Map<String, CopyPolicy> said, Map<String, String> kept) {
                 .anyMatch(middleware -> settingOf(middleware).findAny().isPresent());
         RouterChainResolver chains = new RouterChainResolver(config);
         for (Router router : config.http().routers().values()) {
-            CopyPolicy labelled =
-                    rules.labelled().getOrDefault(router.shortName(), CopyPolicy.UNSAID);
+            CopyPolicy labelled = rules.labelled().getOrDefault(router.shortName(), CopyPolicy.UNSAID);
             Set<String> hosts = hosts(router, rules);
             labels.say(hosts, labelled);
             router.rule().stream()
                     .flatMap(rule -> HostPatterns.in(rule).stream())
                     .filter(rules::hasEntry)
-                    .forEach(pattern -> labels.say(
-                            hosts, rules.labelled().getOrDefault(pattern.text(), CopyPolicy.UNSAID)));
+                    .forEach(pattern ->
+                            labels.say(hosts, rules.labelled().getOrDefault(pattern.text(), CopyPolicy.UNSAID)));
             if (labelled.staysAtHome()) {
                 labels.keep(hosts, KEPT_BY_LABEL);
             } else if (anySays && router.enabled() && router.parentRefs().isEmpty()) {
                 // If several middlewares set X-Outrider-Copies, the last wins, as with any header. So a router's own
                 // middleware overrules that of its entry point.
                 chains.passages(router, "")
-                        .forEach(passage -> passage.middlewares().stream()
+                        .forEach(chain -> chain.middlewares().stream()
                                 .flatMap(CopyLabels::settingOf)
                                 .reduce((earlier, later) -> later)
                                 .ifPresent(setting -> labels.take(router, hosts, setting)));

@@ -12,16 +12,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
 import org.bolabaden.outrider.config.registry.routes.AuthMiddlewarePresence;
-import org.bolabaden.outrider.fleet.discovery.routes.NodeAddresses;
 import org.bolabaden.outrider.fleet.discovery.routes.HeaderHopRequirements;
 import org.bolabaden.outrider.fleet.discovery.routes.HeaderHopRequirements.Level;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeAddresses;
 import org.bolabaden.outrider.fleet.traefik.model.ConfigElement;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
-import org.bolabaden.outrider.fleet.traefik.model.RouterChainResolver;
 import org.bolabaden.outrider.fleet.traefik.model.RouterChain;
+import org.bolabaden.outrider.fleet.traefik.model.RouterChainResolver;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
@@ -30,16 +30,16 @@ import org.bolabaden.outrider.support.files.Sha256;
 
 /**
  * Decides under which conditions another node may forward a router's requests without the PROXY protocol. On this "hop
- * by headers" the owner sees the forwarding node's address in place of the visitor's. Pure.
+ * by headers" the owner sees the forwarding node's address in place of the client's. Pure.
  *
  * <p>The judge lists what is known to be safe, never what is known to be dangerous: a plugin, an unknown type and an
- * unknown key of any part on the request's way all need the visitor's own address.
+ * unknown key of any part on the request's way all need the client's own address.
  *
  * @param rules these name the middlewares that services.yaml declares harmless
  * @param entryPoint the entry point at which the requests arrive
  */
 public record HeaderHopPolicy(DiscoveryRules rules, NodeAddresses nodes, EntryPoint entryPoint) {
-    // These middleware types let in the same visitors from any address. Rate limits count all visitors of a node as
+    // These middleware types let in the same clients from any address. Rate limits count all clients of a node as
     // one, which refuses more and not less; lint names them.
     private static final Set<String> BLIND_TO_ADDRESSES = Set.of(
             "addprefix",
@@ -69,8 +69,8 @@ public record HeaderHopPolicy(DiscoveryRules rules, NodeAddresses nodes, EntryPo
      * Returns the advice to list a middleware under {@code discovery.harmless} instead of setting up the PROXY hop;
      * empty text if the hop by headers would certainly let strangers in.
      */
-    public static String orHarmless(HeaderHopRequirements needs) {
-        return needs.certain()
+    public static String orHarmless(HeaderHopRequirements requirements) {
+        return requirements.certain()
                 ? ""
                 : ". Or, if its access decision does not depend on the client's address, name it under"
                         + " discovery.harmless in services.yaml";
@@ -82,13 +82,13 @@ public record HeaderHopPolicy(DiscoveryRules rules, NodeAddresses nodes, EntryPo
      */
     HeaderHopRequirements needs(List<RouterChain> passages) {
         Stream<HeaderHopRequirements> parts = passages.stream()
-                .flatMap(passage -> Stream.of(
+                .flatMap(chain -> Stream.of(
                                 Stream.of(unknownKeys(entryPoint, "the entry point")),
-                                passage.routers().stream().map(this::ofRouter),
-                                passage.steps().stream()
+                                chain.routers().stream().map(this::ofRouter),
+                                chain.steps().stream()
                                         .filter(step -> !isHarmless(step))
                                         .map(this::ofStep),
-                                passage.services().stream().map(this::ofService))
+                                chain.services().stream().map(this::ofService))
                         .flatMap(Function.identity()));
         return parts.reduce(ofLists(passages), HeaderHopRequirements::and);
     }
@@ -123,9 +123,7 @@ public record HeaderHopPolicy(DiscoveryRules rules, NodeAddresses nodes, EntryPo
     }
 
     private HeaderHopRequirements ofService(TraefikService service) {
-        return service.type().equals("internal")
-                ? HeaderHopRequirements.NONE
-                : unknownKeys(service, "the service");
+        return service.type().equals("internal") ? HeaderHopRequirements.NONE : unknownKeys(service, "the service");
     }
 
     private HeaderHopRequirements unknownKeys(ConfigElement element, String kind) {
@@ -147,7 +145,7 @@ public record HeaderHopPolicy(DiscoveryRules rules, NodeAddresses nodes, EntryPo
         if (step.source() == RouterChain.Source.ENTRY_POINT) {
             return HeaderHopRequirements.repeating(fingerprint(middleware), doubt.get());
         }
-        return getsVisitorAddress(middleware)
+        return getsClientAddress(middleware)
                 ? HeaderHopRequirements.of(
                         Level.FORWARDED,
                         "the auth middleware " + middleware.name() + " takes the client's address from X-Forwarded-For",
@@ -156,7 +154,7 @@ public record HeaderHopPolicy(DiscoveryRules rules, NodeAddresses nodes, EntryPo
     }
 
     /**
-     * Returns why a middleware may treat a node's address differently from the visitor's. Address lists are judged
+     * Returns why a middleware may treat a node's address differently from the client's. Address lists are judged
      * together, by {@link #ofLists}.
      */
     private static Optional<String> doubt(Middleware middleware) {
@@ -176,7 +174,7 @@ public record HeaderHopPolicy(DiscoveryRules rules, NodeAddresses nodes, EntryPo
                 : Optional.of(" is of a kind that Outrider does not know");
     }
 
-    private boolean getsVisitorAddress(Middleware middleware) {
+    private boolean getsClientAddress(Middleware middleware) {
         return middleware.type().equals("forwardauth")
                 && middleware.unknownKeys().isEmpty()
                 && middleware.settings().at("trustForwardHeader").exists()
@@ -200,9 +198,8 @@ public record HeaderHopPolicy(DiscoveryRules rules, NodeAddresses nodes, EntryPo
                 .map(list -> list.settings().at("sourceRange").texts())
                 .distinct()
                 .toList();
-        HeaderHopRequirements strategies = lists.stream()
-                .map(this::ofStrategy)
-                .reduce(HeaderHopRequirements.NONE, HeaderHopRequirements::and);
+        HeaderHopRequirements strategies =
+                lists.stream().map(this::ofStrategy).reduce(HeaderHopRequirements.NONE, HeaderHopRequirements::and);
         String name = "the IP allowlist " + lists.stream().map(Middleware::name).collect(Collectors.joining(" with "));
         if (strategies.level() == Level.ADDRESS) {
             return strategies;
@@ -221,16 +218,17 @@ public record HeaderHopPolicy(DiscoveryRules rules, NodeAddresses nodes, EntryPo
                         .allowing(ranges.getFirst());
     }
 
-    private List<Middleware> lists(RouterChain passage) {
-        return passage.steps().stream()
+    private List<Middleware> lists(RouterChain chain) {
+        return chain.steps().stream()
                 .filter(step -> isList(step.middleware()) && !isHarmless(step))
                 .map(RouterChain.Step::middleware)
                 .toList();
     }
 
     /**
-     * A list with {@code depth} or {@code excludedIPs} reads X-Forwarded-For, to which a hop adds an address. So the list may judge a
-     * visitor differently than on one host. Strangers pass it if it counts by depth, or if it does not exclude all nodes.
+     * A list with {@code depth} or {@code excludedIPs} reads X-Forwarded-For, to which a hop adds an address. So the
+     * list may judge a client differently than on one host. Strangers pass it if it counts by depth, or if it does not
+     * exclude all nodes.
      */
     private HeaderHopRequirements ofStrategy(Middleware list) {
         TraefikConfigTree strategy = list.settings().at("ipStrategy");
@@ -254,7 +252,7 @@ public record HeaderHopPolicy(DiscoveryRules rules, NodeAddresses nodes, EntryPo
      */
     static AuthMiddlewarePresence guardOf(List<RouterChain> passages) {
         return passages.stream()
-                .flatMap(passage -> passage.middlewares().stream())
+                .flatMap(chain -> chain.middlewares().stream())
                 .filter(one -> one.guards() && !isList(one))
                 .map(one -> one.type().matches("(basic|digest|forward)auth")
                         ? AuthMiddlewarePresence.LOGIN

@@ -13,7 +13,7 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 /**
  * The settings of a node's Traefik that make no difference on one host, but matter when requests pass two nodes.
  *
- * @param readTimeout the time in which a visitor must send the request; empty if there is no limit
+ * @param readTimeout the time in which a client must send the request; empty if there is no limit
  * @param sharedChallenges the entry points at which Outrider's routers may answer HTTP-01
  * @param ownChallenges the entry points at which only Traefik may answer HTTP-01
  * @param resolvers the certificate resolvers that labels name

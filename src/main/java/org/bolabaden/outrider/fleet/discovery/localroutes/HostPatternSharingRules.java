@@ -26,7 +26,7 @@ record HostPatternSharingRules(LocalOnlyRouterReasons local, Optional<TraefikVer
     }
 
     /** Returns why a router's pattern could not be shared even with an entry in services.yaml; empty if it could. */
-    Optional<String> obstacle(Router router, ClaimedHost pattern, EntryPoint visitors) {
+    Optional<String> obstacle(Router router, ClaimedHost pattern, EntryPoint clients) {
         if (router.rule().filter(HostPatterns::hasDoubleWildcard).isPresent()
                 && version.filter(own -> own.isAtLeast(WITH_DOUBLE_WILDCARDS)).isEmpty()) {
             return Optional.of("Traefik supports ** in Host only from 3.8 on; write it with HostRegexp");
@@ -37,7 +37,7 @@ record HostPatternSharingRules(LocalOnlyRouterReasons local, Optional<TraefikVer
         }
         // Beside a wildcard in Host, the entry point's options hold for the connections. Other nodes write a
         // HostRegexp, which has no say.
-        boolean asAtOtherNodes = router.tlsOptions().equals(visitors.tlsOptions())
+        boolean asAtOtherNodes = router.tlsOptions().equals(clients.tlsOptions())
                 && router.rule().filter(HostPatterns::hasWildcard).isEmpty();
         if (router.hasOwnTlsOptions() && !asAtOtherNodes) {
             return Optional.of("other nodes cannot apply TLS options to a host pattern");

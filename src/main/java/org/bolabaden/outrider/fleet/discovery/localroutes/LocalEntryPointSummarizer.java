@@ -16,8 +16,8 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.files.Sha256;
 
 /**
- * Summarises this node's entry points without what may rightly differ between nodes: entry points at a private address, and the nodes'
- * own addresses, as in the URL of an auth server that each node runs. Pure.
+ * Summarises this node's entry points without what may rightly differ between nodes: entry points at a private address,
+ * and the nodes' own addresses, as in the URL of an auth server that each node runs. Pure.
  *
  * @param nodes the addresses of all nodes
  */
@@ -37,7 +37,7 @@ public record LocalEntryPointSummarizer(TraefikConfig config, List<String> nodes
     /** Behind NAT or a tunnel, the entry points for clients have a private address too. */
     private boolean isForClients(EntryPoint entryPoint) {
         return (entryPoint.port() == 80 || entryPoint.port() == 443)
-                && EntryPoint.forVisitors(entryPoint.port(), "", config.entryPoints())
+                && EntryPoint.forClients(entryPoint.port(), "", config.entryPoints())
                         .filter(entryPoint.name()::equals)
                         .isPresent();
     }

@@ -24,9 +24,8 @@ import org.bolabaden.outrider.support.observe.PrintableText;
  * @param names the rules of services.yaml for hosts
  * @param copies the labels' {@code X-Outrider-Copies} settings
  */
-public record LocalOnlyRouterReasons(
-        NodeName self, DiscoveryRules names, TraefikConfig config, CopyLabels copies) {
-    private static final int LONGEST_ERROR = 300;
+public record LocalOnlyRouterReasons(NodeName self, DiscoveryRules names, TraefikConfig config, CopyLabels copies) {
+    private static final int MAX_ERROR = 300;
 
     public LocalOnlyRouterReasons(NodeName self, DiscoveryRules names, TraefikConfig config) {
         this(self, names, config, CopyLabels.of(config, names));
@@ -36,7 +35,7 @@ public record LocalOnlyRouterReasons(
     Optional<String> ofRouter(Router router) {
         if (!router.enabled()) {
             return Optional.of("Traefik found an error in this router, and does not serve it"
-                    + (router.errors().isEmpty() ? "" : ": " + PrintableText.line(router.errors(), LONGEST_ERROR)));
+                    + (router.errors().isEmpty() ? "" : ": " + PrintableText.line(router.errors(), MAX_ERROR)));
         }
         if (router.service().endsWith("@internal") && !onlyRedirects(router)) {
             return Optional.of("it leads to Traefik's own service " + router.service());
@@ -76,7 +75,7 @@ public record LocalOnlyRouterReasons(
 
     /**
      * Returns why TLS options keep a router from being shared. Default options that only offer to take a client
-     * certificate do not, since they leave every site of the node open to visitors without one.
+     * certificate do not, since they leave every site of the node open to clients without one.
      */
     static Optional<String> fault(TlsOptions options) {
         boolean optional = options.name().equals(TlsOptions.DEFAULT)

@@ -10,7 +10,7 @@ import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 
 /**
- * The two entry points of a node's Traefik that visitors use, and where the other nodes reach them.
+ * The two entry points of a node's Traefik that clients use, and where the other nodes reach them.
  *
  * @param names their names in Traefik
  * @param url where the one for HTTPS is reached, or else the other
@@ -21,7 +21,7 @@ public record NodePublicEntryPoints(TraefikEntryPointNames names, URI url, Optio
     private static final int HTTP = 80;
 
     /**
-     * Finds the entry points for visitors by the settings, by their usual names, or by their ports.
+     * Finds the entry points for clients by the settings, by their usual names, or by their ports.
      *
      * @param url where the other nodes reach this Traefik
      * @param named the settings that may name the entry points
@@ -30,16 +30,16 @@ public record NodePublicEntryPoints(TraefikEntryPointNames names, URI url, Optio
     public static NodePublicEntryPoints find(URI url, NodeSettings.Traefik named, Map<String, EntryPoint> entryPoints) {
         if (!"https".equals(url.getScheme())) {
             Optional<String> plain = named.httpEntryPoint()
-                    .or(() -> EntryPoint.forVisitors(url.getPort() < 0 ? HTTP : url.getPort(), "web", entryPoints));
+                    .or(() -> EntryPoint.forClients(url.getPort() < 0 ? HTTP : url.getPort(), "web", entryPoints));
             return new NodePublicEntryPoints(
                     new TraefikEntryPointNames(Optional.empty(), plain, false, false), url, Optional.of(url));
         }
         int port = url.getPort() < 0 ? HTTPS : url.getPort();
         Optional<String> secure =
-                named.httpsEntryPoint().or(() -> EntryPoint.forVisitors(port, "websecure", entryPoints));
+                named.httpsEntryPoint().or(() -> EntryPoint.forClients(port, "websecure", entryPoints));
         Optional<EntryPoint> there = secure.map(entryPoints::get);
         Optional<String> plain = named.httpEntryPoint()
-                .or(() -> EntryPoint.forVisitors(HTTP, "web", entryPoints))
+                .or(() -> EntryPoint.forClients(HTTP, "web", entryPoints))
                 .filter(name -> !Optional.of(name).equals(secure));
         // If the HTTPS port is published under another number, the plain one is assumed to be published as 80.
         boolean asTheyAre = there.filter(own -> own.port() == port).isPresent();

@@ -14,14 +14,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
+import org.bolabaden.outrider.fleet.discovery.routes.HeaderHopRequirements;
+import org.bolabaden.outrider.fleet.discovery.routes.LocalOnlyRouter;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRouteValidator;
-import org.bolabaden.outrider.fleet.discovery.routes.OwnerRouter;
-import org.bolabaden.outrider.fleet.discovery.routes.LocalOnlyRouter;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
+import org.bolabaden.outrider.fleet.discovery.routes.OwnerRouter;
 import org.bolabaden.outrider.fleet.discovery.routes.WildcardHostReport;
 import org.bolabaden.outrider.fleet.discovery.routes.WildcardRouter;
-import org.bolabaden.outrider.fleet.discovery.routes.HeaderHopRequirements;
 import org.bolabaden.outrider.fleet.ownership.AccessMiddleware;
 import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
@@ -72,13 +72,12 @@ final class NodeRouteCollector {
                         closed.add(host);
                     }
                 }));
-        List<Router> forVisitors =
+        List<Router> forClients =
                 roots.stream().filter(router -> entryPoint(router).isPresent()).toList();
-        forVisitors.forEach(this::judge);
-        judgeOthers(roots.stream().filter(router -> entryPoint(router).isEmpty()), forVisitors);
-        List<WildcardRouter> wide = entryPoints.stream()
-                .flatMap(RouterHopConditions::wideRouters)
-                .toList();
+        forClients.forEach(this::judge);
+        judgeOthers(roots.stream().filter(router -> entryPoint(router).isEmpty()), forClients);
+        List<WildcardRouter> wide =
+                entryPoints.stream().flatMap(RouterHopConditions::wideRouters).toList();
         return new RouterSharingRules.Judged(
                 offered.values().stream().map(this::withRedirect).toList(),
                 home,
@@ -89,13 +88,13 @@ final class NodeRouteCollector {
     }
 
     /**
-     * Judges the routers that are not at an entry point for visitors. Two kinds are not reported: the part of a split
+     * Judges the routers that are not at an entry point for clients. Two kinds are not reported: the part of a split
      * router for another entry point, and a plain router that the entry point's redirect replaces.
      */
-    private void judgeOthers(Stream<Router> others, List<Router> forVisitors) {
-        Set<String> split = forVisitors.stream().map(Router::shortName).collect(Collectors.toSet());
+    private void judgeOthers(Stream<Router> others, List<Router> forClients) {
+        Set<String> split = forClients.stream().map(Router::shortName).collect(Collectors.toSet());
         Set<String> served =
-                forVisitors.stream().flatMap(router -> hosts(router).stream()).collect(Collectors.toSet());
+                forClients.stream().flatMap(router -> hosts(router).stream()).collect(Collectors.toSet());
         others.filter(router -> !split.contains(router.shortName()))
                 .filter(router -> !(isRedirected(router) && served.containsAll(hosts(router))))
                 .forEach(this::judge);
@@ -108,8 +107,7 @@ final class NodeRouteCollector {
     private void judge(Router router) {
         Optional<String> whole = whyAtHome(router);
         if (whole.isPresent()) {
-            Stream<String> wide =
-                    HostPatternSharingRules.of(router).stream().map(ClaimedHost::text);
+            Stream<String> wide = HostPatternSharingRules.of(router).stream().map(ClaimedHost::text);
             keep(
                     router,
                     hosts(router),
@@ -134,7 +132,7 @@ final class NodeRouteCollector {
     /** Offers a router's pattern or keeps it, and returns true if it is offered. */
     private boolean judge(Router router, ClaimedHost pattern, RouterHopConditions entryPoint) {
         Optional<String> obstacle =
-                patterns.obstacle(router, pattern, entryPoint.visitors()).or(() -> ofRule(router, pattern));
+                patterns.obstacle(router, pattern, entryPoint.clients()).or(() -> ofRule(router, pattern));
         Optional<String> why = obstacle.or(() -> patterns.lackOfEntry(pattern));
         if (why.isEmpty()) {
             offer(router, pattern, entryPoint);
@@ -225,7 +223,7 @@ final class NodeRouteCollector {
     private void offer(Router router, ClaimedHost host, RouterHopConditions entryPoint) {
         Rule rule = HostPatterns.restricted(router.rule().orElseThrow(), host).orElseThrow();
         String name = HostPatterns.example(rule, host).orElse(host.sample());
-        OwnerRouter variant = entryPoint
+        OwnerRouter ownerRouter = entryPoint
                 .variant(router, name, other -> other.equals(router) || isOffered(other, name))
                 .guardedBy(guards(router, host, name, entryPoint));
         List<RouterChain> passages = entryPoint.passages(router);
@@ -244,16 +242,14 @@ final class NodeRouteCollector {
                         .filter(path -> NodeRouteValidator.isPath(path)
                                 && !target.name().equals("noop@internal")),
                 HeaderHopPolicy.guardOf(passages),
-                passages.stream()
-                        .flatMap(passage -> passage.services().stream())
-                        .anyMatch(TraefikService::h2c),
+                passages.stream().flatMap(chain -> chain.services().stream()).anyMatch(TraefikService::h2c),
                 target.sticky(),
-                Map.of(entryPoint.scheme(), variant),
+                Map.of(entryPoint.scheme(), ownerRouter),
                 now,
                 Optional.empty(),
                 local.copies().ofHost(host.text()));
         offered.merge(host + " " + route.rule(), route, NodeRouteCollector::both);
-        // The answer for a made-up name may be the application's own 502, so a pattern's container is judged by its
+        // The response for a made-up name may be the application's own 502, so a pattern's container is judged by its
         // ports.
         RouteContainer container =
                 host.isPattern() ? RouteContainer.of(passages).shielded() : RouteContainer.of(passages);
@@ -279,7 +275,7 @@ final class NodeRouteCollector {
     }
 
     /**
-     * Adds plain HTTP to an HTTPS route if this node's entry point redirects to HTTPS, so that visitors of other nodes
+     * Adds plain HTTP to an HTTPS route if this node's entry point redirects to HTTPS, so that clients of other nodes
      * get the redirect too. A route whose own HTTP router outranks the redirect keeps that router's conditions for
      * forwarding, and says that it is one.
      */
@@ -308,9 +304,9 @@ final class NodeRouteCollector {
                 .flatMap(route -> route.variant(EntryPointScheme.HTTP).stream())
                 .max(Comparator.comparingInt(OwnerRouter::priority));
         // A route is compared by the guards of its main scheme alone.
-        return plain.map(variant -> first.with(
+        return plain.map(router -> first.with(
                         EntryPointScheme.HTTP,
-                        first.mainScheme() == EntryPointScheme.HTTP ? variant : variant.guardedBy(List.of())))
+                        first.mainScheme() == EntryPointScheme.HTTP ? router : router.guardedBy(List.of())))
                 .orElse(first);
     }
 

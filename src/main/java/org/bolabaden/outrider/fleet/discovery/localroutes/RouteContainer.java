@@ -19,7 +19,8 @@ import org.bolabaden.outrider.support.names.HostName;
  * @param mayWake whether a middleware may start the container for a request, as Sablier does
  * @param service the full name of Traefik's service with the servers; empty if that is not known
  * @param tls whether Traefik speaks TLS to the servers
- * @param remembers whether a middleware may judge a request by earlier ones that only this Traefik has seen, as a rate limit does
+ * @param remembers whether a middleware may judge a request by earlier ones that only this Traefik has seen, as a rate
+ *     limit does
  */
 public record RouteContainer(
         Kind kind,
@@ -53,8 +54,8 @@ public record RouteContainer(
 
     static RouteContainer of(List<RouterChain> passages) {
         List<TraefikService> ends = passages.stream()
-                .filter(passage -> !passage.services().isEmpty())
-                .map(passage -> passage.services().getLast())
+                .filter(chain -> !chain.services().isEmpty())
+                .map(chain -> chain.services().getLast())
                 .toList();
         List<String> urls = ends.stream()
                 .flatMap(service -> service.healthyServers().stream())
@@ -65,12 +66,12 @@ public record RouteContainer(
                 ports.stream().distinct().sorted().toList(),
                 HeaderHopPolicy.guardOf(passages) != AuthMiddlewarePresence.NONE,
                 passages.stream()
-                        .flatMap(passage -> passage.middlewares().stream())
+                        .flatMap(chain -> chain.middlewares().stream())
                         .anyMatch(middleware -> CALL_OUT.contains(middleware.type())),
                 ends.stream().findFirst().map(TraefikService::name).orElse(""),
                 urls.stream().anyMatch(url -> url.startsWith("https:")),
                 passages.stream()
-                        .flatMap(passage -> passage.middlewares().stream())
+                        .flatMap(chain -> chain.middlewares().stream())
                         .anyMatch(middleware -> REMEMBER.contains(middleware.type())));
     }
 

@@ -20,7 +20,10 @@ record RouterAccessControls(List<RouterChain> passages) {
                 .toList();
     }
 
-    /** Returns true if that router of plain HTTP lets a visitor through to the container without a kind of guard that this one has. */
+    /**
+     * Returns true if that router of plain HTTP lets a client through to the container without a kind of guard that
+     * this one has.
+     */
     boolean isBypassedBy(RouterAccessControls plain) {
         List<String> lacking =
                 new ArrayList<>(guards().map(RouterAccessControls::kind).toList());
@@ -29,9 +32,7 @@ record RouterAccessControls(List<RouterChain> passages) {
     }
 
     private Stream<Middleware> middlewares() {
-        return passages.stream()
-                .flatMap(passage -> passage.middlewares().stream())
-                .distinct();
+        return passages.stream().flatMap(chain -> chain.middlewares().stream()).distinct();
     }
 
     private Stream<Middleware> guards() {

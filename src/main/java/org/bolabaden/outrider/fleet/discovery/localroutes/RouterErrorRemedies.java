@@ -21,21 +21,18 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.bolabaden.outrider.support.cause.RequestPathStepFault;
 import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
-import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.names.ClaimedHost;
+import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.observe.TraefikRuleRedactor;
 
 /**
  * Finds the routers of this node that Traefik refuses, and works out what to write instead. Pure.
  *
- * @param visitors the entry points for visitors
+ * @param clients the entry points for clients
  * @param labelled gives the names of the running containers that have a label with that beginning
  */
 public record RouterErrorRemedies(
-        NodeName self,
-        TraefikConfig traefik,
-        TraefikEntryPointNames visitors,
-        Function<String, List<String>> labelled) {
+        NodeName self, TraefikConfig traefik, TraefikEntryPointNames clients, Function<String, List<String>> labelled) {
 
     private static final Pattern NO_ENTRY_POINT = Pattern.compile("entryPoint \"([^\"]*)\" doesn't exist");
     private static final Pattern NO_MIDDLEWARE = Pattern.compile("middleware \"([^\"]*)\" does not exist");
@@ -168,7 +165,7 @@ public record RouterErrorRemedies(
         router.entryPoints().stream().filter(known::contains).forEach(meant::add);
         NO_ENTRY_POINT.matcher(router.errors()).results().forEach(unknown -> {
             boolean plain = NAMES_FOR_PLAIN_HTTP.contains(unknown.group(1).toLowerCase(Locale.ROOT));
-            visitors.of(plain ? EntryPointScheme.HTTP : EntryPointScheme.HTTPS).ifPresent(meant::add);
+            clients.of(plain ? EntryPointScheme.HTTP : EntryPointScheme.HTTPS).ifPresent(meant::add);
         });
         String theirs = "This Traefik has the entry points " + String.join(", ", known) + ". ";
         return meant.isEmpty() || router.protocol() == Protocol.TCP

@@ -13,15 +13,15 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
+import org.bolabaden.outrider.fleet.discovery.routes.HeaderHopRequirements;
 import org.bolabaden.outrider.fleet.discovery.routes.OwnerRouter;
 import org.bolabaden.outrider.fleet.discovery.routes.WildcardRouter;
-import org.bolabaden.outrider.fleet.discovery.routes.HeaderHopRequirements;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
-import org.bolabaden.outrider.fleet.traefik.model.RouterChainResolver;
 import org.bolabaden.outrider.fleet.traefik.model.RouterChain;
+import org.bolabaden.outrider.fleet.traefik.model.RouterChainResolver;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.RuleHostCoverage;
 import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
@@ -29,36 +29,34 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
- * The routers at one of a node's two entry points for visitors (HTTPS or plain HTTP), each with its {@link HeaderHopRequirements}:
- * the conditions under which another node may forward its requests without the PROXY protocol. Pure.
+ * The routers at one of a node's two entry points for clients (HTTPS or plain HTTP), each with its
+ * {@link HeaderHopRequirements}: the conditions under which another node may forward its requests without the PROXY
+ * protocol. Pure.
  *
  * <p>Another node forwards a request for one route, but the owner's Traefik chooses among all its routers. So a route
  * also inherits the conditions of every router that may get its requests instead.
  */
 final class RouterHopConditions {
     private final EntryPointScheme scheme;
-    private final EntryPoint visitors;
+    private final EntryPoint clients;
     private final TraefikConfig config;
     private final Map<String, Judged> byName = new LinkedHashMap<>();
     private final Map<String, List<Router>> byHost = new HashMap<>();
     private final List<Router> wide = new ArrayList<>();
     private final List<EntryPoint> rivals;
 
-    private record Judged(List<RouterChain> passages, HeaderHopRequirements needs) {}
+    private record Judged(List<RouterChain> passages, HeaderHopRequirements requirements) {}
 
     RouterHopConditions(
-            EntryPointScheme scheme,
-            TraefikConfig config,
-            RouterChainResolver chains,
-            HeaderHopPolicy judge) {
+            EntryPointScheme scheme, TraefikConfig config, RouterChainResolver chains, HeaderHopPolicy judge) {
         this.scheme = scheme;
-        this.visitors = judge.entryPoint();
+        this.clients = judge.entryPoint();
         this.config = config;
         List<Router> working =
                 config.http().routers().values().stream().filter(this::works).toList();
         for (Router router : working) {
-            if (isAt(router, visitors) && !isRedirected(router)) {
-                List<RouterChain> passages = chains.passages(router, visitors.name());
+            if (isAt(router, clients) && !isRedirected(router)) {
+                List<RouterChain> passages = chains.passages(router, clients.name());
                 byName.put(router.name(), new Judged(passages, judge.needs(passages)));
             }
             router.rule()
@@ -87,22 +85,22 @@ final class RouterHopConditions {
      */
     boolean isRedirected(Router router) {
         return works(router)
-                && isAt(router, visitors)
-                && router.priority() < visitors.redirectPriority().orElse(Long.MIN_VALUE);
+                && isAt(router, clients)
+                && router.priority() < clients.redirectPriority().orElse(Long.MIN_VALUE);
     }
 
     /**
      * Returns true if it matters that forwarded requests could reach the entry point {@code other} instead of the one
-     * for visitors: it has the same port, or has routers that the visitors' entry point lacks.
+     * for clients: it has the same port, or has routers that the clients' entry point lacks.
      */
     private boolean isRival(EntryPoint other, List<Router> working) {
         Set<String> here = working.stream()
-                .filter(router -> isAt(router, visitors))
+                .filter(router -> isAt(router, clients))
                 .map(Router::shortName)
                 .collect(Collectors.toSet());
         return !other.udp()
-                && !other.name().equals(visitors.name())
-                && (other.port() == visitors.port()
+                && !other.name().equals(clients.name())
+                && (other.port() == clients.port()
                         || working.stream()
                                 .anyMatch(router -> isAt(router, other) && !here.contains(router.shortName())));
     }
@@ -115,8 +113,8 @@ final class RouterHopConditions {
         return scheme;
     }
 
-    EntryPoint visitors() {
-        return visitors;
+    EntryPoint clients() {
+        return clients;
     }
 
     boolean has(Router router) {
@@ -153,7 +151,7 @@ final class RouterHopConditions {
      * owner.
      */
     Optional<Middleware> runsOnlyOnce() {
-        return RouterChainResolver.flatten(Protocol.HTTP, config.http().middlewares(), visitors.middlewares()).stream()
+        return RouterChainResolver.flatten(Protocol.HTTP, config.http().middlewares(), clients.middlewares()).stream()
                 .filter(one -> one.rewritesPath()
                         || (one.type().endsWith("auth")
                                 && one.settings().at("removeHeader").exists()))
@@ -179,35 +177,35 @@ final class RouterHopConditions {
                 .mapToInt(Router::priority)
                 .max()
                 .orElse(Integer.MIN_VALUE);
-        HeaderHopRequirements needs = judged(router).needs();
+        HeaderHopRequirements requirements = judged(router).requirements();
         int highest = router.priority();
         for (Router other : taking) {
             boolean counts = offered.test(other) ? other.priority() >= router.priority() : other.priority() >= floor;
             HeaderHopRequirements inherited = counts && !other.equals(router)
                     ? inherited(other, offered.test(other))
                     : HeaderHopRequirements.NONE;
-            needs = needs.and(inherited);
+            requirements = requirements.and(inherited);
             highest = inherited.level() == HeaderHopRequirements.Level.ADDRESS
                     ? Math.max(highest, other.priority())
                     : highest;
         }
         return new OwnerRouter(
-                router.priority(), highest, tlsOptions(router), needs.withExactEntryPoint(differsAtRival(host)));
+                router.priority(), highest, tlsOptions(router), requirements.withExactEntryPoint(differsAtRival(host)));
     }
 
     /**
-     * Returns the TLS options that are in force for the router. If two routers of a host differ in theirs, Traefik 3.7.3
-     * and later rename both and give them the default options, for all their hosts. A router of Outrider's with the
-     * written options would then make Traefik answer 421. A conflict with Outrider's own router does not count, because
-     * that ends as soon as this router has the written options.
+     * Returns the TLS options that are in force for the router. If two routers of a host differ in theirs, Traefik
+     * 3.7.3 and later rename both and give them the default options, for all their hosts. A router of Outrider's with
+     * the written options would then make Traefik answer 421. A conflict with Outrider's own router does not count,
+     * because that ends as soon as this router has the written options.
      */
     String tlsOptions(Router router) {
-        boolean conflicts = router.name().startsWith(visitors.name() + "-conflicted-")
+        boolean conflicts = router.name().startsWith(clients.name() + "-conflicted-")
                 && router.rule().stream()
                         .flatMap(rule -> rule.hosts().stream())
                         .flatMap(host -> byHost.getOrDefault(host, List.of()).stream())
                         .filter(other ->
-                                isAt(other, visitors) && other.tlsOptions().isPresent())
+                                isAt(other, clients) && other.tlsOptions().isPresent())
                         .anyMatch(other -> !other.tlsOptions().equals(router.tlsOptions()));
         return conflicts ? TlsOptions.DEFAULT : router.tlsOptions().orElse("");
     }
@@ -215,13 +213,13 @@ final class RouterHopConditions {
     /**
      * Returns the conditions for the hop by headers that a route inherits from {@code other}, a router that may get the
      * route's requests. If that router has an address list and is not shared, only the owner can apply the list, and
-     * must see the visitor's own address.
+     * must see the client's own address.
      */
     private HeaderHopRequirements inherited(Router other, boolean offered) {
-        HeaderHopRequirements needs = judged(other).needs();
-        return offered || needs.allowed().isEmpty()
-                ? needs
-                : needs.and(HeaderHopRequirements.of(
+        HeaderHopRequirements requirements = judged(other).requirements();
+        return offered || requirements.allowed().isEmpty()
+                ? requirements
+                : requirements.and(HeaderHopRequirements.of(
                         HeaderHopRequirements.Level.ADDRESS,
                         "the router " + other.shortName() + " has an IP allowlist and is local only",
                         true));
@@ -229,8 +227,8 @@ final class RouterHopConditions {
 
     private boolean differsAtRival(String host) {
         return rivals.stream()
-                .anyMatch(rival -> !rival.middlewares().equals(visitors.middlewares())
-                        || !namesAt(rival, host).equals(namesAt(visitors, host)));
+                .anyMatch(rival -> !rival.middlewares().equals(clients.middlewares())
+                        || !namesAt(rival, host).equals(namesAt(clients, host)));
     }
 
     private Set<String> namesAt(EntryPoint entryPoint, String host) {

@@ -11,9 +11,9 @@ import org.bolabaden.outrider.config.registry.DiscoveryRules;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
 import org.bolabaden.outrider.fleet.discovery.routes.LocalOnlyRouter;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeAddresses;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
 import org.bolabaden.outrider.fleet.discovery.routes.WildcardHostReport;
 import org.bolabaden.outrider.fleet.discovery.routes.WildcardRouter;
 import org.bolabaden.outrider.fleet.traefik.model.RouterChainResolver;
@@ -36,7 +36,7 @@ public record RouterSharingRules(NodeName self, DiscoveryRules names, NodeAddres
      * @param home the routers that are not shared
      * @param closed hosts that no other node may answer for
      * @param containers the containers behind the routes, by the routes' keys
-     * @param wide the routers for visitors that take hosts which they do not name
+     * @param wide the routers for clients that take hosts which they do not name
      */
     public record Judged(
             List<NodeRoute> offered,

@@ -9,9 +9,9 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
+import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
 import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
 import org.bolabaden.outrider.fleet.discovery.routes.WildcardRouter;
-import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
 import org.bolabaden.outrider.fleet.traefik.HopProbeRouters;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
@@ -49,17 +49,14 @@ public final class TraefikCapabilitiesReader {
         Map<EntryPointScheme, TraefikCapabilities.OfEntryPoint> facts = new EnumMap<>(EntryPointScheme.class);
         entryPoints.forEach((scheme, entryPoint) -> facts.put(
                 scheme,
-                factsOf(
-                        entryPoint,
-                        new HeaderHopPolicy(rules.names(), rules.nodes(), entryPoint).guards(config))));
+                factsOf(entryPoint, new HeaderHopPolicy(rules.names(), rules.nodes(), entryPoint).guards(config))));
         boolean provable = HopProbeRouters.canBeWritten(settings.templates());
         return new TraefikCapabilities(
                         provable,
                         version.filter(release -> release.isAtLeast(QUIET)).isPresent(),
                         provable
                                 && haproxyFile(settings).isPresent()
-                                && entryPoints.values().stream()
-                                        .allMatch(TraefikCapabilitiesReader::knowsItsVisitors),
+                                && entryPoints.values().stream().allMatch(TraefikCapabilitiesReader::knowsItsClients),
                         wide,
                         config.tlsOptions().values().stream()
                                 .filter(options ->
@@ -81,10 +78,10 @@ public final class TraefikCapabilitiesReader {
     }
 
     /**
-     * Returns true if no visitor can forge the last address in X-Forwarded-For at this entry point. HAProxy passes that
-     * address on as the visitor's.
+     * Returns true if no client can forge the last address in X-Forwarded-For at this entry point. HAProxy passes that
+     * address on as the client's.
      */
-    private static boolean knowsItsVisitors(EntryPoint entryPoint) {
+    private static boolean knowsItsClients(EntryPoint entryPoint) {
         return !entryPoint.notAppendXForwardedFor()
                 && !entryPoint.proxyProtocol().insecure();
     }

@@ -20,8 +20,8 @@ import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 import org.bolabaden.outrider.support.observe.ConfigExcerptRedactor;
 
 /**
- * Compares the user's files with the routers that Traefik has. One file that Traefik cannot use makes it ignore every later change of
- * the directory, so that it would not follow the next failover either. Pure.
+ * Compares the user's files with the routers that Traefik has. One file that Traefik cannot use makes it ignore every
+ * later change of the directory, so that it would not follow the next failover either. Pure.
  */
 public record UnloadedTraefikFileDetector(NodeName self, List<UserDynamicFile> files, TraefikConfig traefik) {
 
@@ -56,9 +56,12 @@ public record UnloadedTraefikFileDetector(NodeName self, List<UserDynamicFile> f
         return faults.isEmpty() ? withoutRouters().stream().toList() : faults;
     }
 
-    /** Finds the file to blame while no router is missing. One with a mistake comes before those that only wait behind it. */
+    /**
+     * Finds the file to blame while no router is missing. One with an error comes before those that only wait behind
+     * it.
+     */
     private Optional<SiteRequestPathFault> withoutRouters() {
-        return first(this::mistake).or(() -> first(this::missing));
+        return first(this::error).or(() -> first(this::missing));
     }
 
     private Optional<SiteRequestPathFault> first(Function<UserDynamicFile, Optional<String>> finder) {
@@ -67,7 +70,7 @@ public record UnloadedTraefikFileDetector(NodeName self, List<UserDynamicFile> f
                 .findFirst();
     }
 
-    private Optional<String> mistake(UserDynamicFile file) {
+    private Optional<String> error(UserDynamicFile file) {
         return file.emptySection()
                 .map(path -> "has the empty section " + path)
                 .or(() -> file.unknownKey()
@@ -79,7 +82,7 @@ public record UnloadedTraefikFileDetector(NodeName self, List<UserDynamicFile> f
         return Stream.of(path.split("\\.", -1)).map(ConfigExcerptRedactor::part).collect(Collectors.joining("."));
     }
 
-    /** A key that Outrider does not know is no mistake beside a Traefik that shows such keys itself. */
+    /** A key that Outrider does not know is no error beside a Traefik that shows such keys itself. */
     private boolean knowsNewerKeys() {
         return Stream.of(traefik.http(), traefik.tcp())
                 .<Map<String, ? extends ConfigElement>>flatMap(

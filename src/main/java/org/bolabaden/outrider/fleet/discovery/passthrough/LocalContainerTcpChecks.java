@@ -12,7 +12,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**
- * Connects to this node's containers that have a twin, since Traefik keeps the router of a container that has stopped
+ * Connects to this node's containers that have a copy, since Traefik keeps the router of a container that has stopped
  * listening. A container that was never reached is never down: Outrider may have no way into its network. It blocks,
  * and is not thread-safe.
  */

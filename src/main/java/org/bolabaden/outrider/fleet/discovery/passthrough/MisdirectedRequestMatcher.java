@@ -9,8 +9,9 @@ import org.bolabaden.outrider.fleet.traefik.model.Rule;
 /**
  * The requests for a host that its owner answers with 421 if they come over the connection of another name. Pure.
  *
- * <p>An older Traefik compares the connection's TLS options with the host's, and so refuses all of them. A newer one compares them with
- * those of the router that takes the request, so that a catch-all gets the requests which the host's own routers leave.
+ * <p>An older Traefik compares the connection's TLS options with the host's, and so refuses all of them. A newer one
+ * compares them with those of the router that takes the request, so that a catch-all gets the requests which the host's
+ * own routers leave.
  *
  * @param condition what a router's rule asks besides the host; empty if it asks nothing else
  * @param priority that router's
@@ -23,7 +24,10 @@ public record MisdirectedRequestMatcher(String condition, int priority) {
     private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9`()&|! ./:_~-]{1,1000}");
     private static final int MAX = 20;
 
-    /** Returns the paths of a host's routers. If the default TLS options ask for the certificate, they guard every request. */
+    /**
+     * Returns the paths of a host's routers. If the default TLS options ask for the certificate, they guard every
+     * request.
+     */
     static List<MisdirectedRequestMatcher> of(List<Router> routers, String host) {
         return routers.stream()
                         .allMatch(router -> router.hasOwnTlsOptions()

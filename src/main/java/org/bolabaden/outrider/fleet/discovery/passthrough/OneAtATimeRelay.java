@@ -8,17 +8,20 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
- * The way of one passed {@code one-at-a-time} name through this node's HAProxy, which can end a connection when the turn passes. Traefik
- * cannot.
+ * The way of one passed {@code one-at-a-time} name through this node's HAProxy, which can end a connection when the
+ * turn passes. Traefik cannot.
  *
- * <p>HAProxy reads no server name, since PostgreSQL's clients send theirs only after the server has answered. So it has a loopback
- * address for each name and node.
+ * <p>HAProxy reads no server name, since PostgreSQL's clients send theirs only after the server has answered. So it has
+ * a loopback address for each name and node.
  *
  * @param links one for each node, with or without a copy, so that containers come and go without a reload
  * @param turn the copy that may have sessions; empty while this node chooses by itself, and so ends none
  */
 public record OneAtATimeRelay(PassthroughName name, List<Link> links, Optional<ServiceTurn> turn) {
-    /** The client's address when a connection comes back to this node's Traefik. It is reserved for documentation, so no client has it. */
+    /**
+     * The client's address when a connection comes back to this node's Traefik. It is reserved for documentation, so no
+     * client has it.
+     */
     public static final String RETURNED = "192.0.2.78";
 
     /**

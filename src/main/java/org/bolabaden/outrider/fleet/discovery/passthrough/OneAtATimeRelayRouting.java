@@ -8,45 +8,46 @@ import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
- * Leads the connections for one name through its {@link OneAtATimeRelay}, as far as HAProxy is seen to listen. Otherwise they go directly. Pure.
+ * Leads the connections for one name through its {@link OneAtATimeRelay}, as far as HAProxy is seen to listen.
+ * Otherwise they go directly. Pure.
  *
- * <p>Those for this node's own copy go to HAProxy and back, and then meet the label's router, of which Outrider copies nothing. A TCP
- * rule can tell the second pass only by the client's address, so that becomes {@link OneAtATimeRelay#RETURNED}. A router that uses the address is
- * therefore left alone.
+ * <p>Those for this node's own copy go to HAProxy and back, and then meet the label's router, of which Outrider copies
+ * nothing. A TCP rule can tell the second pass only by the client's address, so that becomes
+ * {@link OneAtATimeRelay#RETURNED}. A router that uses the address is therefore left alone.
  *
  * @param listening the relays' addresses at which HAProxy takes connections
  */
 record OneAtATimeRelayRouting(
-        PassthroughDecision choice, Set<Endpoint> listening, PassthroughPortProber.Results portTests) {
+        PassthroughDecision decision, Set<Endpoint> listening, PassthroughPortProber.Results portTests) {
     /** Returns this node's entry point, if connections for the name may have to come back to it. */
-    static Optional<PassthroughPortProber.Port> ownPort(PassthroughDecision choice) {
-        if (choice.own().filter(PassthroughRoute::isShared).isEmpty()
-                || whyDirect(choice).isPresent()) {
+    static Optional<PassthroughPortProber.Port> ownPort(PassthroughDecision decision) {
+        if (decision.own().filter(PassthroughRoute::isShared).isEmpty()
+                || whyDirect(decision).isPresent()) {
             return Optional.empty();
         }
-        return choice.fleet()
+        return decision.fleet()
                 .relays()
-                .of(choice.name())
+                .of(decision.name())
                 .flatMap(OneAtATimeRelay::own)
                 .map(link -> new PassthroughPortProber.Port(
-                        link.entryPoint(), choice.name().port()));
+                        link.entryPoint(), decision.name().port()));
     }
 
-    private static Optional<String> whyDirect(PassthroughDecision choice) {
-        return choice.own()
+    private static Optional<String> whyDirect(PassthroughDecision decision) {
+        return decision.own()
                 .flatMap(
-                        claim -> claim.kind() == PassthroughRoute.Kind.CLIENT_CERTIFICATE
+                        route -> route.kind() == PassthroughRoute.Kind.CLIENT_CERTIFICATE
                                 ? Optional.of("Traefik routes an mTLS host straight to this node's copy")
-                                : choice.local()
-                                        .usingClientAddress(claim.name())
+                                : decision.local()
+                                        .usingClientAddress(route.name())
                                         .map(
                                                 router -> "the router " + router.shortName()
                                                         + " may need the client's address, so Traefik connects straight to this node's copy"));
     }
 
     private Stream<OneAtATimeRelay.Link> links() {
-        OneAtATimeRelays relays = choice.fleet().relays();
-        return relays.of(choice.name()).stream()
+        OneAtATimeRelays relays = decision.fleet().relays();
+        return relays.of(decision.name()).stream()
                 .flatMap(relay -> relay.links().stream())
                 .filter(link -> relays.reached() && listening.contains(link.bind()));
     }
@@ -61,29 +62,29 @@ record OneAtATimeRelayRouting(
 
     /** Returns the router above the label, while this node's copy serves. */
     Optional<PassthroughRouters.Tcp> ownRouter() {
-        if (!choice.isServedHere()) {
+        if (!decision.isServedHere()) {
             return Optional.empty();
         }
         return ownLink()
-                .flatMap(link -> choice.entryPoint()
-                        .map(at -> new PassthroughRouters.Tcp(
-                                PassthroughRouters.OWN + choice.name(),
-                                choice.own().orElseThrow().rule() + " && !ClientIP(`" + OneAtATimeRelay.RETURNED
+                .flatMap(link -> decision.entryPoint()
+                        .map(entryPoint -> new PassthroughRouters.Tcp(
+                                PassthroughRouters.OWN + decision.name(),
+                                decision.own().orElseThrow().rule() + " && !ClientIP(`" + OneAtATimeRelay.RETURNED
                                         + "`)",
-                                at.aboveTcp(choice.name().host()),
-                                at.name(),
+                                entryPoint.aboveTcp(decision.name().host()),
+                                entryPoint.name(),
                                 Optional.of(link.bind()))));
     }
 
     private Optional<OneAtATimeRelay.Link> ownLink() {
-        return ownPort(choice)
+        return ownPort(decision)
                 .filter(portTests.trusting()::contains)
                 .flatMap(_ -> links().filter(OneAtATimeRelay.Link::own).findFirst());
     }
 
     /** Returns why some connections at this node would outlast a change of turn; empty if none would. */
     Optional<String> whyLasting() {
-        if (choice.entryPoint().isEmpty()) {
+        if (decision.entryPoint().isEmpty()) {
             return Optional.empty();
         }
         if (links().findAny().isEmpty()) {
@@ -91,8 +92,8 @@ record OneAtATimeRelayRouting(
                     + " builtin:haproxy-tcp"
                     + " and haproxy.socket in watcher.yaml, and a Traefik in the host's network");
         }
-        return whyDirect(choice)
-                .or(() -> ownPort(choice)
+        return whyDirect(decision)
+                .or(() -> ownPort(decision)
                         .filter(port -> !portTests.trusting().contains(port))
                         .map(port -> "no probe has confirmed that the entry point at " + port.address()
                                 + " has this node's own address in proxyProtocol.trustedIPs"));

@@ -19,20 +19,20 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * @param reached true while this node's Traefik is known to reach its HAProxy
  * @param ownTest the inputs of the connection test to this node's own entry points
  */
-public record OneAtATimeRelays(
-        List<OneAtATimeRelay> all, boolean reached, PassthroughPortProber.Request ownTest) {
+public record OneAtATimeRelays(List<OneAtATimeRelay> all, boolean reached, PassthroughPortProber.Request ownTest) {
     /** The state of a node whose HAProxy is missing, or cannot end sessions. */
     public static final OneAtATimeRelays NONE =
             new OneAtATimeRelays(List.of(), false, new PassthroughPortProber.Request("", true, false));
 
     /**
-     * Makes a relay for each held name whose copies stand in for each other. A name keeps it while its containers are stopped.
+     * Makes a relay for each held name whose copies stand in for each other. A name keeps it while its containers are
+     * stopped.
      *
      * @param nodes all nodes that were heard, including this one
      * @param port that of the PROXY hop's listener
      */
     public static OneAtATimeRelays of(
-            HolderOutcome holdings,
+            HolderOutcome holders,
             NodeName self,
             Map<NodeName, PassthroughPeers.Peer> nodes,
             int port,
@@ -43,7 +43,7 @@ public record OneAtATimeRelays(
         }
         Set<String> taken = new HashSet<>();
         List<OneAtATimeRelay> all = new ArrayList<>();
-        for (PassthroughName name : names(holdings)) {
+        for (PassthroughName name : names(holders)) {
             List<OneAtATimeRelay.Link> links = new ArrayList<>();
             new TreeMap<>(nodes)
                     .forEach((node, peer) -> peer.entryPoint(name.port())
@@ -58,15 +58,18 @@ public record OneAtATimeRelays(
                 all, reached, new PassthroughPortProber.Request(own.settings(), own.quiet(), false));
     }
 
-    private static List<PassthroughName> names(HolderOutcome holdings) {
-        return holdings.byPlace().entrySet().stream()
-                .filter(held -> held.getValue().copies().standsIn())
+    private static List<PassthroughName> names(HolderOutcome holders) {
+        return holders.byPlace().entrySet().stream()
+                .filter(held -> held.getValue().copyPolicy().standsIn())
                 .flatMap(held -> PassthroughName.of(held.getKey()).stream())
                 .sorted()
                 .toList();
     }
 
-    /** The address follows from the text, so that both proxies agree on it although they load their files at different times. */
+    /**
+     * The address follows from the text, so that both proxies agree on it although they load their files at different
+     * times.
+     */
     private static String freeAddress(String text, Set<String> taken) {
         for (int hash = text.hashCode(); ; hash++) {
             String address = "127." + (64 + ((hash >> 16) & 63)) + "." + ((hash >> 8) & 255) + "." + (hash & 255);

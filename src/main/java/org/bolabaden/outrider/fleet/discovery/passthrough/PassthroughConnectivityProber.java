@@ -16,7 +16,7 @@ import org.bolabaden.outrider.support.observe.PeriodicWorker;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**
- * Tests the connections to the owners, and checks the relays and the local containers that have a twin. It has its own
+ * Tests the connections to the owners, and checks the relays and the local containers that have a copy. It has its own
  * thread, because it may wait for dead machines.
  */
 final class PassthroughConnectivityProber {
@@ -24,7 +24,7 @@ final class PassthroughConnectivityProber {
     private static final Duration IDLE = Duration.ofMinutes(1);
     // The worker counts as stuck if one round takes longer. Testing an entry point or a container may take seconds
     // each.
-    private static final Duration LONGEST_TURN = Duration.ofMinutes(10);
+    private static final Duration MAX_TURN = Duration.ofMinutes(10);
 
     private final PassthroughPortProber tester;
     private final LocalContainerTcpChecks containers = new LocalContainerTcpChecks();
@@ -40,23 +40,23 @@ final class PassthroughConnectivityProber {
     private Deadline allRelaysDue = Deadline.after(IDLE);
 
     private record Work(
-            Map<PassthroughPortProber.Port, PassthroughPortProber.Request> questions,
+            Map<PassthroughPortProber.Port, PassthroughPortProber.Request> requests,
             Set<Endpoint> containers,
             Set<Endpoint> relays) {}
 
     PassthroughConnectivityProber(
             Set<PassthroughPortProber.Port> proven,
             Set<Endpoint> listening,
-            TraefikReachabilityMonitor edges,
+            TraefikReachabilityMonitor reachability,
             Runnable changed,
             EventSink events) {
-        this.tester = new PassthroughPortProber(proven, edges, () -> worker().wake());
+        this.tester = new PassthroughPortProber(proven, reachability, () -> worker().wake());
         this.portTests = new PassthroughPortProber.Results(proven, Set.of());
         this.listening = listening;
         this.changed = changed;
         this.worker = new PeriodicWorker(
                 "discovery-passed",
-                LONGEST_TURN,
+                MAX_TURN,
                 PACE,
                 Duration.ZERO,
                 this::turn,
@@ -64,8 +64,7 @@ final class PassthroughConnectivityProber {
     }
 
     void follow(PassthroughPlan plan) {
-        Optional<Work> next =
-                Optional.of(new Work(plan.allQuestions(), plan.watchedContainers(), plan.watchedRelays()));
+        Optional<Work> next = Optional.of(new Work(plan.allRequests(), plan.watchedContainers(), plan.watchedRelays()));
         if (!next.equals(work)) {
             work = next;
             worker.wake();
@@ -95,7 +94,7 @@ final class PassthroughConnectivityProber {
 
     private Duration check(Work now) {
         Set<Endpoint> nextListening = listeningAmong(now.relays());
-        PassthroughPortProber.Results nextPortTests = tester.run(now.questions());
+        PassthroughPortProber.Results nextPortTests = tester.run(now.requests());
         Set<Endpoint> nextDown = containers.down(now.containers());
         if (!nextPortTests.equals(portTests) || !nextDown.equals(down) || !nextListening.equals(listening)) {
             portTests = nextPortTests;

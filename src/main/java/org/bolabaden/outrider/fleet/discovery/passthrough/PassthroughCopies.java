@@ -7,7 +7,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 
 /**
- * The copies of a passed name that this node is to serve, for the verdict and for drains.
+ * The copies of a passthrough name that this node is to serve, for the verdict and for drains.
  *
  * @param setting how they share the connections
  * @param all this node's copy first, then the others in the order of preference
@@ -15,11 +15,7 @@ import org.bolabaden.outrider.health.verdicts.BackendVerdict;
  * @param split which nodes have different paths of a host with client certificates; empty if none do
  */
 public record PassthroughCopies(
-        PassthroughName name,
-        CopyPolicy setting,
-        List<Copy> all,
-        Optional<String> outOfTurn,
-        Optional<String> split) {
+        PassthroughName name, CopyPolicy setting, List<Copy> all, Optional<String> outOfTurn, Optional<String> split) {
 
     /**
      * One node's container for the name.

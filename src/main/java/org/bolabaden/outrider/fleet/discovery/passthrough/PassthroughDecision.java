@@ -12,7 +12,7 @@ import org.bolabaden.outrider.fleet.ownership.ClaimedPlace;
  *
  * <p>A node that has the name serves it, unless the labels say {@code one-at-a-time}.
  * Any other node sends all connections to one owner, and to the next one when
- * that fails. They are never spread, since twins behind a TCP router are often databases.
+ * that fails. They are never spread, since copies behind a TCP router are often databases.
  *
  * @param others the other nodes that claim the name, in the order of preference
  */
@@ -23,8 +23,9 @@ record PassthroughDecision(
         PassthroughRouteClassifier local,
         PassthroughPeers fleet) {
     /**
-     * Chooses among the claimants that may stand in for the name's owner: this node if it has the name, and else the first
-     * claimant. A guarded owner that is down or out of reach is not replaced by a container that lets in other clients.
+     * Chooses among the claimants that may stand in for the name's owner: this node if it has the name, and else the
+     * first claimant. A guarded owner that is down or out of reach is not replaced by a container that lets in other
+     * clients.
      */
     static PassthroughDecision among(
             PassthroughName name,
@@ -33,17 +34,17 @@ record PassthroughDecision(
             PassthroughRouteClassifier local,
             PassthroughPeers fleet) {
         Optional<PassthroughRoute> owner = fleet.isRefused(fleet.self(), name) || own.isEmpty()
-                ? all.stream().findFirst().map(PassthroughOwner::claim)
+                ? all.stream().findFirst().map(PassthroughOwner::route)
                 : own;
-        List<PassthroughOwner> twins = all.stream()
-                .filter(other -> owner.orElseThrow().mayBeReplacedBy(other.claim()))
+        List<PassthroughOwner> copies = all.stream()
+                .filter(other -> owner.orElseThrow().mayBeReplacedBy(other.route()))
                 .toList();
-        return new PassthroughDecision(name, own, twins, local, fleet);
+        return new PassthroughDecision(name, own, copies, local, fleet);
     }
 
     /**
      * Returns true if a local container gets the connections for this TLS server name. With a TCP router, a serving
-     * twin gets them instead if the container is down or the name is assigned to other nodes. A host with client
+     * copy gets them instead if the container is down or the name is assigned to other nodes. A host with client
      * certificates is always served by its local container.
      */
     boolean isServedHere() {
@@ -51,23 +52,26 @@ record PassthroughDecision(
             return own.isPresent() && !isKeptOut();
         }
         return !isStandingBy()
-                && own.filter(claim -> !(claim.standing() == PassthroughRoute.Standing.DOWN
+                && own.filter(route -> !(route.standing() == PassthroughRoute.Standing.DOWN
                                         || fleet.isRefused(fleet.self(), name))
-                                || claim.kind() == PassthroughRoute.Kind.CLIENT_CERTIFICATE
+                                || route.kind() == PassthroughRoute.Kind.CLIENT_CERTIFICATE
                                 || others.stream().noneMatch(other -> other.is(PassthroughRoute.Standing.SERVING)))
                         .isPresent();
     }
 
-    /** Returns the fleet's choice among the copies. It does not count while a {@code one-at-a-time} copy in turn has no router, or is no twin. */
+    /**
+     * Returns the fleet's choice among the copies. It does not count while a {@code one-at-a-time} copy in turn has no
+     * router, or is no copy.
+     */
     Optional<ServiceTurn> turn() {
-        if (own.filter(claim -> !claim.isShared()).isPresent()) {
+        if (own.filter(route -> !route.isShared()).isPresent()) {
             return Optional.empty();
         }
         return fleet.outages()
-                .holdings()
+                .holders()
                 .at(ClaimedPlace.passed(name.host(), name.port()))
                 .flatMap(holding -> holding.turn()
-                        .filter(turn -> holding.copies().isSingle()
+                        .filter(turn -> holding.copyPolicy().isSingle()
                                 || turn.node().isEmpty()
                                 || (copies().takesTurns()
                                         && ((own.isPresent() && turn.isAt(fleet.self()))
@@ -76,7 +80,7 @@ record PassthroughDecision(
 
     /** Returns true if this node's TCP router must get no connection, even if no other copy can be reached. */
     boolean isKeptOut() {
-        return own.filter(claim -> claim.kind() == PassthroughRoute.Kind.TCP).isPresent()
+        return own.filter(route -> route.kind() == PassthroughRoute.Kind.TCP).isPresent()
                 && turn().filter(turn -> !turn.isAt(fleet.self())).isPresent();
     }
 
@@ -86,9 +90,8 @@ record PassthroughDecision(
 
     /** Returns the strictest setting for copies that any claimant has. */
     CopyPolicy copies() {
-        return CopyPolicy.strictest(
-                Stream.concat(own.stream(), others.stream().map(PassthroughOwner::claim))
-                        .map(PassthroughRoute::copies));
+        return CopyPolicy.strictest(Stream.concat(own.stream(), others.stream().map(PassthroughOwner::route))
+                .map(PassthroughRoute::copyPolicy));
     }
 
     /** Returns the copies that serve before this node's, if the labels say {@code one-at-a-time}. */
@@ -107,8 +110,8 @@ record PassthroughDecision(
 
     /** Traefik prefers a local HTTP router to any TCP router, so a copy with client certificates cannot stand by. */
     private boolean isStandingBy() {
-        return own.filter(claim -> claim.kind() == PassthroughRoute.Kind.TCP
-                                && claim.standing() == PassthroughRoute.Standing.SERVING)
+        return own.filter(route -> route.kind() == PassthroughRoute.Kind.TCP
+                                && route.standing() == PassthroughRoute.Standing.SERVING)
                         .isPresent()
                 && !earlierInTurn().isEmpty();
     }
@@ -137,11 +140,12 @@ record PassthroughDecision(
         return own.isPresent() ? Optional.empty() : httpRouter(at.get());
     }
 
-    private Optional<String> httpRouter(PassthroughEntryPoint at) {
-        boolean overTcp = name.port() == PassthroughName.VISITORS
-                && others.stream().allMatch(other -> other.claim().kind() == PassthroughRoute.Kind.TCP);
+    private Optional<String> httpRouter(PassthroughEntryPoint entryPoint) {
+        boolean overTcp = name.port() == PassthroughName.CLIENTS
+                && others.stream().allMatch(other -> other.route().kind() == PassthroughRoute.Kind.TCP);
         return Stream.concat(
-                        at.httpsTaking(name.host()).stream().map(router -> "this node's router " + router.shortName()),
+                        entryPoint.httpsTaking(name.host()).stream()
+                                .map(router -> "this node's router " + router.shortName()),
                         fleet.peers().entrySet().stream()
                                 .filter(peer ->
                                         overTcp && peer.getValue().httpsHosts().contains(name.host()))
@@ -182,9 +186,9 @@ record PassthroughDecision(
                                 .orElse(turn.whyNone())));
     }
 
-    private Optional<String> refusal(PassthroughEntryPoint at) {
-        if (at.settings().proxyProtocol().insecure()) {
-            return Optional.of("this node's entry point " + at.name()
+    private Optional<String> refusal(PassthroughEntryPoint entryPoint) {
+        if (entryPoint.settings().proxyProtocol().insecure()) {
+            return Optional.of("this node's entry point " + entryPoint.name()
                     + " has proxyProtocol.insecure, so a client could spoof its address; use proxyProtocol.trustedIPs");
         }
         if (shared().findAny().isPresent()) {
@@ -192,9 +196,9 @@ record PassthroughDecision(
         }
         return others.stream()
                 .findFirst()
-                .map(first -> first.claim().isShared()
+                .map(first -> first.route().isShared()
                         ? "the entry point of " + first.node() + " is bound to a private address, and this node's "
-                                + at.name() + " is not, so forwarding could expose a private service"
+                                + entryPoint.name() + " is not, so forwarding could expose a private service"
                         : fleet.outages()
                                 .whyWaiting(first)
                                 .orElse(first.node() + " keeps it local only; 'outrider discovered' on " + first.node()
@@ -207,6 +211,6 @@ record PassthroughDecision(
                 .isPresent();
         return others.stream()
                 .filter(other ->
-                        other.claim().isShared() && (internal || !other.claim().internal()));
+                        other.route().isShared() && (internal || !other.route().internal()));
     }
 }

@@ -25,12 +25,12 @@ import org.bolabaden.outrider.support.names.HostName;
 record PassthroughEntryPoint(int port, EntryPoint settings, RoutersByHost tcp, RoutersByHost https) {
 
     /** Returns this node's entry points that can pass connections through, by port. */
-    static Map<Integer, PassthroughEntryPoint> all(TraefikConfig config, Optional<String> visitors) {
+    static Map<Integer, PassthroughEntryPoint> all(TraefikConfig config, Optional<String> clients) {
         Map<Integer, PassthroughEntryPoint> all = new TreeMap<>();
         config.entryPoints().values().stream()
-                .filter(one -> !one.udp() && whyUnpaired(one, config, visitors).isEmpty())
+                .filter(one -> !one.udp() && whyUnpaired(one, config, clients).isEmpty())
                 .map(one -> new PassthroughEntryPoint(
-                        visitors.equals(Optional.of(one.name())) ? PassthroughName.VISITORS : one.port(),
+                        clients.equals(Optional.of(one.name())) ? PassthroughName.CLIENTS : one.port(),
                         one,
                         new RoutersByHost(working(config.tcp(), one).toList()),
                         new RoutersByHost(working(config.http(), one)
@@ -44,14 +44,14 @@ record PassthroughEntryPoint(int port, EntryPoint settings, RoutersByHost tcp, R
      * Returns why connections cannot be passed through at this entry point; empty if they can. Nodes match their entry
      * points by port, so it needs a port of its own and must not be bound to the loopback.
      */
-    static Optional<String> whyUnpaired(EntryPoint one, TraefikConfig config, Optional<String> visitors) {
-        if (visitors.equals(Optional.of(one.name()))) {
+    static Optional<String> whyUnpaired(EntryPoint one, TraefikConfig config, Optional<String> clients) {
+        if (clients.equals(Optional.of(one.name()))) {
             return Optional.empty();
         }
         if (isBoundTo(one, List.of("127.0.0.0/8", "::1/128")) || one.host().equals("localhost")) {
             return Optional.of("it listens at " + one.name() + ", which is bound to the loopback");
         }
-        boolean taken = one.port() == PassthroughName.VISITORS
+        boolean taken = one.port() == PassthroughName.CLIENTS
                 || one.port() == 0
                 || config.entryPoints().values().stream()
                         .anyMatch(other -> !other.udp() && other.port() == one.port() && !other.equals(one));
@@ -83,7 +83,7 @@ record PassthroughEntryPoint(int port, EntryPoint settings, RoutersByHost tcp, R
     }
 
     boolean isInternal() {
-        return port != PassthroughName.VISITORS && isBoundTo(settings, AddressRange.PRIVATE);
+        return port != PassthroughName.CLIENTS && isBoundTo(settings, AddressRange.PRIVATE);
     }
 
     /**
@@ -170,7 +170,10 @@ record PassthroughEntryPoint(int port, EntryPoint settings, RoutersByHost tcp, R
                 .reduce(2, Math::max);
     }
 
-    /** The lowest priority of an HTTP router that gets the host's requests before Outrider's own, and before all up to that priority. */
+    /**
+     * The lowest priority of an HTTP router that gets the host's requests before Outrider's own, and before all up to
+     * that priority.
+     */
     int aboveHttps(String host, int priority) {
         return https.concerning(host)
                 .filter(router -> router.priority() <= priority)

@@ -25,7 +25,10 @@ record PassthroughLeaseJson(String host, int port, String node, long id, long de
                 .limit(MAX)
                 .filter(one -> HostName.isValid(one.node))
                 .map(one -> new PassthroughLease(
-                        new PassthroughName(one.host, one.port), new NodeName(one.node), one.id, Math.clamp(one.depth, 0, 2)))
+                        new PassthroughName(one.host, one.port),
+                        new NodeName(one.node),
+                        one.id,
+                        Math.clamp(one.depth, 0, 2)))
                 .toList();
     }
 }

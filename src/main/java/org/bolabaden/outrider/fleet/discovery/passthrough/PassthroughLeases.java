@@ -13,10 +13,10 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 
 /**
- * The leases of one node, which keep passed connections out of loops. Immutable and pure.
+ * The leases of one node, which keep passthrough connections out of loops. Immutable and pure.
  *
- * <p>A passed connection has no header that could count its hops, and its source is the visitor's. So the nodes never
- * write routers that could form a loop, whatever they have heard of each other:
+ * <p>A passthrough connection has no header that could count its hops, and its source is the client's. So the nodes
+ * never write routers that could form a loop, whatever they have heard of each other:
  *
  * <ol>
  *   <li>A node has a router to an owner only while it asks that owner for a lease, and the owner has granted it.
@@ -55,21 +55,21 @@ public record PassthroughLeases(
     /**
      * The facts from which a node decides which pass-through leases to request, grant and end.
      *
-     * @param wanted for each TLS server name, the owners to which this node would pass its connections
+     * @param desired for each TLS server name, the owners to which this node would pass its connections
      * @param claimed the names that this node serves for the others
      * @param heard the leases that the other nodes last reported, however long ago; a missing node has left the fleet
      * @param loaded the version of the router file that Traefik has loaded, which is a value of {@link #retired}
      */
     record Input(
             NodeName self,
-            Map<PassthroughName, List<NodeName>> wanted,
+            Map<PassthroughName, List<NodeName>> desired,
             Set<PassthroughName> claimed,
             Map<NodeName, PassthroughLeases> heard,
             long loaded) {}
 
     /**
-     * Returns the leases that a node has asked for before it lost its state. Their owners still have them, since a grant is kept until
-     * the asking node reports a later serial number without it.
+     * Returns the leases that a node has asked for before it lost its state. Their owners still have them, since a
+     * grant is kept until the asking node reports a later serial number without it.
      */
     static PassthroughLeases recalled(Input input) {
         List<PassthroughLease> asked = input.heard().entrySet().stream()
@@ -114,7 +114,7 @@ public record PassthroughLeases(
     }
 
     private static boolean isWanted(PassthroughLease lease, Input input) {
-        return input.wanted().getOrDefault(lease.name(), List.of()).contains(lease.node());
+        return input.desired().getOrDefault(lease.name(), List.of()).contains(lease.node());
     }
 
     /**
@@ -144,15 +144,14 @@ public record PassthroughLeases(
     }
 
     private static Map<PassthroughName, Integer> depths(List<PassthroughLease> grants) {
-        return grants.stream()
-                .collect(Collectors.toMap(PassthroughLease::name, grant -> grant.depth() + 1, Math::max));
+        return grants.stream().collect(Collectors.toMap(PassthroughLease::name, grant -> grant.depth() + 1, Math::max));
     }
 
     private List<PassthroughLease> ask(Input input, Map<PassthroughName, Integer> depths, long step) {
         Map<PassthroughName, List<PassthroughLease>> before =
                 asked.stream().collect(Collectors.groupingBy(PassthroughLease::name));
         List<PassthroughLease> next = new ArrayList<>();
-        new TreeMap<>(input.wanted()).forEach((name, owners) -> {
+        new TreeMap<>(input.desired()).forEach((name, owners) -> {
             int depth = depths.getOrDefault(name, 0);
             if (depth >= DEEPEST) {
                 return;
@@ -169,7 +168,8 @@ public record PassthroughLeases(
         return next;
     }
 
-    private static List<PassthroughLease> grant(Input input, List<PassthroughLease> held, Set<PassthroughName> passing) {
+    private static List<PassthroughLease> grant(
+            Input input, List<PassthroughLease> held, Set<PassthroughName> passing) {
         Map<PassthroughLease.Key, PassthroughLease> grants = new LinkedHashMap<>();
         held.forEach(grant -> grants.put(grant.key(), grant));
         requests(input).values().stream()

@@ -3,23 +3,23 @@ package org.bolabaden.outrider.fleet.discovery.passthrough;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.ownership.RouteClaim;
 import org.bolabaden.outrider.fleet.ownership.ClaimedPlace;
+import org.bolabaden.outrider.fleet.ownership.RouteClaim;
 
 /**
  * A TLS server name at one entry point.
  *
  * @param host in lower case
- * @param port the entry point's port; {@link #VISITORS} for the entry point of HTTPS visitors, whichever port that has
+ * @param port the entry point's port; {@link #CLIENTS} for the entry point of HTTPS clients, whichever port that has
  *     on each node
  */
 public record PassthroughName(String host, int port) implements Comparable<PassthroughName> {
-    public static final int VISITORS = 443;
+    public static final int CLIENTS = 443;
 
     private static final int HIGHEST_PORT = 65_535;
-    private static final int LONGEST_BEFORE_PORT = 247;
+    private static final int MAX_BEFORE_PORT = 247;
 
-    /** Returns the name of a held place; empty if it is no passed name. A peer may have reported any text. */
+    /** Returns the name of a held place; empty if it is no passthrough name. A peer may have reported any text. */
     public static Optional<PassthroughName> of(ClaimedPlace place) {
         return Optional.of(place)
                 .filter(one -> one.kind() == ClaimedPlace.Kind.PASSED
@@ -31,7 +31,7 @@ public record PassthroughName(String host, int port) implements Comparable<Passt
 
     /** Returns the server name with which the claim's clients connect. */
     public static PassthroughName ofClaim(RouteClaim claim) {
-        return new PassthroughName(claim.host().text(), claim.isPassed() ? claim.port() : VISITORS);
+        return new PassthroughName(claim.host().text(), claim.isPassed() ? claim.port() : CLIENTS);
     }
 
     @Override
@@ -45,10 +45,13 @@ public record PassthroughName(String host, int port) implements Comparable<Passt
         return host + ":" + port;
     }
 
-    /** Returns the names that its service may have in {@code status} and for drains. The first one that no other service has counts. */
+    /**
+     * Returns the names that its service may have in {@code status} and for drains. The first one that no other service
+     * has counts.
+     */
     public List<ServiceName> serviceNames() {
         ServiceName withPort =
-                new ServiceName(host.substring(0, Math.min(host.length(), LONGEST_BEFORE_PORT)) + "_" + port);
-        return port == VISITORS ? List.of(new ServiceName(host), withPort) : List.of(withPort);
+                new ServiceName(host.substring(0, Math.min(host.length(), MAX_BEFORE_PORT)) + "_" + port);
+        return port == CLIENTS ? List.of(new ServiceName(host), withPort) : List.of(withPort);
     }
 }

@@ -6,20 +6,20 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.connectivity.PassthroughPortProber;
 
 /** Another node that has routers for a name. */
-record PassthroughOwner(NodeName node, PassthroughPeers.Peer peer, PassthroughRoute claim) {
+record PassthroughOwner(NodeName node, PassthroughPeers.Peer peer, PassthroughRoute route) {
     /**
      * Orders the nodes that have routers for a server name as Traefik would order those routers on one host. Among
-     * equals the oldest comes first, so that a new twin changes nothing.
+     * equals the oldest comes first, so that a new copy changes nothing.
      */
     static final Comparator<PassthroughOwner> FIRST = Comparator.comparing(
-                    (PassthroughOwner one) -> one.claim().kind())
-            .thenComparing(one -> one.claim().priority(), Comparator.reverseOrder())
-            .thenComparing(one -> one.claim().since())
+                    (PassthroughOwner one) -> one.route().kind())
+            .thenComparing(one -> one.route().priority(), Comparator.reverseOrder())
+            .thenComparing(one -> one.route().since())
             .thenComparing(PassthroughOwner::node);
 
     /** Returns the address to which connections for this claimant go; empty while the node's name is not resolved. */
     Optional<PassthroughPortProber.Port> testedPort() {
-        int port = claim.name().port();
+        int port = route.name().port();
         return peer.entryPoint(port).map(address -> new PassthroughPortProber.Port(address, port));
     }
 
@@ -28,6 +28,6 @@ record PassthroughOwner(NodeName node, PassthroughPeers.Peer peer, PassthroughRo
     }
 
     boolean is(PassthroughRoute.Standing standing) {
-        return claim.standing() == standing;
+        return route.standing() == standing;
     }
 }

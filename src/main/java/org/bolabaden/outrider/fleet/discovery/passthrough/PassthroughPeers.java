@@ -61,20 +61,16 @@ public record PassthroughPeers(
     /**
      * Another node, with the TLS server names that it offers for passing through.
      *
-     * @param edge the IP address and port of its entry point for visitors; empty while its name is not resolved
+     * @param edge the IP address and port of its entry point for clients; empty while its name is not resolved
      * @param httpsHosts the claimed hosts for which it has an HTTPS router, shared or not
-     * @param settings a text that changes with the settings of its entry points for visitors
+     * @param settings a text that changes with the settings of its entry points for clients
      * @param quiet whether its Traefik logs nothing for a test connection
      */
     public record Peer(
-            Optional<Endpoint> edge,
-            PassthroughReport offers,
-            Set<String> httpsHosts,
-            String settings,
-            boolean quiet) {
+            Optional<Endpoint> edge, PassthroughReport offers, Set<String> httpsHosts, String settings, boolean quiet) {
         /** Returns the address of its entry point for a name with that {@link PassthroughName#port}. */
         Optional<Endpoint> entryPoint(int port) {
-            return edge.map(visitors -> port == PassthroughName.VISITORS ? visitors : new Endpoint(visitors.host(), port));
+            return edge.map(clients -> port == PassthroughName.CLIENTS ? clients : new Endpoint(clients.host(), port));
         }
     }
 
@@ -93,11 +89,11 @@ public record PassthroughPeers(
     Map<PassthroughName, List<PassthroughOwner>> claimants() {
         return peers.entrySet().stream()
                 .flatMap(peer -> peer.getValue().offers().claims().stream()
-                        .filter(claim -> claim.standing() != PassthroughRoute.Standing.OWN
-                                && !isRefused(peer.getKey(), claim.name()))
-                        .map(claim -> new PassthroughOwner(
-                                peer.getKey(), peer.getValue(), outages.judged(peer.getKey(), claim))))
+                        .filter(route -> route.standing() != PassthroughRoute.Standing.OWN
+                                && !isRefused(peer.getKey(), route.name()))
+                        .map(route -> new PassthroughOwner(
+                                peer.getKey(), peer.getValue(), outages.judged(peer.getKey(), route))))
                 .sorted(PassthroughOwner.FIRST)
-                .collect(Collectors.groupingBy(claimant -> claimant.claim().name()));
+                .collect(Collectors.groupingBy(claimant -> claimant.route().name()));
     }
 }

@@ -39,7 +39,7 @@ final class PassthroughPlan {
         this.local = local;
         this.fleet = fleet;
         Map<PassthroughName, PassthroughRoute> own =
-                claims.stream().collect(Collectors.toMap(PassthroughRoute::name, claim -> claim));
+                claims.stream().collect(Collectors.toMap(PassthroughRoute::name, route -> route));
         Map<PassthroughName, List<PassthroughOwner>> others = fleet.claimants();
         this.choices = Stream.concat(own.keySet().stream(), others.keySet().stream())
                 .distinct()
@@ -50,12 +50,13 @@ final class PassthroughPlan {
     }
 
     PassthroughLeases.Input input(long loaded) {
-        Map<PassthroughName, List<NodeName>> wanted = new HashMap<>();
-        choices.forEach(choice -> wanted.put(
-                choice.name(),
-                choice.wanted().stream().map(PassthroughOwner::node).toList()));
-        Set<PassthroughName> claimed = sharedHere().map(PassthroughDecision::name).collect(Collectors.toSet());
-        return new PassthroughLeases.Input(fleet.self(), wanted, claimed, fleet.leases(), loaded);
+        Map<PassthroughName, List<NodeName>> desired = new HashMap<>();
+        choices.forEach(decision -> desired.put(
+                decision.name(),
+                decision.wanted().stream().map(PassthroughOwner::node).toList()));
+        Set<PassthroughName> claimed =
+                sharedHere().map(PassthroughDecision::name).collect(Collectors.toSet());
+        return new PassthroughLeases.Input(fleet.self(), desired, claimed, fleet.leases(), loaded);
     }
 
     /** Returns true if other nodes, present or removed, may pass connections here. */
@@ -64,8 +65,9 @@ final class PassthroughPlan {
     }
 
     /**
-     * Returns the routers that close a removed node's connections to this node's guarded names. Traefik no longer believes that node's
-     * PROXY header, so an address list would take each stranger that comes by way of it for a client of the private network.
+     * Returns the routers that close a removed node's connections to this node's guarded names. Traefik no longer
+     * believes that node's PROXY header, so an address list would take each stranger that comes by way of it for a
+     * client of the private network.
      */
     private Stream<PassthroughRouters.Tcp> closedToFormerNodes() {
         if (fleet.former().isEmpty()) {
@@ -75,61 +77,61 @@ final class PassthroughPlan {
                 .map(address -> "ClientIP(`" + address + "`)")
                 .collect(Collectors.joining(" || ", " && (", ")"));
         return sharedHere()
-                .flatMap(choice -> choice
+                .flatMap(decision -> decision
                         .own()
-                        .filter(claim -> claim.kind() == PassthroughRoute.Kind.TCP && claim.isGuarded())
-                        .flatMap(claim -> choice.entryPoint()
-                                .filter(at -> !at.speaksFirst())
-                                .map(at -> new PassthroughRouters.Tcp(
-                                        "removed:" + claim.name(),
-                                        PassthroughRoute.rule(claim.name()) + from,
-                                        at.aboveTcp(claim.name().host()),
-                                        at.name(),
+                        .filter(route -> route.kind() == PassthroughRoute.Kind.TCP && route.isGuarded())
+                        .flatMap(route -> decision.entryPoint()
+                                .filter(entryPoint -> !entryPoint.speaksFirst())
+                                .map(entryPoint -> new PassthroughRouters.Tcp(
+                                        "removed:" + route.name(),
+                                        PassthroughRoute.rule(route.name()) + from,
+                                        entryPoint.aboveTcp(route.name().host()),
+                                        entryPoint.name(),
                                         Optional.empty())))
                         .stream());
     }
 
     private Stream<PassthroughDecision> sharedHere() {
         return choices.stream()
-                .filter(choice ->
-                        choice.own().filter(PassthroughRoute::isShared).isPresent());
+                .filter(decision ->
+                        decision.own().filter(PassthroughRoute::isShared).isPresent());
     }
 
     /**
-     * Returns the other nodes' entry points to test. Nodes with a twin of a local container are included, so that they
+     * Returns the other nodes' entry points to test. Nodes with a copy of a local container are included, so that they
      * can take over at once when it stops.
      */
-    Map<PassthroughPortProber.Port, PassthroughPortProber.Request> questions() {
-        Map<PassthroughPortProber.Port, PassthroughPortProber.Request> questions = new HashMap<>();
+    Map<PassthroughPortProber.Port, PassthroughPortProber.Request> requests() {
+        Map<PassthroughPortProber.Port, PassthroughPortProber.Request> requests = new HashMap<>();
         choices.stream()
-                .filter(choice -> choice.entryPoint().isPresent())
-                .forEach(choice -> choice.others().stream()
-                        .filter(other -> other.claim().isShared())
+                .filter(decision -> decision.entryPoint().isPresent())
+                .forEach(decision -> decision.others().stream()
+                        .filter(other -> other.route().isShared())
                         .forEach(other -> other.testedPort()
-                                .ifPresent(testedPort -> questions.merge(
+                                .ifPresent(testedPort -> requests.merge(
                                         testedPort,
                                         new PassthroughPortProber.Request(
                                                 other.peer().settings(),
                                                 other.peer().quiet(),
-                                                choice.wanted().size() > 1
-                                                        || choice.copies().takesTurns()),
+                                                decision.wanted().size() > 1
+                                                        || decision.copies().takesTurns()),
                                         (one, more) -> one.watched() ? one : more))));
-        return questions;
+        return requests;
     }
 
-    /** This node's containers that have a twin. */
+    /** This node's containers that have a copy. */
     Set<Endpoint> watchedContainers() {
         return sharedHere()
-                .filter(choice -> !choice.others().isEmpty())
-                .flatMap(choice -> local.containers(choice.name()).stream())
+                .filter(decision -> !decision.others().isEmpty())
+                .flatMap(decision -> local.containers(decision.name()).stream())
                 .collect(Collectors.toSet());
     }
 
-    /** Returns the {@link #questions}, and this node's own entry points to which relays lead. */
-    Map<PassthroughPortProber.Port, PassthroughPortProber.Request> allQuestions() {
-        Map<PassthroughPortProber.Port, PassthroughPortProber.Request> all = questions();
+    /** Returns the {@link #requests}, and this node's own entry points to which relays lead. */
+    Map<PassthroughPortProber.Port, PassthroughPortProber.Request> allRequests() {
+        Map<PassthroughPortProber.Port, PassthroughPortProber.Request> all = requests();
         sharedHere()
-                .flatMap(choice -> OneAtATimeRelayRouting.ownPort(choice).stream())
+                .flatMap(decision -> OneAtATimeRelayRouting.ownPort(decision).stream())
                 .forEach(port -> all.put(port, fleet.relays().ownTest()));
         return all;
     }
@@ -141,7 +143,7 @@ final class PassthroughPlan {
     /** Returns the fleet's choice among the name's copies, if this node follows it. */
     Optional<ServiceTurn> turn(PassthroughName name) {
         return choices.stream()
-                .filter(choice -> choice.name().equals(name))
+                .filter(decision -> decision.name().equals(name))
                 .findFirst()
                 .flatMap(PassthroughDecision::turn);
     }
@@ -155,13 +157,13 @@ final class PassthroughPlan {
         List<PassthroughRouters.Tcp> aboveLabels =
                 new ArrayList<>(closedToFormerNodes().toList());
         Map<PassthroughName, String> lasting = new TreeMap<>();
-        for (PassthroughDecision choice : choices) {
-            PassthroughRouterBuilder routing =
-                    new PassthroughRouterBuilder(choice, leases, usable.getOrDefault(choice.name(), Set.of()), portTests);
-            OneAtATimeRelayRouting relay = new OneAtATimeRelayRouting(choice, listening, portTests);
-            routing.router().map(relay::relayed).ifPresent(router -> tcp.put(choice.name(), router));
+        for (PassthroughDecision decision : choices) {
+            PassthroughRouterBuilder routing = new PassthroughRouterBuilder(
+                    decision, leases, usable.getOrDefault(decision.name(), Set.of()), portTests);
+            OneAtATimeRelayRouting relay = new OneAtATimeRelayRouting(decision, listening, portTests);
+            routing.router().map(relay::relayed).ifPresent(router -> tcp.put(decision.name(), router));
             relay.ownRouter().ifPresent(aboveLabels::add);
-            relay.whyLasting().ifPresent(why -> lasting.put(choice.name(), why));
+            relay.whyLasting().ifPresent(why -> lasting.put(decision.name(), why));
             misdirected.addAll(routing.misdirected());
             routing.shown().ifPresent(names::add);
             routing.copies().ifPresent(copies::add);
@@ -169,7 +171,9 @@ final class PassthroughPlan {
         leases.granted()
                 .forEach(grant -> closing(grant.name()).ifPresent(router -> tcp.putIfAbsent(grant.name(), router)));
         Map<Integer, String> proofs = new TreeMap<>();
-        sharedHere().forEach(choice -> choice.entryPoint().ifPresent(at -> proofs.put(at.port(), at.name())));
+        sharedHere()
+                .forEach(decision -> decision.entryPoint()
+                        .ifPresent(entryPoint -> proofs.put(entryPoint.port(), entryPoint.name())));
         return new Outcome(
                 new PassthroughRouters(
                         Stream.concat(tcp.values().stream(), aboveLabels.stream())
@@ -189,12 +193,12 @@ final class PassthroughPlan {
      */
     private Optional<PassthroughRouters.Tcp> closing(PassthroughName name) {
         return local.entryPoint(name.port())
-                .filter(at -> !at.speaksFirst())
-                .map(at -> new PassthroughRouters.Tcp(
+                .filter(entryPoint -> !entryPoint.speaksFirst())
+                .map(entryPoint -> new PassthroughRouters.Tcp(
                         name.toString(),
                         PassthroughRoute.rule(name),
-                        at.belowOwn(name.host()),
-                        at.name(),
+                        entryPoint.belowOwn(name.host()),
+                        entryPoint.name(),
                         Optional.empty()));
     }
 }

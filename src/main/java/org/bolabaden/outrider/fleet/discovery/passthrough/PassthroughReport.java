@@ -18,9 +18,8 @@ import org.bolabaden.outrider.fleet.ownership.StoppedContainerClaimRetention;
  * to pass connections (leases) that it requests and grants. Immutable.
  */
 public final class PassthroughReport {
-    /** The offers of a node without passed names, or of a release that passes nothing through. */
-    public static final PassthroughReport NONE =
-            new PassthroughReport(List.of(), PassthroughLeases.NONE);
+    /** The offers of a node without passthrough names, or of a release that passes nothing through. */
+    public static final PassthroughReport NONE = new PassthroughReport(List.of(), PassthroughLeases.NONE);
 
     private final List<PassthroughRoute> claims;
     private final List<PassthroughReservation> stopped;
@@ -30,8 +29,7 @@ public final class PassthroughReport {
         this(claims, List.of(), leases);
     }
 
-    PassthroughReport(
-            List<PassthroughRoute> claims, List<PassthroughReservation> stopped, PassthroughLeases leases) {
+    PassthroughReport(List<PassthroughRoute> claims, List<PassthroughReservation> stopped, PassthroughLeases leases) {
         this.stopped = List.copyOf(stopped);
         this.claims = List.copyOf(claims);
         this.leases = leases;
@@ -56,8 +54,9 @@ public final class PassthroughReport {
         Set<PassthroughName> present =
                 found.claims().stream().map(PassthroughRoute::name).collect(Collectors.toSet());
         Stream<PassthroughReservation> guarded = claims.stream()
-                .filter(claim -> claim.isGuarded() && claim.standing() != PassthroughRoute.Standing.OWN)
-                .map(claim -> new PassthroughReservation(claim.name(), claim.kind(), claim.priority(), claim.since(), now));
+                .filter(route -> route.isGuarded() && route.standing() != PassthroughRoute.Standing.OWN)
+                .map(route ->
+                        new PassthroughReservation(route.name(), route.kind(), route.priority(), route.since(), now));
         return with(
                 dated(found.claims(), _ -> now),
                 Stream.concat(stopped.stream(), guarded)

@@ -37,7 +37,7 @@ public final class PassthroughReportJson {
 
     public static void write(PassthroughReport offers, ObjectNode into) {
         ArrayNode claims = into.putArray("claims");
-        offers.claims().forEach(claim -> write(claim, write(claim.name(), claims)));
+        offers.claims().forEach(route -> write(route, write(route.name(), claims)));
         offers.stopped()
                 .forEach(one -> write(one.name(), into.withArrayProperty("stopped"))
                         .put("kind", word(one.kind()))
@@ -47,25 +47,25 @@ public final class PassthroughReportJson {
         write(offers.leases(), into);
     }
 
-    private static void write(PassthroughRoute claim, ObjectNode into) {
-        into.put("kind", word(claim.kind()))
-                .put("standing", word(claim.standing()))
-                .put("router", claim.router())
-                .put("condition", claim.condition())
-                .put("priority", claim.priority())
-                .put("entry_point", claim.entryPoint())
-                .put("internal", claim.internal())
-                .put("since", claim.since().toEpochMilli());
-        claim.guards()
+    private static void write(PassthroughRoute route, ObjectNode into) {
+        into.put("kind", word(route.kind()))
+                .put("standing", word(route.standing()))
+                .put("router", route.router())
+                .put("condition", route.condition())
+                .put("priority", route.priority())
+                .put("entry_point", route.entryPoint())
+                .put("internal", route.internal())
+                .put("since", route.since().toEpochMilli());
+        route.guards()
                 .forEach(guard -> into.withObjectProperty("notes")
                         .withArrayProperty("guards")
                         .add(guard));
-        if (claim.copies().isSaid()) {
-            into.withObjectProperty("notes").put("copies", claim.copies().word());
+        if (route.copyPolicy().isSaid()) {
+            into.withObjectProperty("notes").put("copies", route.copyPolicy().word());
         }
-        if (!claim.paths().equals(MisdirectedRequestMatcher.WHOLE_HOST)) {
+        if (!route.paths().equals(MisdirectedRequestMatcher.WHOLE_HOST)) {
             ArrayNode paths = into.withObjectProperty("notes").putArray("paths");
-            claim.paths()
+            route.paths()
                     .forEach(one ->
                             paths.addObject().put("condition", one.condition()).put("priority", one.priority()));
         }
@@ -91,12 +91,8 @@ public final class PassthroughReportJson {
 
     public static PassthroughReport read(JsonNode from) {
         return new PassthroughReport(
-                named(from.path("claims"))
-                        .map(PassthroughReportJson::claim)
-                        .toList(),
-                named(from.path("stopped"))
-                        .map(PassthroughReportJson::stopped)
-                        .toList(),
+                named(from.path("claims")).map(PassthroughReportJson::claim).toList(),
+                named(from.path("stopped")).map(PassthroughReportJson::stopped).toList(),
                 leases(from));
     }
 

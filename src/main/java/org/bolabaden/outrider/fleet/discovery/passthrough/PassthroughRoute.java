@@ -13,9 +13,9 @@ import org.bolabaden.outrider.fleet.traefik.model.Rule;
  * @param router the name of the highest of these routers
  * @param condition what their rules ask besides the name, such as {@code ALPN(`h2`)}; empty if they ask nothing else
  * @param entryPoint the node's name for the entry point
- * @param internal whether that entry point is bound to a private address, and is not the one for visitors
- * @param guards the address lists and other guards of these routers as a sorted list of texts; equal for twins
- * @param copies what its labels say about copies on other nodes
+ * @param internal whether that entry point is bound to a private address, and is not the one for clients
+ * @param guards the address lists and other guards of these routers as a sorted list of texts; equal for copies
+ * @param copyPolicy what its labels say about copies on other nodes
  * @param paths the requests that get 421 over the connection of another name
  */
 public record PassthroughRoute(
@@ -29,7 +29,7 @@ public record PassthroughRoute(
         boolean internal,
         Instant since,
         List<String> guards,
-        CopyPolicy copies,
+        CopyPolicy copyPolicy,
         List<MisdirectedRequestMatcher> paths) {
     public PassthroughRoute {
         guards = List.copyOf(guards);
@@ -48,7 +48,7 @@ public record PassthroughRoute(
             boolean internal,
             Instant since,
             List<String> guards,
-            CopyPolicy copies) {
+            CopyPolicy copyPolicy) {
         this(
                 name,
                 kind,
@@ -60,7 +60,7 @@ public record PassthroughRoute(
                 internal,
                 since,
                 guards,
-                copies,
+                copyPolicy,
                 MisdirectedRequestMatcher.WHOLE_HOST);
     }
 
@@ -75,7 +75,7 @@ public record PassthroughRoute(
     public enum Standing {
         /** The other nodes pass the name's connections through to this node. */
         SERVING,
-        /** The name's container does not answer, so the other nodes prefer a twin. */
+        /** The name's container does not answer, so the other nodes prefer a copy. */
         DOWN,
         /** The name is not shared, and the other nodes close its connections. */
         KEPT,
@@ -83,7 +83,9 @@ public record PassthroughRoute(
         OWN
     }
 
-    /** Returns true if {@code other} may stand in for this claim: this claim has no guard, or both have the same guards. */
+    /**
+     * Returns true if {@code other} may stand in for this claim: this claim has no guard, or both have the same guards.
+     */
     boolean mayBeReplacedBy(PassthroughRoute other) {
         return !isGuarded()
                 || (kind == other.kind
@@ -96,7 +98,10 @@ public record PassthroughRoute(
         return kind == Kind.CLIENT_CERTIFICATE || !guards.isEmpty() || isByAddress();
     }
 
-    /** Only a newer Traefik's claims list their paths. Otherwise the highest router tells, whose priority is the length of its rule. */
+    /**
+     * Only a newer Traefik's claims list their paths. Otherwise the highest router tells, whose priority is the length
+     * of its rule.
+     */
     boolean hasOtherPathsThan(PassthroughRoute other) {
         if (paths.equals(MisdirectedRequestMatcher.WHOLE_HOST)
                 || other.paths.equals(MisdirectedRequestMatcher.WHOLE_HOST)) {
@@ -113,7 +118,7 @@ public record PassthroughRoute(
         return !condition.isEmpty() && Rule.readOrGuess(rule()).usesClientIp();
     }
 
-    /** Returns this claim as one whose container the other nodes pass over for a twin. */
+    /** Returns this claim as one whose container the other nodes pass over for a copy. */
     PassthroughRoute down() {
         return standing == Standing.SERVING ? with(Standing.DOWN, since) : this;
     }
@@ -136,6 +141,6 @@ public record PassthroughRoute(
 
     public PassthroughRoute with(Standing other, Instant first) {
         return new PassthroughRoute(
-                name, kind, other, router, condition, priority, entryPoint, internal, first, guards, copies, paths);
+                name, kind, other, router, condition, priority, entryPoint, internal, first, guards, copyPolicy, paths);
     }
 }

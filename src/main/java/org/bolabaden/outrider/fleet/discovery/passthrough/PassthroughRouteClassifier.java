@@ -40,16 +40,16 @@ public final class PassthroughRouteClassifier {
      * Finds the TLS server names in this node's Traefik that other nodes may pass through to it. The time since which
      * it has had each name is added later.
      *
-     * @param visitors the entry point for HTTPS visitors
+     * @param clients the entry point for HTTPS clients
      */
     public PassthroughRouteClassifier(
             TraefikConfig config,
             Optional<TraefikVersion> version,
-            Optional<String> visitors,
+            Optional<String> clients,
             PassthroughSharingPolicy policy) {
-        this.entryPoints = PassthroughEntryPoint.all(config, visitors);
+        this.entryPoints = PassthroughEntryPoint.all(config, clients);
         this.policy = policy;
-        this.faults = new RouterPassthroughEligibility(config, new RouterChainResolver(config), visitors);
+        this.faults = new RouterPassthroughEligibility(config, new RouterChainResolver(config), clients);
         this.oldRules = config.oldRules().orElse(false);
         this.guardsByRouter =
                 version.filter(TraefikVersion::checksTlsOptionsByRouter).isPresent();
@@ -58,27 +58,27 @@ public final class PassthroughRouteClassifier {
                 .values()
                 .forEach(router ->
                         faults.unclaimed(router).forEach(why -> kept.add(LocalOnlyTcpRouter.of(router, why))));
-        // The entry point for visitors is judged first, so that a name which it passes through is not reported for the
+        // The entry point for clients is judged first, so that a name which it passes through is not reported for the
         // other entry points.
         entryPoints.values().stream()
-                .sorted(Comparator.comparing(at -> at.port() != PassthroughName.VISITORS))
+                .sorted(Comparator.comparing(entryPoint -> entryPoint.port() != PassthroughName.CLIENTS))
                 .forEach(this::judge);
-        entryPoint(PassthroughName.VISITORS)
-                .ifPresent(at -> config.http()
-                        .onlyBrokenAt(at.name())
+        entryPoint(PassthroughName.CLIENTS)
+                .ifPresent(entryPoint -> config.http()
+                        .onlyBrokenAt(entryPoint.name())
                         .forEach((host, routers) -> routers.stream()
                                 .filter(policy::needsOwnersTls)
                                 .findFirst()
-                                .ifPresent(router -> close(at, host, router))));
+                                .ifPresent(router -> close(entryPoint, host, router))));
     }
 
     /**
-     * Has the other nodes close a host whose broken router still demands a client certificate here. Their wildcard or catch-all would
-     * serve it without one. The claim ranks last, so that a working twin gets the connections.
+     * Has the other nodes close a host whose broken router still demands a client certificate here. Their wildcard or
+     * catch-all would serve it without one. The claim ranks last, so that a working copy gets the connections.
      */
-    private void close(PassthroughEntryPoint at, String host, Router broken) {
+    private void close(PassthroughEntryPoint entryPoint, String host, Router broken) {
         if (TcpRuleExtraMatchers.isHost(host) && policy.whyOwn(host).isEmpty()) {
-            PassthroughName name = new PassthroughName(host, at.port());
+            PassthroughName name = new PassthroughName(host, entryPoint.port());
             claims.put(
                     name,
                     new PassthroughRoute(
@@ -88,24 +88,27 @@ public final class PassthroughRouteClassifier {
                             broken.shortName(),
                             "",
                             LOWEST_PRIORITY,
-                            at.name(),
-                            at.isInternal(),
+                            entryPoint.name(),
+                            entryPoint.isInternal(),
                             Instant.EPOCH,
                             List.of(),
                             policy.copies(host)));
         }
     }
 
-    private void judge(PassthroughEntryPoint at) {
-        hosts(at.https().all().stream().filter(policy::needsOwnersTls))
-                .forEach(host -> claim(at, host, PassthroughRoute.Kind.CLIENT_CERTIFICATE, at.httpsNaming(host)));
-        hosts(at.tcp().all().stream().filter(router -> router.tlsOptions().isPresent()))
-                .forEach(host -> at.httpsTaking(host)
+    private void judge(PassthroughEntryPoint entryPoint) {
+        hosts(entryPoint.https().all().stream().filter(policy::needsOwnersTls))
+                .forEach(host -> claim(
+                        entryPoint, host, PassthroughRoute.Kind.CLIENT_CERTIFICATE, entryPoint.httpsNaming(host)));
+        hosts(entryPoint.tcp().all().stream()
+                        .filter(router -> router.tlsOptions().isPresent()))
+                .forEach(host -> entryPoint
+                        .httpsTaking(host)
                         .ifPresentOrElse(
                                 http -> keep(
-                                        at.tcpNaming(host),
+                                        entryPoint.tcpNaming(host),
                                         "Traefik routes " + host + " to the HTTP router " + http.shortName()),
-                                () -> claim(at, host, PassthroughRoute.Kind.TCP, at.tcpNaming(host))));
+                                () -> claim(entryPoint, host, PassthroughRoute.Kind.TCP, entryPoint.tcpNaming(host))));
     }
 
     private static Stream<String> hosts(Stream<Router> routers) {
@@ -113,12 +116,13 @@ public final class PassthroughRouteClassifier {
                 .distinct();
     }
 
-    private void claim(PassthroughEntryPoint at, String host, PassthroughRoute.Kind kind, List<Router> routers) {
+    private void claim(
+            PassthroughEntryPoint entryPoint, String host, PassthroughRoute.Kind kind, List<Router> routers) {
         if (routers.isEmpty() || !TcpRuleExtraMatchers.isHost(host)) {
             keep(routers, host + " is not a fully qualified host name");
             return;
         }
-        PassthroughName name = new PassthroughName(host, at.port());
+        PassthroughName name = new PassthroughName(host, entryPoint.port());
         String condition = kind == PassthroughRoute.Kind.TCP ? TcpRuleExtraMatchers.of(routers, host) : "";
         Router highest = Collections.max(routers, Comparator.comparingInt(Router::priority));
         claims.put(
@@ -126,12 +130,12 @@ public final class PassthroughRouteClassifier {
                 new PassthroughRoute(
                         name,
                         kind,
-                        standing(at, host, routers, condition),
+                        standing(entryPoint, host, routers, condition),
                         highest.shortName(),
                         TcpRuleExtraMatchers.canBe(condition) ? condition : "",
                         highest.priority(),
-                        at.name(),
-                        at.isInternal(),
+                        entryPoint.name(),
+                        entryPoint.isInternal(),
                         Instant.EPOCH,
                         routers.stream()
                                 .flatMap(faults::guards)
@@ -151,25 +155,25 @@ public final class PassthroughRouteClassifier {
     }
 
     private PassthroughRoute.Standing standing(
-            PassthroughEntryPoint at, String host, List<Router> routers, String condition) {
+            PassthroughEntryPoint entryPoint, String host, List<Router> routers, String condition) {
         Optional<String> own = policy.whyOwn(host);
         if (own.isPresent()) {
             keep(routers, own.get());
             return PassthroughRoute.Standing.OWN;
         }
-        EntryPoint.Trust trust = at.settings().proxyProtocol();
+        EntryPoint.Trust trust = entryPoint.settings().proxyProtocol();
         boolean trustsNone = !trust.insecure() && trust.trustedIps().isEmpty();
-        if (trustsNone && at.port() != PassthroughName.VISITORS) {
+        if (trustsNone && entryPoint.port() != PassthroughName.CLIENTS) {
             // This entry point trusts no sender of PROXY headers and may be internal, so do not share the name
-            // here. Report that only if the visitors' entry point lacks the name, since routers without entryPoints
+            // here. Report that only if the clients' entry point lacks the name, since routers without entryPoints
             // listen everywhere.
-            if (!claims.containsKey(new PassthroughName(host, PassthroughName.VISITORS))) {
-                policy.whyUntrusted(at.settings()).ifPresent(why -> keep(routers, why));
+            if (!claims.containsKey(new PassthroughName(host, PassthroughName.CLIENTS))) {
+                policy.whyUntrusted(entryPoint.settings()).ifPresent(why -> keep(routers, why));
             }
             return PassthroughRoute.Standing.OWN;
         }
         Optional<String> fault = fault(host, routers, condition);
-        fault.or(() -> policy.whyUntrusted(at.settings())).ifPresent(why -> keep(routers, why));
+        fault.or(() -> policy.whyUntrusted(entryPoint.settings())).ifPresent(why -> keep(routers, why));
         if (fault.isPresent() || trustsNone) {
             return PassthroughRoute.Standing.KEPT;
         }
@@ -211,7 +215,7 @@ public final class PassthroughRouteClassifier {
     /** Returns a TCP router that may get the name's connections, and uses the client's address. */
     Optional<Router> usingClientAddress(PassthroughName name) {
         return entryPoint(name.port()).stream()
-                .flatMap(at -> at.tcpTaking(name.host()))
+                .flatMap(entryPoint -> entryPoint.tcpTaking(name.host()))
                 .filter(faults::usesClientAddress)
                 .findFirst();
     }

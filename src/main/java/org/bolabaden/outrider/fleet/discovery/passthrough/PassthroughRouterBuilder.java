@@ -21,7 +21,7 @@ import org.bolabaden.outrider.health.verdicts.BackendVerdict;
  * @param granted the owners whose lease this node has
  */
 record PassthroughRouterBuilder(
-        PassthroughDecision choice,
+        PassthroughDecision decision,
         PassthroughLeases leases,
         Set<NodeName> granted,
         PassthroughPortProber.Results portTests) {
@@ -32,7 +32,7 @@ record PassthroughRouterBuilder(
      * it may be back before the next check.
      */
     private Optional<PassthroughOwner> target() {
-        List<PassthroughOwner> usable = choice.wanted().stream()
+        List<PassthroughOwner> usable = decision.wanted().stream()
                 .filter(owner -> granted.contains(owner.node()) && isIn(portTests.trusting(), owner))
                 .toList();
         return usable.stream()
@@ -47,52 +47,54 @@ record PassthroughRouterBuilder(
 
     /**
      * Returns the other node whose rule this node's TCP router for the server name copies. If a local container has the
-     * name, even one that seems down, it is empty until a twin can take the connections.
+     * name, even one that seems down, it is empty until a copy can take the connections.
      */
     private Optional<PassthroughOwner> foreign() {
-        return choice.own().isPresent()
+        return decision.own().isPresent()
                 ? target()
-                : target().or(() -> choice.others().stream().findFirst());
+                : target().or(() -> decision.others().stream().findFirst());
     }
 
     /**
      * Returns the TCP router for the name. If the name is not passed on, the router closes its connections, so that no
-     * other container gets them. The owner has such a router too, below its own: when its container stops, a passed
-     * connection must not reach its HTTP routers, which may be for this node alone.
+     * other container gets them. The owner has such a router too, below its own: when its container stops, a
+     * passthrough connection must not reach its HTTP routers, which may be for this node alone.
      */
     Optional<PassthroughRouters.Tcp> router() {
-        String host = choice.name().host();
-        return choice.entryPoint()
-                .flatMap(at -> foreign()
-                        .map(PassthroughOwner::claim)
-                        .map(claim -> router(at, claim, at.standingIn(host, rank(claim))))
-                        .or(() -> choice.own()
+        String host = decision.name().host();
+        return decision.entryPoint()
+                .flatMap(entryPoint -> foreign()
+                        .map(PassthroughOwner::route)
+                        .map(route -> router(entryPoint, route, entryPoint.standingIn(host, rank(route))))
+                        .or(() -> decision.own()
                                 .filter(PassthroughRoute::isShared)
-                                .map(claim -> router(
-                                        at,
-                                        claim,
-                                        choice.isKeptOut() ? at.standingIn(host, rank(claim)) : at.belowOwn(host)))));
+                                .map(route -> router(
+                                        entryPoint,
+                                        route,
+                                        decision.isKeptOut()
+                                                ? entryPoint.standingIn(host, rank(route))
+                                                : entryPoint.belowOwn(host)))));
     }
 
-    private PassthroughRouters.Tcp router(PassthroughEntryPoint at, PassthroughRoute claim, int priority) {
+    private PassthroughRouters.Tcp router(PassthroughEntryPoint entryPoint, PassthroughRoute route, int priority) {
         return new PassthroughRouters.Tcp(
-                claim.name().toString(),
-                claim.rule(),
+                route.name().toString(),
+                route.rule(),
                 priority,
-                at.name(),
+                entryPoint.name(),
                 target().flatMap(PassthroughOwner::testedPort).map(PassthroughPortProber.Port::address));
     }
 
     /**
      * Returns a priority limit: the pass-through router must outrank the local TCP routers below it. That is normally
      * the owner's priority. There is no limit if the owner's router is an HTTP router, which Traefik prefers to TCP
-     * routers, or if a twin takes over from the local container.
+     * routers, or if a copy takes over from the local container.
      */
-    private int rank(PassthroughRoute claim) {
-        return claim.kind() == PassthroughRoute.Kind.CLIENT_CERTIFICATE
-                        || choice.own().isPresent()
+    private int rank(PassthroughRoute route) {
+        return route.kind() == PassthroughRoute.Kind.CLIENT_CERTIFICATE
+                        || decision.own().isPresent()
                 ? Integer.MAX_VALUE
-                : claim.priority();
+                : route.priority();
     }
 
     /**
@@ -101,44 +103,47 @@ record PassthroughRouterBuilder(
      */
     List<PassthroughRouters.Misdirected> misdirected() {
         return foreign()
-                .map(PassthroughOwner::claim)
-                .or(() -> choice.own().filter(PassthroughRouterBuilder::isSharedBesideSites))
-                .filter(claim -> claim.condition().isEmpty())
-                .flatMap(claim -> claim.kind() == PassthroughRoute.Kind.TCP ? choice.entryPoint() : forCertificate())
+                .map(PassthroughOwner::route)
+                .or(() -> decision.own().filter(PassthroughRouterBuilder::isSharedBesideSites))
+                .filter(route -> route.condition().isEmpty())
+                .flatMap(route -> route.kind() == PassthroughRoute.Kind.TCP ? decision.entryPoint() : forCertificate())
                 .map(this::misdirectedAt)
                 .orElse(List.of());
     }
 
-    private List<PassthroughRouters.Misdirected> misdirectedAt(PassthroughEntryPoint at) {
-        String host = choice.name().host();
+    private List<PassthroughRouters.Misdirected> misdirectedAt(PassthroughEntryPoint entryPoint) {
+        String host = decision.name().host();
         List<PassthroughRouters.Misdirected> routers = new ArrayList<>();
-        for (MisdirectedRequestMatcher paths : guardedAt(at)) {
-            String name = choice.name() + (routers.isEmpty() ? "" : ":" + routers.size());
+        for (MisdirectedRequestMatcher paths : guardedAt(entryPoint)) {
+            String name = decision.name() + (routers.isEmpty() ? "" : ":" + routers.size());
             routers.add(new PassthroughRouters.Misdirected(
-                    name, host, paths.condition(), at.aboveHttps(host, paths.priority()), at.name()));
+                    name, host, paths.condition(), entryPoint.aboveHttps(host, paths.priority()), entryPoint.name()));
         }
         return routers;
     }
 
     /**
-     * Returns the requests that any owner refuses. Where this node ends the TLS of the host's own connections, it refuses all: no rule
-     * can tell these connections, for which the owner demands a certificate, from those of another name.
+     * Returns the requests that any owner refuses. Where this node ends the TLS of the host's own connections, it
+     * refuses all: no rule can tell these connections, for which the owner demands a certificate, from those of another
+     * name.
      */
-    private List<MisdirectedRequestMatcher> guardedAt(PassthroughEntryPoint at) {
-        if (choice.own().isPresent() || choice.entryPoint().isEmpty() || at.hasHttp3()) {
+    private List<MisdirectedRequestMatcher> guardedAt(PassthroughEntryPoint entryPoint) {
+        if (decision.own().isPresent() || decision.entryPoint().isEmpty() || entryPoint.hasHttp3()) {
             return MisdirectedRequestMatcher.WHOLE_HOST;
         }
-        return MisdirectedRequestMatcher.orWholeHost(choice.others().stream()
-                .flatMap(owner -> owner.claim().paths().stream())
+        return MisdirectedRequestMatcher.orWholeHost(decision.others().stream()
+                .flatMap(owner -> owner.route().paths().stream())
                 .distinct()
                 .toList());
     }
 
-    /** Returns true for a TCP router of this node at the entry point where browsers have connections to its other hosts. */
+    /**
+     * Returns true for a TCP router of this node at the entry point where browsers have connections to its other hosts.
+     */
     private static boolean isSharedBesideSites(PassthroughRoute own) {
         return own.isShared()
                 && own.kind() == PassthroughRoute.Kind.TCP
-                && own.name().port() == PassthroughName.VISITORS;
+                && own.name().port() == PassthroughName.CLIENTS;
     }
 
     /**
@@ -147,72 +152,73 @@ record PassthroughRouterBuilder(
      * it without the certificate.
      */
     private Optional<PassthroughEntryPoint> forCertificate() {
-        return choice.local()
-                .entryPoint(choice.name().port())
-                .filter(at -> !at.speaksFirst()
-                        && at.httpsNaming(choice.name().host()).isEmpty());
+        return decision.local()
+                .entryPoint(decision.name().port())
+                .filter(entryPoint -> !entryPoint.speaksFirst()
+                        && entryPoint.httpsNaming(decision.name().host()).isEmpty());
     }
 
     Optional<PassthroughStatus> shown() {
-        NodeName self = choice.fleet().self();
+        NodeName self = decision.fleet().self();
         List<NodeName> nodes = Stream.concat(
-                        choice.own().map(any -> self).stream(),
-                        choice.others().stream().map(PassthroughOwner::node))
+                        decision.own().map(any -> self).stream(),
+                        decision.others().stream().map(PassthroughOwner::node))
                 .toList();
-        if (foreign().isEmpty() && choice.isKeptOut()) {
-            return choice.own()
-                    .map(claim -> new PassthroughStatus(
-                            claim.name(), claim.kind(), claim.rule(), nodes, Optional.empty(), whyNoTarget()));
+        if (foreign().isEmpty() && decision.isKeptOut()) {
+            return decision.own()
+                    .map(route -> new PassthroughStatus(
+                            route.name(), route.kind(), route.rule(), nodes, Optional.empty(), whyNoTarget()));
         }
         if (foreign().isEmpty()) {
-            return choice.own()
-                    .filter(claim -> claim.isShared() || !choice.others().isEmpty())
-                    .map(claim ->
-                            new PassthroughStatus(claim.name(), claim.kind(), claim.rule(), nodes, Optional.of(self), ""));
+            return decision.own()
+                    .filter(route -> route.isShared() || !decision.others().isEmpty())
+                    .map(route -> new PassthroughStatus(
+                            route.name(), route.kind(), route.rule(), nodes, Optional.of(self), ""));
         }
         return foreign()
                 .map(owner -> new PassthroughStatus(
-                        choice.name(),
-                        owner.claim().kind(),
-                        owner.claim().rule(),
+                        decision.name(),
+                        owner.route().kind(),
+                        owner.route().rule(),
                         nodes,
                         target().map(PassthroughOwner::node),
                         target().isPresent() ? "" : whyNoTarget()));
     }
 
     private String whyNoTarget() {
-        return choice.whyNotPassed().orElseGet(() -> lacking(choice.wanted().getFirst()));
+        return decision.whyNotPassed().orElseGet(() -> lacking(decision.wanted().getFirst()));
     }
 
     /** Returns the state of each copy; empty if the name stays at home, or this node is not set up to pass it on. */
     Optional<PassthroughCopies> copies() {
-        Optional<PassthroughRoute> own = choice.own().filter(PassthroughRoute::isShared);
-        if (own.isEmpty() && (choice.own().isPresent() || choice.whyNotPassed().isPresent())) {
+        Optional<PassthroughRoute> own = decision.own().filter(PassthroughRoute::isShared);
+        if (own.isEmpty()
+                && (decision.own().isPresent() || decision.whyNotPassed().isPresent())) {
             return Optional.empty();
         }
         Optional<NodeName> chosen = target().map(PassthroughOwner::node);
         List<PassthroughCopies.Copy> all = Stream.concat(
-                        own.map(claim -> ownCopy(claim, chosen.isEmpty() && !choice.isKeptOut())).stream(),
-                        choice.others().stream()
-                                .filter(other -> other.claim().isShared())
+                        own.map(route -> ownCopy(route, chosen.isEmpty() && !decision.isKeptOut())).stream(),
+                        decision.others().stream()
+                                .filter(other -> other.route().isShared())
                                 .map(other -> copy(other, chosen)))
                 .toList();
-        Optional<String> outOfTurn =
-                chosen.isPresent() || (choice.isKeptOut() && choice.entryPoint().isPresent())
-                        ? Optional.empty()
-                        : choice.earlierInTurn().stream().findFirst().map(this::whyOutOfTurn);
+        Optional<String> outOfTurn = chosen.isPresent()
+                        || (decision.isKeptOut() && decision.entryPoint().isPresent())
+                ? Optional.empty()
+                : decision.earlierInTurn().stream().findFirst().map(this::whyOutOfTurn);
         return all.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new PassthroughCopies(choice.name(), choice.copies(), all, outOfTurn, split()));
+                : Optional.of(new PassthroughCopies(decision.name(), decision.copies(), all, outOfTurn, split()));
     }
 
     /** A connection goes to one node as a whole, so its requests cannot reach paths that only another node has. */
     private Optional<String> split() {
         Map<NodeName, PassthroughRoute> claims = new TreeMap<>();
-        choice.own().ifPresent(claim -> claims.put(choice.fleet().self(), claim));
-        choice.others().forEach(other -> claims.put(other.node(), other.claim()));
+        decision.own().ifPresent(route -> claims.put(decision.fleet().self(), route));
+        decision.others().forEach(other -> claims.put(other.node(), other.route()));
         claims.values()
-                .removeIf(claim -> !claim.isShared() || claim.kind() != PassthroughRoute.Kind.CLIENT_CERTIFICATE);
+                .removeIf(route -> !route.isShared() || route.kind() != PassthroughRoute.Kind.CLIENT_CERTIFICATE);
         return claims.values().stream().anyMatch(one -> claims.values().stream().anyMatch(one::hasOtherPathsThan))
                 ? Optional.of(claims.entrySet().stream()
                         .map(one -> one.getKey() + " has the router "
@@ -221,24 +227,24 @@ record PassthroughRouterBuilder(
                 : Optional.empty();
     }
 
-    private PassthroughCopies.Copy ownCopy(PassthroughRoute claim, boolean chosen) {
-        NodeName self = choice.fleet().self();
-        boolean drained = choice.fleet().outages().isDrained(self, choice.name());
-        boolean down = claim.standing() == PassthroughRoute.Standing.DOWN && !drained;
+    private PassthroughCopies.Copy ownCopy(PassthroughRoute route, boolean chosen) {
+        NodeName self = decision.fleet().self();
+        boolean drained = decision.fleet().outages().isDrained(self, decision.name());
+        boolean down = route.standing() == PassthroughRoute.Standing.DOWN && !drained;
         return new PassthroughCopies.Copy(
                 self,
                 down ? BackendVerdict.Status.DOWN : BackendVerdict.Status.UP,
                 drained,
                 chosen,
-                chosen && claim.kind() == PassthroughRoute.Kind.TCP,
-                down ? CONTAINER_DOWN : "Traefik has loaded its router " + claim.router());
+                chosen && route.kind() == PassthroughRoute.Kind.TCP,
+                down ? CONTAINER_DOWN : "Traefik has loaded its router " + route.router());
     }
 
     private PassthroughCopies.Copy copy(PassthroughOwner owner, Optional<NodeName> chosen) {
-        UnavailablePassthroughCopies outages = choice.fleet().outages();
-        boolean drained = outages.isDrained(owner.node(), choice.name());
+        UnavailablePassthroughCopies outages = decision.fleet().outages();
+        boolean drained = outages.isDrained(owner.node(), decision.name());
         boolean gets = chosen.equals(Optional.of(owner.node()));
-        boolean inUse = gets || leases.isEnding(choice.name(), owner.node());
+        boolean inUse = gets || leases.isEnding(decision.name(), owner.node());
         BiFunction<BackendVerdict.Status, String, PassthroughCopies.Copy> copy =
                 (health, why) -> new PassthroughCopies.Copy(owner.node(), health, drained, gets, inUse, why);
         if (outages.isUnreachable(owner)) {
@@ -247,29 +253,29 @@ record PassthroughRouterBuilder(
         if (owner.is(PassthroughRoute.Standing.DOWN) && !drained) {
             return copy.apply(BackendVerdict.Status.DOWN, CONTAINER_DOWN);
         }
-        if (chosen.isEmpty() && choice.own().isEmpty() && choice.wanted().contains(owner)) {
+        if (chosen.isEmpty() && decision.own().isEmpty() && decision.wanted().contains(owner)) {
             return copy.apply(BackendVerdict.Status.UNVERIFIED, lacking(owner));
         }
         return copy.apply(
                 BackendVerdict.Status.UP,
-                owner.node() + " reports its router " + owner.claim().router());
+                owner.node() + " reports its router " + owner.route().router());
     }
 
     private String whyOutOfTurn(PassthroughOwner first) {
-        if (choice.own()
-                .filter(claim -> claim.kind() == PassthroughRoute.Kind.CLIENT_CERTIFICATE)
+        if (decision.own()
+                .filter(route -> route.kind() == PassthroughRoute.Kind.CLIENT_CERTIFICATE)
                 .isPresent()) {
             return "Traefik always routes an mTLS host to its own node's container, although the copy on "
                     + first.node() + " is older and should be the only active one";
         }
-        return choice.whyNotPassed().orElseGet(() -> lacking(first));
+        return decision.whyNotPassed().orElseGet(() -> lacking(first));
     }
 
     private String lacking(PassthroughOwner owner) {
         if (!isIn(portTests.trusting(), owner)) {
             return unproven(owner);
         }
-        List<NodeName> blocking = leases.blocking(choice.name());
+        List<NodeName> blocking = leases.blocking(decision.name());
         return blocking.isEmpty()
                 ? "the Outrider of " + owner.node()
                         + " has not agreed to the TLS passthrough yet; it must be running, and reach this node"
@@ -289,7 +295,7 @@ record PassthroughRouterBuilder(
                 : "no probe has confirmed that " + owner.node() + " accepts the client's address from this node at "
                         + address
                         + "; that address must lead to its entry point without masquerading, and its Traefik needs --entryPoints."
-                        + owner.claim().entryPoint() + ".proxyProtocol.trustedIPs="
-                        + String.join(",", choice.fleet().addresses());
+                        + owner.route().entryPoint() + ".proxyProtocol.trustedIPs="
+                        + String.join(",", decision.fleet().addresses());
     }
 }

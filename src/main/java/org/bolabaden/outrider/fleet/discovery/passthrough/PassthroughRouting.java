@@ -10,8 +10,8 @@ import org.bolabaden.outrider.support.names.Endpoint;
 /**
  * Decides this node's claims, leases and routers for the names that are passed through. Immutable and pure.
  *
- * <p>Routers and offers follow the leases that are on the disk, as {@link PassthroughLeases} needs to rule out loops. New leases only go into
- * {@link #toStore}, and count in the decision after they were saved.
+ * <p>Routers and offers follow the leases that are on the disk, as {@link PassthroughLeases} needs to rule out loops.
+ * New leases only go into {@link #toStore}, and count in the decision after they were saved.
  */
 public final class PassthroughRouting {
 
@@ -37,8 +37,7 @@ public final class PassthroughRouting {
         this.facts = facts;
         this.offers = new PassthroughReport(claims, stopped, stored);
         this.plan = local.map(own -> new PassthroughPlan(own, claims, fleet));
-        Optional<PassthroughPlan> acting =
-                facts.unleased() == OrphanedRouterStatus.PRESENT ? Optional.empty() : plan;
+        Optional<PassthroughPlan> acting = facts.unleased() == OrphanedRouterStatus.PRESENT ? Optional.empty() : plan;
         this.outcome = acting.map(known -> known.outcome(stored, facts.portTests(), facts.listening()));
         this.relays = fleet.relays().all().stream()
                 .map(relay -> new OneAtATimeRelay(
@@ -65,20 +64,19 @@ public final class PassthroughRouting {
             PassthroughPeers fleet,
             PassthroughObservedState facts,
             Instant now) {
-        List<PassthroughRoute> claims = local.map(own ->
-                        ranked.dated(own.claims(), PassthroughRoute::since).stream()
-                                .map(claim -> isDown(claim, own, facts)
-                                                || fleet.outages().isDrained(fleet.self(), claim.name())
-                                        ? claim.down()
-                                        : claim)
-                                .toList())
+        List<PassthroughRoute> claims = local.map(own -> ranked.dated(own.claims(), PassthroughRoute::since).stream()
+                        .map(route ->
+                                isDown(route, own, facts) || fleet.outages().isDrained(fleet.self(), route.name())
+                                        ? route.down()
+                                        : route)
+                        .toList())
                 .orElse(ranked.claims());
         return new PassthroughRouting(local, claims, ranked.stopped(), fleet, facts, now);
     }
 
     private static boolean isDown(
-            PassthroughRoute claim, PassthroughRouteClassifier own, PassthroughObservedState facts) {
-        List<Endpoint> containers = own.containers(claim.name());
+            PassthroughRoute route, PassthroughRouteClassifier own, PassthroughObservedState facts) {
+        List<Endpoint> containers = own.containers(route.name());
         return !containers.isEmpty() && facts.down().containsAll(containers);
     }
 
@@ -95,12 +93,12 @@ public final class PassthroughRouting {
                 .filter(routers -> ending || (hasPeers && !routers.isEmpty()));
     }
 
-    /** Returns for each passed name where this node sends its connections, or why it cannot. */
+    /** Returns for each passthrough name where this node sends its connections, or why it cannot. */
     public List<PassthroughStatus> names() {
         return outcome.map(PassthroughPlan.Outcome::names).orElse(List.of());
     }
 
-    /** Returns the copies of each passed name that this node is to serve. */
+    /** Returns the copies of each passthrough name that this node is to serve. */
     public List<PassthroughCopies> copies() {
         return outcome.map(PassthroughPlan.Outcome::copies).orElse(List.of());
     }
@@ -129,7 +127,7 @@ public final class PassthroughRouting {
     public boolean isTested() {
         return plan.filter(known -> facts.portTests()
                         .trusting()
-                        .containsAll(known.questions().keySet()))
+                        .containsAll(known.requests().keySet()))
                 .isPresent();
     }
 

@@ -17,7 +17,10 @@ import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
 
-/** The source of the {@link PassthroughObservedState}: it saves the leases, tests connections, and asks Traefik what it has loaded. */
+/**
+ * The source of the {@link PassthroughObservedState}: it saves the leases, tests connections, and asks Traefik what it
+ * has loaded.
+ */
 public final class PassthroughStateCollector implements AutoCloseable {
 
     private final List<NodeSettings.Template> templates;
@@ -38,15 +41,15 @@ public final class PassthroughStateCollector implements AutoCloseable {
     private Optional<PassthroughPlan> tested = Optional.empty();
 
     /**
-     * Starts with the leases of an earlier process. If they are lost while Traefik or its directory has routers for them, those
-     * routers are purged first.
+     * Starts with the leases of an earlier process. If they are lost while Traefik or its directory has routers for
+     * them, those routers are purged first.
      *
      * @param changed is run when the facts have changed
      */
     public PassthroughStateCollector(
             Path stateDirectory,
             List<NodeSettings.Template> templates,
-            TraefikReachabilityMonitor edges,
+            TraefikReachabilityMonitor reachability,
             Runnable changed,
             EventSink events) {
         this.templates = templates;
@@ -55,12 +58,15 @@ public final class PassthroughStateCollector implements AutoCloseable {
         this.kept = new FailureReportingStateWriter(
                 events, "no new host name gets TLS passthrough, and none moves to another node");
         this.stored = disk.read();
-        this.checks =
-                new PassthroughConnectivityProber(stored.proven(), relaysInUse(templates), edges, changed, events);
+        this.checks = new PassthroughConnectivityProber(
+                stored.proven(), relaysInUse(templates), reachability, changed, events);
         this.unleased = OrphanedRouterStatus.atStart(stored.leases(), passesOn(templates));
     }
 
-    /** Returns true if Traefik's directory has routers that pass connections on. Traefik cannot load a file that Outrider cannot read. */
+    /**
+     * Returns true if Traefik's directory has routers that pass connections on. Traefik cannot load a file that
+     * Outrider cannot read.
+     */
     private static boolean passesOn(List<NodeSettings.Template> templates) {
         try {
             return PassthroughRouters.passesOn(templates);
@@ -84,7 +90,9 @@ public final class PassthroughStateCollector implements AutoCloseable {
                 stored, loaded, unleased, checks.portTests(), checks.down(), checks.listening(), udp);
     }
 
-    /** Has the decision's connections tested, and saves its leases. Returns true if other leases are on the disk now. */
+    /**
+     * Has the decision's connections tested, and saves its leases. Returns true if other leases are on the disk now.
+     */
     public boolean follow(PassthroughRouting decided) {
         if (!decided.plan().equals(tested)) {
             tested = decided.plan();
@@ -117,15 +125,13 @@ public final class PassthroughStateCollector implements AutoCloseable {
     }
 
     /**
-     * Asks Traefik which version of the router file it has loaded, and for its UDP routers, each only when needed. Runs on the poller's
-     * thread.
+     * Asks Traefik which version of the router file it has loaded, and for its UDP routers, each only when needed. Runs
+     * on the poller's thread.
      */
     public void ask(TraefikApi api) {
         try {
             if (unleased == OrphanedRouterStatus.UNKNOWN) {
-                unleased = PassthroughRouters.passesOn(api)
-                        ? OrphanedRouterStatus.PRESENT
-                        : OrphanedRouterStatus.NONE;
+                unleased = PassthroughRouters.passesOn(api) ? OrphanedRouterStatus.PRESENT : OrphanedRouterStatus.NONE;
                 changed.run();
             }
             boolean purging = unleased == OrphanedRouterStatus.PRESENT;

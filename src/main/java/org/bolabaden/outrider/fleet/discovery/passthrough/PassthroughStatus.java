@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 
 /**
- * What happens to the connections for one passed name at this node.
+ * What happens to the connections for one passthrough name at this node.
  *
  * @param rule the rule of these connections
  * @param nodes the nodes that have the name, in the order of preference

@@ -9,8 +9,8 @@ import org.bolabaden.outrider.fleet.traefik.model.ConfigElement;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
-import org.bolabaden.outrider.fleet.traefik.model.RouterChainResolver;
 import org.bolabaden.outrider.fleet.traefik.model.RouterChain;
+import org.bolabaden.outrider.fleet.traefik.model.RouterChainResolver;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
@@ -19,7 +19,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostName;
 
 /** Says what keeps a router from being passed through, whichever of its names is asked for. Pure. */
-record RouterPassthroughEligibility(TraefikConfig config, RouterChainResolver chains, Optional<String> visitors) {
+record RouterPassthroughEligibility(TraefikConfig config, RouterChainResolver chains, Optional<String> clients) {
 
     /**
      * Returns the reasons why the TCP router, or a part of it, yields no server name that this node could announce to
@@ -44,7 +44,7 @@ record RouterPassthroughEligibility(TraefikConfig config, RouterChainResolver ch
                 unnamed,
                 router.entryPoints().stream()
                         .flatMap(name -> Stream.ofNullable(config.entryPoints().get(name)))
-                        .flatMap(one -> PassthroughEntryPoint.whyUnpaired(one, config, visitors).stream()));
+                        .flatMap(one -> PassthroughEntryPoint.whyUnpaired(one, config, clients).stream()));
     }
 
     /** Returns why the router is not shared, so that the other nodes must close the connections for its names. */
@@ -58,7 +58,7 @@ record RouterPassthroughEligibility(TraefikConfig config, RouterChainResolver ch
         }
         return Stream.<Stream<? extends ConfigElement>>of(
                         Stream.of(router),
-                        passages(router).flatMap(passage -> passage.middlewares().stream()),
+                        passages(router).flatMap(chain -> chain.middlewares().stream()),
                         services(router))
                 .<ConfigElement>flatMap(elements -> elements)
                 .filter(element -> !element.unknownKeys().isEmpty())
@@ -67,10 +67,12 @@ record RouterPassthroughEligibility(TraefikConfig config, RouterChainResolver ch
                         + String.join(", ", element.unknownKeys()) + ")");
     }
 
-    /** Describes what keeps clients away from the router's container, without the settings in which twins may differ. */
+    /**
+     * Describes what keeps clients away from the router's container, without the settings in which copies may differ.
+     */
     Stream<String> guards(Router router) {
         Stream<String> middlewares = passages(router)
-                .flatMap(passage -> passage.middlewares().stream())
+                .flatMap(chain -> chain.middlewares().stream())
                 .filter(Middleware::guards)
                 .map(guard -> Stream.concat(
                                 Stream.of(guard.type().replace("ipwhitelist", "ipallowlist")),
@@ -88,7 +90,7 @@ record RouterPassthroughEligibility(TraefikConfig config, RouterChainResolver ch
     boolean usesClientAddress(Router router) {
         return router.rule().map(Rule::usesClientIp).orElse(true)
                 || kept(router).isPresent()
-                || passages(router).anyMatch(passage -> !passage.middlewares().isEmpty())
+                || passages(router).anyMatch(chain -> !chain.middlewares().isEmpty())
                 || services(router)
                         .map(service -> service.definition().at("loadBalancer"))
                         .anyMatch(balancer -> balancer.at("proxyProtocol").exists()
@@ -127,7 +129,7 @@ record RouterPassthroughEligibility(TraefikConfig config, RouterChainResolver ch
     }
 
     private Stream<TraefikService> services(Router router) {
-        return passages(router).flatMap(passage -> passage.services().stream());
+        return passages(router).flatMap(chain -> chain.services().stream());
     }
 
     private Stream<RouterChain> passages(Router router) {

@@ -13,7 +13,7 @@ import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
- * What keeps the copies of passed names from serving, besides their containers.
+ * What keeps the copies of passthrough names from serving, besides their containers.
  *
  * @param drained the targets of the drains in force
  * @param dead the dead nodes
@@ -25,27 +25,27 @@ public record UnavailablePassthroughCopies(
         Set<NodeName> dead,
         Set<PassthroughPortProber.Port> silent,
         Map<Copy, NodeName> waiting,
-        HolderOutcome holdings) {
+        HolderOutcome holders) {
 
     /** The state in which nothing is out. */
     public static final UnavailablePassthroughCopies NONE =
             new UnavailablePassthroughCopies(Set.of(), Set.of(), Set.of(), Map.of(), HolderOutcome.NONE);
 
-    /** One node's container for a passed name. */
+    /** One node's container for a passthrough name. */
     public record Copy(NodeName node, PassthroughName name) {}
 
     /** Returns another node's claim as this node treats it. */
-    PassthroughRoute judged(NodeName node, PassthroughRoute claim) {
-        if (waiting.containsKey(new Copy(node, claim.name()))) {
-            return claim.with(PassthroughRoute.Standing.KEPT, claim.since());
+    PassthroughRoute judged(NodeName node, PassthroughRoute route) {
+        if (waiting.containsKey(new Copy(node, route.name()))) {
+            return route.with(PassthroughRoute.Standing.KEPT, route.since());
         }
-        return isDrained(node, claim.name()) ? claim.down() : claim;
+        return isDrained(node, route.name()) ? route.down() : route;
     }
 
     /** Returns why the claimant gets no connections for now; empty if it does not wait for a stopped owner. */
     Optional<String> whyWaiting(PassthroughOwner rival) {
         return Optional.ofNullable(
-                        waiting.get(new Copy(rival.node(), rival.claim().name())))
+                        waiting.get(new Copy(rival.node(), rival.route().name())))
                 .map(owner -> "the container on " + rival.node()
                         + " has no authentication or IP allowlist, and the protected one on " + owner
                         + " is stopped; the host name stays reserved for the protected container");
@@ -54,8 +54,8 @@ public record UnavailablePassthroughCopies(
     boolean isDrained(NodeName node, PassthroughName name) {
         return !drained.isEmpty()
                 && ((drained.contains(new DrainTarget.OfNode(node))
-                                && holdings.at(ClaimedPlace.passed(name.host(), name.port()))
-                                        .filter(held -> held.copies().isSingle())
+                                && holders.at(ClaimedPlace.passed(name.host(), name.port()))
+                                        .filter(held -> held.copyPolicy().isSingle())
                                         .isEmpty())
                         || name.serviceNames().stream()
                                 .flatMap(service -> Stream.of(

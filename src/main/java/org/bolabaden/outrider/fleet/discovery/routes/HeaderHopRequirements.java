@@ -7,15 +7,15 @@ import org.bolabaden.outrider.config.registry.routes.ClientIpRequirements;
 
 /**
  * The conditions under which another node may forward a route's requests by the hop by headers, on which the owner sees
- * that node's address in place of the visitor's. The PROXY hop meets all known conditions.
+ * that node's address in place of the client's. The PROXY hop meets all known conditions.
  *
- * @param level how the route learns the visitor's address
+ * @param level how the route learns the client's address
  * @param allowed the ranges of its address lists; below {@link Level#ADDRESS} there is one list, which the forwarding
  *     node applies too
  * @param repeated fingerprints of the entry point's middlewares that Outrider does not understand; the forwarding
  *     node's entry point must have the same
- * @param exactEntryPoint true if the owner has another entry point that serves the host differently, so that a test connection
- *     must show that requests arrive at the one for visitors
+ * @param exactEntryPoint true if the owner has another entry point that serves the host differently, so that a test
+ *     connection must show that requests arrive at the one for clients
  * @param cause the part of Traefik's configuration that causes these conditions, for the user; empty if there is none
  * @param certain true if strangers would certainly, and not just perhaps, pass the guard under a node's address
  * @param excused true if the route is passed on by headers anyway, because an earlier release did so
@@ -29,7 +29,7 @@ public record HeaderHopRequirements(
         boolean certain,
         boolean excused) {
 
-    /** No conditions for forwarding: the route answers alike whatever the visitor's address is. */
+    /** No conditions for forwarding: the route answers alike whatever the client's address is. */
     public static final HeaderHopRequirements NONE =
             new HeaderHopRequirements(Level.NOTHING, List.of(), List.of(), false, "", false, false);
 
@@ -38,9 +38,9 @@ public record HeaderHopRequirements(
         repeated = List.copyOf(repeated);
     }
 
-    /** How a route depends on the visitor's address, from the least to the most strict. */
+    /** How a route depends on the client's address, from the least to the most strict. */
     public enum Level {
-        /** The route ignores the visitor's address, or has only an address list that the forwarding node can apply. */
+        /** The route ignores the client's address, or has only an address list that the forwarding node can apply. */
         NOTHING,
         /**
          * The route reads the address from X-Forwarded-For. So the owner must trust the first node, and that node must
@@ -76,8 +76,7 @@ public record HeaderHopRequirements(
      * middlewares that Outrider does not understand.
      */
     public static HeaderHopRequirements repeating(String fingerprint, String cause) {
-        return new HeaderHopRequirements(
-                Level.NOTHING, List.of(), List.of(fingerprint), false, cause, false, false);
+        return new HeaderHopRequirements(Level.NOTHING, List.of(), List.of(fingerprint), false, cause, false, false);
     }
 
     /**

@@ -9,14 +9,10 @@ import java.util.List;
  * @param rule its rule as written
  * @param reason why it is not shared, for the user
  * @param hosts the hosts that it names; empty if it names none or does not work
- * @param forPeers its description for the other nodes, if it listens at an entry point for visitors
+ * @param forPeers its description for the other nodes, if it listens at an entry point for clients
  */
 public record LocalOnlyRouter(
-        String router,
-        String rule,
-        String reason,
-        List<String> hosts,
-        List<NodeRoutes.HomeRouter> forPeers) {
+        String router, String rule, String reason, List<String> hosts, List<NodeRoutes.HomeRouter> forPeers) {
     public LocalOnlyRouter {
         hosts = List.copyOf(hosts);
         forPeers = List.copyOf(forPeers);

@@ -16,9 +16,9 @@ import org.bolabaden.outrider.fleet.ownership.StoppedContainerClaimRetention;
 /**
  * The routes that Traefik lacks, and that do not count as stopped yet. Immutable and pure.
  *
- * <p>A route has stopped when two readings in a row lack it. If all of a provider's routes are missing at once, Traefik has
- * more likely just started or lost its connection to Docker. They then count as present for ten minutes. That does no
- * harm, because the checks notice a node that does not answer for a name.
+ * <p>A route has stopped when two readings in a row lack it. If all of a provider's routes are missing at once, Traefik
+ * has more likely just started or lost its connection to Docker. They then count as present for ten minutes. That does
+ * no harm, because the checks notice a node that does not answer for a name.
  *
  * @param once the keys of the routes that the last reading lacked for the first time
  * @param emptied the providers that had routes and now have none, each with the time since when
@@ -86,7 +86,9 @@ public record MissingRouteGracePeriod(Set<String> once, Map<String, Instant> emp
                 .orElse(route.key());
     }
 
-    /** Returns since when Traefik has lacked the route, even if that still counts as present; empty if Traefik has it. */
+    /**
+     * Returns since when Traefik has lacked the route, even if that still counts as present; empty if Traefik has it.
+     */
     public Optional<Instant> lackingSince(NodeRoute route) {
         return route.gone().or(() -> Optional.ofNullable(emptied.get(route.provider())));
     }

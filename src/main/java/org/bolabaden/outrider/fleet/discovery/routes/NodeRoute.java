@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.routes.AuthMiddlewarePresence;
-import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.fleet.ownership.RouteClaim;
 import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
 import org.bolabaden.outrider.fleet.traefik.model.LabelConfigParser;
@@ -26,11 +26,11 @@ import org.bolabaden.outrider.support.names.ClaimedHost;
  * @param path the path at which a check reaches the route; empty if the rule asks for more than host and path
  * @param guard the kind of middleware that may answer in place of the application
  * @param http2 true if the route needs HTTP/2 all the way
- * @param sticky true if a visitor stays with one container
+ * @param sticky true if a client stays with one container
  * @param variants the route's router for each scheme that it is served by, at least one
  * @param since when that node's Traefik first had the route
  * @param gone when the route disappeared; empty while it exists
- * @param copies its labels' setting for copies on other nodes
+ * @param copyPolicy its labels' setting for copies on other nodes
  */
 public record NodeRoute(
         String router,
@@ -46,7 +46,7 @@ public record NodeRoute(
         Map<EntryPointScheme, OwnerRouter> variants,
         Instant since,
         Optional<Instant> gone,
-        CopyPolicy copies) {
+        CopyPolicy copyPolicy) {
 
     public NodeRoute {
         if (variants.isEmpty()) {
@@ -110,7 +110,7 @@ public record NodeRoute(
      */
     public List<String> allowed() {
         return variants.values().stream()
-                .map(variant -> variant.needs().allowed())
+                .map(router -> router.requirements().allowed())
                 .filter(ranges -> !ranges.isEmpty())
                 .findFirst()
                 .orElse(List.of());
@@ -118,11 +118,11 @@ public record NodeRoute(
 
     /**
      * Returns the route's guards: its address list, its login or similar middleware, and whether it depends on the
-     * visitor's address.
+     * client's address.
      */
     public RouteClaim.Guard protection() {
         boolean byAddress = variants.values().stream()
-                .anyMatch(variant -> variant.needs().level() != HeaderHopRequirements.Level.NOTHING);
+                .anyMatch(router -> router.requirements().level() != HeaderHopRequirements.Level.NOTHING);
         return new RouteClaim.Guard(
                 allowed(), guard, byAddress, variant(mainScheme()).orElseThrow().guards());
     }
@@ -170,9 +170,9 @@ public record NodeRoute(
      */
     NodeRoute after(NodeRoute known) {
         Map<EntryPointScheme, OwnerRouter> next = new EnumMap<>(variants);
-        next.replaceAll((scheme, variant) -> known.variant(scheme)
-                .map(before -> variant.with(variant.needs().after(before.needs()), variant.highest()))
-                .orElse(variant));
+        next.replaceAll((scheme, router) -> known.variant(scheme)
+                .map(before -> router.with(router.requirements().after(before.requirements()), router.highest()))
+                .orElse(router));
         return with(next, known.since, gone);
     }
 
@@ -185,13 +185,15 @@ public record NodeRoute(
     }
 
     /** Returns a copy of the route that is served by that scheme too. */
-    public NodeRoute with(EntryPointScheme scheme, OwnerRouter variant) {
+    public NodeRoute with(EntryPointScheme scheme, OwnerRouter router) {
         Map<EntryPointScheme, OwnerRouter> next = new EnumMap<>(variants);
-        next.put(scheme, variant);
+        next.put(scheme, router);
         return with(next, since, gone);
     }
 
-    /** Returns the route of a node that redirects plain HTTP, without the variant that only stands for this redirection. */
+    /**
+     * Returns the route of a node that redirects plain HTTP, without the variant that only stands for this redirection.
+     */
     NodeRoute withoutRedirect() {
         boolean onlyRedirects = mainScheme() == EntryPointScheme.HTTPS
                 && variant(EntryPointScheme.HTTP)
@@ -210,8 +212,7 @@ public record NodeRoute(
                 router, service, port, rule, host, whole, path, guard, http2, sticky, variants, since, gone, said);
     }
 
-    private NodeRoute with(
-            Map<EntryPointScheme, OwnerRouter> otherVariants, Instant first, Optional<Instant> end) {
+    private NodeRoute with(Map<EntryPointScheme, OwnerRouter> otherVariants, Instant first, Optional<Instant> end) {
         return new NodeRoute(
                 router,
                 service,
@@ -226,6 +227,6 @@ public record NodeRoute(
                 otherVariants,
                 first,
                 end,
-                copies);
+                copyPolicy);
     }
 }

@@ -5,8 +5,8 @@ import org.bolabaden.outrider.config.registry.values.AddressRange;
 import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
-import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.names.ClaimedHost;
+import org.bolabaden.outrider.support.names.HostName;
 
 /** Validates offers, whose texts go into the proxies' files of every node. Pure. */
 public final class NodeRouteValidator {
@@ -33,11 +33,11 @@ public final class NodeRouteValidator {
                 && route.variants().values().stream().allMatch(NodeRouteValidator::canBe);
     }
 
-    private static boolean canBe(OwnerRouter variant) {
-        return isPriority(variant.priority())
-                && isPriority(variant.highest())
-                && (variant.tlsOptions().isEmpty() || isName(variant.tlsOptions()))
-                && variant.needs().allowed().stream()
+    private static boolean canBe(OwnerRouter router) {
+        return isPriority(router.priority())
+                && isPriority(router.highest())
+                && (router.tlsOptions().isEmpty() || isName(router.tlsOptions()))
+                && router.requirements().allowed().stream()
                         .allMatch(range -> AddressRange.parse(range).isPresent());
     }
 

@@ -20,9 +20,9 @@ import org.bolabaden.outrider.support.names.ClaimedHost;
  * @param plainEdge where they reach it over plain HTTP; empty if they cannot
  * @param entryPoints its names for the entry points of both edges
  * @param routes the routes that it serves for other nodes, sorted by host and router
- * @param closed hosts that demand something of visitors which no other node can pass on, such as a client certificate
+ * @param closed hosts that demand something of clients which no other node can pass on, such as a client certificate
  * @param home the routers that the node does not share
- * @param readTimeout the time in which a visitor must send the request; empty if there is no limit
+ * @param readTimeout the time in which a client must send the request; empty if there is no limit
  * @param facts the settings that decide which hop may be used; empty if the node's release knows only the hop by
  *     headers
  * @param passed the names that other nodes pass through to it
@@ -58,28 +58,27 @@ public record NodeRoutes(
     }
 
     public NodeRoutes with(PassthroughReport names) {
-        return new NodeRoutes(
-                edge, plainEdge, entryPoints, routes, closed, home, readTimeout, facts, names);
+        return new NodeRoutes(edge, plainEdge, entryPoints, routes, closed, home, readTimeout, facts, names);
     }
 
     public NodeRoutes withRoutes(List<NodeRoute> others) {
-        return new NodeRoutes(
-                edge, plainEdge, entryPoints, others, closed, home, readTimeout, facts, passed);
+        return new NodeRoutes(edge, plainEdge, entryPoints, others, closed, home, readTimeout, facts, passed);
     }
 
     /** Returns a copy of the offers with other edge URLs. */
     public NodeRoutes at(URI otherEdge, Optional<URI> otherPlainEdge) {
-        return new NodeRoutes(
-                otherEdge, otherPlainEdge, entryPoints, routes, closed, home, readTimeout, facts, passed);
+        return new NodeRoutes(otherEdge, otherPlainEdge, entryPoints, routes, closed, home, readTimeout, facts, passed);
     }
 
     /** Returns a copy that keeps the URLs and settings of the node's Traefik, and offers no routes. */
     public NodeRoutes withoutRoutes() {
-        return new NodeRoutes(
-                edge, plainEdge, entryPoints, List.of(), List.of(), List.of(), readTimeout, facts);
+        return new NodeRoutes(edge, plainEdge, entryPoints, List.of(), List.of(), List.of(), readTimeout, facts);
     }
 
-    /** Returns these offers for a node that redirects plain HTTP itself, and so need not ask for the owner's redirection. */
+    /**
+     * Returns these offers for a node that redirects plain HTTP itself, and so need not ask for the owner's
+     * redirection.
+     */
     public NodeRoutes withoutRedirects() {
         if (!entryPoints.redirects()) {
             return this;
@@ -150,7 +149,8 @@ public record NodeRoutes(
      * @param rule its rule, restricted to that host; empty if each node keeps the host to itself, or the rule is
      *     unknown
      * @param schemes the schemes of the entry points at which it listens
-     * @param tlsOptions the TLS options that it gives the host; empty for the default ones, or if other nodes cannot apply them
+     * @param tlsOptions the TLS options that it gives the host; empty for the default ones, or if other nodes cannot
+     *     apply them
      */
     public record HomeRouter(
             ClaimedHost host, int priority, String rule, Set<EntryPointScheme> schemes, String tlsOptions) {

@@ -29,7 +29,7 @@ public record NodeRoutesFile(Path path) {
             for (JsonNode one : nodes) {
                 String node = one.path("node").asText();
                 if (HostName.isValid(node)) {
-                    NodeRoutesJson.read(one).ifPresent(offers -> known.put(new NodeName(node), offers));
+                    NodeRoutesJson.read(one).ifPresent(routes -> known.put(new NodeName(node), routes));
                 }
             }
             return known;
@@ -57,8 +57,8 @@ public record NodeRoutesFile(Path path) {
      */
     public void write(Map<NodeName, NodeRoutes> known) throws IOException {
         ArrayNode nodes = JsonTrees.array();
-        known.forEach((node, offers) ->
-                NodeRoutesJson.write(offers, nodes.addObject().put("node", node.value())));
+        known.forEach(
+                (node, routes) -> NodeRoutesJson.write(routes, nodes.addObject().put("node", node.value())));
         FILE.write(path, new Stored(nodes));
     }
 }

@@ -14,9 +14,9 @@ import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughReport;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughReportJson;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostName;
-import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
  * Writes and reads {@link NodeRoutes} as JSON, a part of a node's report to its peers. An invalid route is left out,
@@ -31,32 +31,32 @@ public final class NodeRoutesJson {
     private NodeRoutesJson() {}
 
     /** Writes the offers into a JSON object. Equal offers give equal text. */
-    public static void write(NodeRoutes offers, ObjectNode into) {
-        into.put("edge", offers.edge().toString());
-        offers.plainEdge().ifPresent(url -> into.put("plain_edge", url.toString()));
+    public static void write(NodeRoutes routes, ObjectNode into) {
+        into.put("edge", routes.edge().toString());
+        routes.plainEdge().ifPresent(url -> into.put("plain_edge", url.toString()));
         ObjectNode names = into.putObject("entry_points");
-        offers.entryPoints().secure().ifPresent(name -> names.put("secure", name));
-        offers.entryPoints().plain().ifPresent(name -> names.put("plain", name));
-        names.put("certified", offers.entryPoints().certified());
-        names.put("redirects", offers.entryPoints().redirects());
-        offers.readTimeout().ifPresent(time -> into.put("read_timeout_seconds", time.toSeconds()));
+        routes.entryPoints().secure().ifPresent(name -> names.put("secure", name));
+        routes.entryPoints().plain().ifPresent(name -> names.put("plain", name));
+        names.put("certified", routes.entryPoints().certified());
+        names.put("redirects", routes.entryPoints().redirects());
+        routes.readTimeout().ifPresent(time -> into.put("read_timeout_seconds", time.toSeconds()));
         ArrayNode open = into.putArray("routes");
         ArrayNode guarded = into.putArray("guarded_routes");
-        offers.routes().forEach(route -> RouteJson.write(route, (isGuarded(route) ? guarded : open).addObject()));
-        offers.closed().forEach(into.putArray("closed")::add);
+        routes.routes().forEach(route -> RouteJson.write(route, (isGuarded(route) ? guarded : open).addObject()));
+        routes.closed().forEach(into.putArray("closed")::add);
         ArrayNode home = into.putArray("home");
-        offers.home().forEach(router -> write(router, home.addObject()));
-        offers.facts().ifPresent(facts -> TraefikCapabilitiesJson.write(facts, into.putObject("facts")));
-        if (!offers.passed().equals(PassthroughReport.NONE)) {
-            PassthroughReportJson.write(offers.passed(), into.putObject("passed"));
+        routes.home().forEach(router -> write(router, home.addObject()));
+        routes.facts().ifPresent(facts -> TraefikCapabilitiesJson.write(facts, into.putObject("facts")));
+        if (!routes.passed().equals(PassthroughReport.NONE)) {
+            PassthroughReportJson.write(routes.passed(), into.putObject("passed"));
         }
     }
 
     private static boolean isGuarded(NodeRoute route) {
         return route.variants().values().stream()
-                .map(OwnerRouter::needs)
-                .anyMatch(needs -> needs.ownerOnly()
-                        || !(needs.excused() || needs.repeated().isEmpty()));
+                .map(OwnerRouter::requirements)
+                .anyMatch(requirements -> requirements.ownerOnly()
+                        || !(requirements.excused() || requirements.repeated().isEmpty()));
     }
 
     private static void write(NodeRoutes.HomeRouter router, ObjectNode into) {

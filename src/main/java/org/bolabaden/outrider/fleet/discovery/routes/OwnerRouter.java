@@ -7,7 +7,7 @@ import org.bolabaden.outrider.fleet.ownership.AccessMiddleware;
  * The owner's router for a route over one scheme, HTTP or HTTPS.
  *
  * @param priority that router's priority
- * @param highest the highest priority among it and the routers that may get its requests and need the visitor's own
+ * @param highest the highest priority among it and the routers that may get its requests and need the client's own
  *     address
  * @param tlsOptions the name of its TLS options with their provider, or {@code default}; empty if it has no TLS, or the
  *     owner does not say
@@ -18,15 +18,15 @@ public record OwnerRouter(
         int priority,
         int highest,
         String tlsOptions,
-        HeaderHopRequirements needs,
+        HeaderHopRequirements requirements,
         boolean beforeRedirect,
         List<AccessMiddleware> guards) {
     public OwnerRouter {
         guards = guards.stream().sorted().toList();
     }
 
-    public OwnerRouter(int priority, int highest, String tlsOptions, HeaderHopRequirements needs) {
-        this(priority, highest, tlsOptions, needs, false, List.of());
+    public OwnerRouter(int priority, int highest, String tlsOptions, HeaderHopRequirements requirements) {
+        this(priority, highest, tlsOptions, requirements, false, List.of());
     }
 
     OwnerRouter with(HeaderHopRequirements other, int otherHighest) {
@@ -34,10 +34,10 @@ public record OwnerRouter(
     }
 
     public OwnerRouter guardedBy(List<AccessMiddleware> others) {
-        return new OwnerRouter(priority, highest, tlsOptions, needs, beforeRedirect, others);
+        return new OwnerRouter(priority, highest, tlsOptions, requirements, beforeRedirect, others);
     }
 
     public OwnerRouter asBeforeRedirect() {
-        return new OwnerRouter(priority, highest, tlsOptions, needs, true, guards);
+        return new OwnerRouter(priority, highest, tlsOptions, requirements, true, guards);
     }
 }

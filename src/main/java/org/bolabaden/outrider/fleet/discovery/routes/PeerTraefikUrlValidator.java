@@ -17,9 +17,9 @@ import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostName;
 
 /**
- * Checks where a peer says that its Traefik is. This node's Traefik would send visitors there, so an edge on the loopback or on a third
- * machine would open that to them. An edge counts only if it is at an address or a name that this node's own configuration gives the
- * peer, or if both resolve to the same addresses. Pure.
+ * Checks where a peer says that its Traefik is. This node's Traefik would send clients there, so an edge on the
+ * loopback or on a third machine would open that to them. An edge counts only if it is at an address or a name that
+ * this node's own configuration gives the peer, or if both resolve to the same addresses. Pure.
  *
  * @param resolved the addresses of host names
  */
@@ -30,8 +30,7 @@ public record PeerTraefikUrlValidator(
      * Returns the host names to resolve before the nodes' reported edges can be compared with their configured
      * addresses.
      */
-    public static Set<String> names(
-            NodeSettings settings, Registry registry, Map<NodeName, NodeRoutes> offers) {
+    public static Set<String> names(NodeSettings settings, Registry registry, Map<NodeName, NodeRoutes> offers) {
         PeerTraefikUrlValidator unresolved = new PeerTraefikUrlValidator(settings, registry, Map.of());
         Set<String> names = new TreeSet<>(Set.of(NodeAddresses.ownHost(settings, registry)));
         PeerList.of(settings, registry)

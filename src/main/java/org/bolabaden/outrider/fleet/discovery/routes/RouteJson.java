@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.routes.AuthMiddlewarePresence;
-import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.fleet.ownership.AccessMiddleware;
 import org.bolabaden.outrider.support.files.UnknownJsonKeys;
 import org.bolabaden.outrider.support.names.ClaimedHost;
@@ -24,7 +24,7 @@ import org.bolabaden.outrider.support.observe.PrintableText;
  * headers. {@code legs} repeats them for each scheme, with its {@link HeaderHopRequirements}.
  */
 public final class RouteJson {
-    private static final int LONGEST_CAUSE = 2_000;
+    private static final int MAX_CAUSE = 2_000;
     private static final Set<String> OF_ROUTE = Set.of(
             "host router service port rule whole path priority secure plain login http2 sticky since allowed gone conditional legs"
                     .split(" "));
@@ -36,7 +36,7 @@ public final class RouteJson {
 
     private static final String GUARDS = "guards";
     private static final int MAX_GUARDS = 100;
-    private static final int LONGEST_NAME = 300;
+    private static final int MAX_NAME = 300;
 
     private RouteJson() {}
 
@@ -65,8 +65,8 @@ public final class RouteJson {
         if (route.path().isEmpty()) {
             into.put("conditional", true);
         }
-        if (route.copies().isSaid()) {
-            into.withObjectProperty("notes").put("copies", route.copies().word());
+        if (route.copyPolicy().isSaid()) {
+            into.withObjectProperty("notes").put("copies", route.copyPolicy().word());
         }
         if (route.guard() == AuthMiddlewarePresence.LOGIN) {
             into.withObjectProperty("notes").put("guard", route.guard().word());
@@ -84,30 +84,30 @@ public final class RouteJson {
                         .put("kind", guard.kind())
                         .put("name", guard.name()));
         ObjectNode variants = into.putObject("legs");
-        route.variants().forEach((scheme, variant) -> write(variant, variants.putObject(scheme.word())));
+        route.variants().forEach((scheme, router) -> write(router, variants.putObject(scheme.word())));
     }
 
     /**
      * Writes a route's settings for one scheme as JSON. Default values are left out, because a node may have thousands
      * of routes.
      */
-    private static void write(OwnerRouter variant, ObjectNode into) {
-        HeaderHopRequirements needs = variant.needs();
-        into.put("priority", variant.priority());
-        if (variant.highest() != variant.priority()) {
-            into.put("highest", variant.highest());
+    private static void write(OwnerRouter router, ObjectNode into) {
+        HeaderHopRequirements requirements = router.requirements();
+        into.put("priority", router.priority());
+        if (router.highest() != router.priority()) {
+            into.put("highest", router.highest());
         }
-        if (!variant.tlsOptions().isEmpty()) {
-            into.put("tls_options", variant.tlsOptions());
+        if (!router.tlsOptions().isEmpty()) {
+            into.put("tls_options", router.tlsOptions());
         }
-        if (!needs.equals(HeaderHopRequirements.NONE)) {
-            into.put("needs", needs.level().name().toLowerCase(Locale.ROOT))
-                    .put("door", needs.exactEntryPoint())
-                    .put("cause", needs.cause())
-                    .put("certain", needs.certain())
-                    .put("excused", needs.excused());
-            needs.allowed().forEach(into.putArray("allowed")::add);
-            needs.repeated().forEach(into.putArray("repeated")::add);
+        if (!requirements.equals(HeaderHopRequirements.NONE)) {
+            into.put("needs", requirements.level().name().toLowerCase(Locale.ROOT))
+                    .put("door", requirements.exactEntryPoint())
+                    .put("cause", requirements.cause())
+                    .put("certain", requirements.certain())
+                    .put("excused", requirements.excused());
+            requirements.allowed().forEach(into.putArray("allowed")::add);
+            requirements.repeated().forEach(into.putArray("repeated")::add);
         }
     }
 
@@ -164,19 +164,18 @@ public final class RouteJson {
                                 priority,
                                 priority,
                                 "",
-                                HeaderHopRequirements.unjudged(
-                                        NodeRoutesJson.texts(route.path("allowed")))));
+                                HeaderHopRequirements.unjudged(NodeRoutesJson.texts(route.path("allowed")))));
             }
         }
         if (route.path("notes").path(BEFORE_REDIRECT).asBoolean()) {
-            variants.computeIfPresent(EntryPointScheme.HTTP, (_, variant) -> variant.asBeforeRedirect());
+            variants.computeIfPresent(EntryPointScheme.HTTP, (_, router) -> router.asBeforeRedirect());
         }
         variants.keySet().stream()
                 .findFirst()
                 .ifPresent(
-                        main -> variants.computeIfPresent(main, (_, variant) -> variant.guardedBy(namedGuards(route))));
-        variants.replaceAll((scheme, variant) ->
-                closedIfUnknown(variant, route, route.path("legs").path(scheme.word())));
+                        main -> variants.computeIfPresent(main, (_, router) -> router.guardedBy(namedGuards(route))));
+        variants.replaceAll((scheme, router) ->
+                closedIfUnknown(router, route, route.path("legs").path(scheme.word())));
         return variants;
     }
 
@@ -186,12 +185,12 @@ public final class RouteJson {
                 .valueStream()
                 .limit(MAX_GUARDS)
                 .map(one -> new AccessMiddleware(
-                        PrintableText.line(one.path("kind").asText(), LONGEST_NAME),
-                        PrintableText.line(one.path("name").asText(), LONGEST_NAME)))
+                        PrintableText.line(one.path("kind").asText(), MAX_NAME),
+                        PrintableText.line(one.path("name").asText(), MAX_NAME)))
                 .toList();
     }
 
-    private static OwnerRouter closedIfUnknown(OwnerRouter variant, JsonNode route, JsonNode from) {
+    private static OwnerRouter closedIfUnknown(OwnerRouter router, JsonNode route, JsonNode from) {
         List<String> unknown = new ArrayList<>(UnknownJsonKeys.beyond(route, OF_ROUTE));
         unknown.addAll(UnknownJsonKeys.beyond(from, OF_VARIANT));
         if (!LEVELS.contains(from.path("needs").asText("nothing"))) {
@@ -200,11 +199,11 @@ public final class RouteJson {
         String cause = "its route has a setting that this release does not know (" + String.join(", ", unknown)
                 + "); upgrade this node";
         return unknown.isEmpty()
-                ? variant
-                : variant.with(
+                ? router
+                : router.with(
                         HeaderHopRequirements.of(HeaderHopRequirements.Level.UNKNOWN, cause, true)
-                                .allowing(variant.needs().allowed()),
-                        variant.highest());
+                                .allowing(router.requirements().allowed()),
+                        router.highest());
     }
 
     private static OwnerRouter variant(JsonNode from) {
@@ -218,13 +217,13 @@ public final class RouteJson {
                         NodeRoutesJson.texts(from.path("allowed")),
                         NodeRoutesJson.texts(from.path("repeated")),
                         from.path("door").asBoolean(),
-                        PrintableText.line(from.path("cause").asText(), LONGEST_CAUSE),
+                        PrintableText.line(from.path("cause").asText(), MAX_CAUSE),
                         from.path("certain").asBoolean(),
                         from.path("excused").asBoolean()));
     }
 
     /**
-     * Parses how a route depends on the visitor's address. An unknown word from a later release gives {@code UNKNOWN},
+     * Parses how a route depends on the client's address. An unknown word from a later release gives {@code UNKNOWN},
      * for which no hop is safe.
      */
     private static HeaderHopRequirements.Level level(String word) {

@@ -18,7 +18,7 @@ import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
  * @param carries whether the node can pass requests on by the PROXY hop
  * @param wide the routers that take hosts which they do not name, such as a catch-all
  * @param tlsOptions the names of the TLS options that its files define and that ask for no client certificate
- * @param entryPoints the entry points for visitors
+ * @param entryPoints the entry points for clients
  * @param links which other nodes' edges the node does not reach directly
  * @param mark the mark of the node's requests; empty if its release sends none
  */
@@ -83,7 +83,7 @@ public record TraefikCapabilities(
     }
 
     /**
-     * The settings of one entry point for visitors.
+     * The settings of one entry point for clients.
      *
      * @param trusted the address ranges whose X-Forwarded headers it believes
      * @param proxyTrusted the address ranges whose PROXY header it believes

@@ -15,8 +15,8 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
-import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.names.ClaimedHost;
+import org.bolabaden.outrider.support.names.HostName;
 
 /** Writes and reads {@link TraefikCapabilities} as JSON. Invalid entries are left out when reading. */
 final class TraefikCapabilitiesJson {
@@ -91,8 +91,7 @@ final class TraefikCapabilitiesJson {
         if (!from.isObject()) {
             return Optional.empty();
         }
-        Map<EntryPointScheme, TraefikCapabilities.OfEntryPoint> entryPoints =
-                new EnumMap<>(EntryPointScheme.class);
+        Map<EntryPointScheme, TraefikCapabilities.OfEntryPoint> entryPoints = new EnumMap<>(EntryPointScheme.class);
         for (EntryPointScheme scheme : EntryPointScheme.values()) {
             if (from.has(scheme.word())) {
                 entryPoints.put(scheme, entryPoint(from.path(scheme.word())));
@@ -111,8 +110,7 @@ final class TraefikCapabilitiesJson {
                 entryPoints,
                 links(from),
                 HopSecret.parse(from.path("mark").asText()),
-                new WildcardHostReport(
-                        hosts(from.path("unlisted_patterns")), hosts(from.path("unserved_hosts"))),
+                new WildcardHostReport(hosts(from.path("unlisted_patterns")), hosts(from.path("unserved_hosts"))),
                 summary(from.path("summary"))));
     }
 

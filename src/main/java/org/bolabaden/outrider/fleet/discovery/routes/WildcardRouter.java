@@ -8,7 +8,7 @@ import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
- * A router for visitors that takes hosts which it does not name, such as a catch-all.
+ * A router for clients that takes hosts which it does not name, such as a catch-all.
  *
  * @param router its name, with its provider
  * @param rule empty if it cannot be read; it may then take any request

@@ -11,8 +11,9 @@ import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.observe.Event;
 
 /**
- * Copies of an application whose guards are of the same kinds, but have other names. One {@code forwardAuth} may be a login and the
- * other only ban addresses, which Outrider cannot tell. The copies are twins, and the user is told. Pure.
+ * Copies of an application whose guards are of the same kinds, but have other names. One {@code forwardAuth} may be a
+ * login and the other only ban addresses, which Outrider cannot tell. The copies are copies, and the user is told.
+ * Pure.
  */
 public record AccessControlMismatch(FleetWideRoute route) {
     private static final String REMEDY =

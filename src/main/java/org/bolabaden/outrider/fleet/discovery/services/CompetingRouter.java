@@ -40,9 +40,9 @@ public record CompetingRouter(String rule, int priority, Kind kind) {
         Stream<CompetingRouter> routes = host.routes().entrySet().stream()
                 .flatMap(node -> node.getValue().stream()
                         .flatMap(route -> route.variant(scheme).stream()
-                                .map(variant -> new CompetingRouter(
+                                .map(router -> new CompetingRouter(
                                         route.rule(),
-                                        variant.priority(),
+                                        router.priority(),
                                         kind(route, node.getKey().equals(self))))));
         return Stream.of(
                         routes,

@@ -13,13 +13,13 @@ import org.bolabaden.outrider.fleet.discovery.localroutes.RouteContainer;
  *
  * @param backend the backend, whose node is the owner and whose address is the edge by which this node reaches it
  * @param route the key by which the owner reports it as healthy
- * @param twin whether its visitors could go to another node
+ * @param copy whether its clients could go to another node
  * @param gone whether the owner's Traefik has lost the route
  * @param container the container behind the route; empty if it is another node's, or this node's Traefik does not show
  *     it now
  */
 public record DiscoveredBackend(
-        Backend backend, String route, boolean twin, boolean gone, Optional<RouteContainer> container) {
+        Backend backend, String route, boolean copy, boolean gone, Optional<RouteContainer> container) {
 
     /** Returns the backends of the routes that this node serves. Pure. */
     public static List<DiscoveredBackend> all(
@@ -48,10 +48,12 @@ public record DiscoveredBackend(
     }
 
     static boolean isWatched(Backend backend) {
-        return backend.check().schedule().patience().isPresent();
+        return backend.check().schedule().maxWait().isPresent();
     }
 
-    /** Returns false if its check only connects to the owner's Traefik, since no request may or can reach the container. */
+    /**
+     * Returns false if its check only connects to the owner's Traefik, since no request may or can reach the container.
+     */
     public boolean isAsked() {
         return !(backend.check() instanceof HealthCheckDefinition.Tls
                 || backend.check() instanceof HealthCheckDefinition.Tcp);

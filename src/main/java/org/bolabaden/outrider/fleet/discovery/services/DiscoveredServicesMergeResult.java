@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.RegistrySection;
+import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.HopConfig;
 import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
@@ -16,17 +16,17 @@ import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
-import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.hops.HaproxyToLocalTraefikHop;
 import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeCaCertificates;
 import org.bolabaden.outrider.fleet.discovery.localroutes.RouteContainer;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
+import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
 import org.bolabaden.outrider.fleet.ownership.AbsentNodes;
 import org.bolabaden.outrider.fleet.ownership.HostNameOwnershipRules;
-import org.bolabaden.outrider.fleet.ownership.RouteClaim;
 import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim;
+import org.bolabaden.outrider.fleet.ownership.RouteClaim;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
@@ -65,8 +65,8 @@ public record DiscoveredServicesMergeResult(
      * @param files the registry of services.yaml, with the services of Outrider's own labels
      */
     public static DiscoveredServicesMergeResult of(
-            NodeSettings settings, Registry files, Input known, HopChoices hops, RouteServices services) {
-        HostNameOwnershipRules owners = new HostNameOwnershipRules(files, known.nodes());
+            NodeSettings settings, Registry files, Input input, HopChoices hops, RouteServices services) {
+        HostNameOwnershipRules owners = new HostNameOwnershipRules(files, input.nodes());
         FleetWideRoutes all = services.all;
         RejectedHostClaimHandler refused = services.refused;
         Map<ClaimedHost, FleetRoutersForHostName> hosts = services.hosts;
@@ -75,8 +75,7 @@ public record DiscoveredServicesMergeResult(
         List<RefusedPeerRoute> yielded = new ArrayList<>();
         Map<ServiceName, Service> discovered = new LinkedHashMap<>();
         List<FleetWideRoute> routes = new ArrayList<>();
-        List<RefusedPeerRoute> unserved =
-                new ArrayList<>(refused.unserved().toList());
+        List<RefusedPeerRoute> unserved = new ArrayList<>(refused.unserved().toList());
         for (RouteServices.Planned planned : services.planned()) {
             tcp.unserved(hops.self(), planned.route()).forEach(yielded::add);
             unserved.addAll(planned.unserved());
@@ -100,13 +99,16 @@ public record DiscoveredServicesMergeResult(
                 .filter(one -> !tcp.take(one.host(), one.scheme()))
                 .map(one -> withOwnersOptions(one, hosts, hops)));
         unserved.addAll(yielded);
-        HopConfig forwarding = forwarding(settings, hops, closed, known)
-                .withWaysBack(new SpilloverRoutes(settings, hops, known.containers()).of(routes, discovered));
+        HopConfig hopConfig = forwarding(settings, hops, closed, input)
+                .withWaysBack(new SpilloverRoutes(settings, hops, input.containers()).of(routes, discovered));
         return new DiscoveredServicesMergeResult(
-                routes, unserved, all.refused(), with(files, discovered, services, forwarding));
+                routes, unserved, all.refused(), with(files, discovered, services, hopConfig));
     }
 
-    /** An open pattern that cannot be passed on leaves its requests to the lower routers, as it does while it is not shared. */
+    /**
+     * An open pattern that cannot be passed on leaves its requests to the lower routers, as it does while it is not
+     * shared.
+     */
     private static boolean mustBeRefused(HopConfig.Closed requests, FleetWideRoutes all) {
         return !requests.host().isPattern()
                 || all.routes().stream()
@@ -115,11 +117,12 @@ public record DiscoveredServicesMergeResult(
                                 && route.protection().equals(RouteClaim.Guard.NONE));
     }
 
-    /** Adds the TLS options that the host has at its owners, if this node defines them and they ask for no client certificate. */
+    /**
+     * Adds the TLS options that the host has at its owners, if this node defines them and they ask for no client
+     * certificate.
+     */
     private static HopConfig.Closed withOwnersOptions(
-            HopConfig.Closed closed,
-            Map<ClaimedHost, FleetRoutersForHostName> hosts,
-            HopChoices hops) {
+            HopConfig.Closed closed, Map<ClaimedHost, FleetRoutersForHostName> hosts, HopChoices hops) {
         if (closed.scheme() != EntryPointScheme.HTTPS) {
             return closed;
         }
@@ -130,8 +133,7 @@ public record DiscoveredServicesMergeResult(
         Optional<String> options = Optional.ofNullable(hosts.get(closed.host()))
                 .flatMap(host -> host.tlsOptionsForeignTo(hops.self()))
                 .filter(defined::contains);
-        return new HopConfig.Closed(
-                closed.host(), closed.rule(), closed.scheme(), closed.priority(), options);
+        return new HopConfig.Closed(closed.host(), closed.rule(), closed.scheme(), closed.priority(), options);
     }
 
     /**
@@ -146,13 +148,13 @@ public record DiscoveredServicesMergeResult(
     }
 
     private static HopConfig forwarding(
-            NodeSettings settings, HopChoices hops, List<HopConfig.Closed> closed, Input known) {
+            NodeSettings settings, HopChoices hops, List<HopConfig.Closed> closed, Input input) {
         List<HopConfig.Target> targets = hops.targets();
         Optional<DiscoverySettings> listening = targets.isEmpty() ? Optional.empty() : settings.discovery();
         return new HopConfig(
-                listening.map(wanted -> new HopConfig.Listener(
-                        wanted.hopBind(),
-                        known.hops().key(),
+                listening.map(desired -> new HopConfig.Listener(
+                        desired.hopBind(),
+                        input.hops().key(),
                         NodeCaCertificates.copy(settings),
                         hops.nodes().ofAll(),
                         targets,
@@ -160,19 +162,16 @@ public record DiscoveredServicesMergeResult(
                         new HaproxyToLocalTraefikHop(hops).proven())),
                 closed,
                 hops.nodes().ofPeers(),
-                known.authorities(),
+                input.authorities(),
                 hops.own().map(NodeRoutes::entryPoints).orElse(TraefikEntryPointNames.UNKNOWN),
                 hops.marks());
     }
 
     private static Registry with(
-            Registry files,
-            Map<ServiceName, Service> discovered,
-            RouteServices services,
-            HopConfig forwarding) {
+            Registry files, Map<ServiceName, Service> discovered, RouteServices services, HopConfig hopConfig) {
         if (discovered.isEmpty()
-                && forwarding.listener().isEmpty()
-                && forwarding.closed().isEmpty()) {
+                && hopConfig.listener().isEmpty()
+                && hopConfig.closed().isEmpty()) {
             return files;
         }
         Map<ServiceName, Service> all = new LinkedHashMap<>();
@@ -184,7 +183,7 @@ public record DiscoveredServicesMergeResult(
         int mark = services.planned().stream()
                 .filter(planned -> planned.service().isPresent())
                 .mapToInt(RouteServices.Planned::fingerprint)
-                .reduce(forwarding.toString().hashCode(), (before, next) -> 31 * before + next);
-        return files.with(all, Integer.toHexString(mark)).with(forwarding);
+                .reduce(hopConfig.toString().hashCode(), (before, next) -> 31 * before + next);
+        return files.with(all, Integer.toHexString(mark)).with(hopConfig);
     }
 }

@@ -10,9 +10,9 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.fleet.discovery.routes.OwnerRouter;
 import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
-import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.fleet.discovery.routes.WildcardRouter;
 import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
 import org.bolabaden.outrider.support.names.ClaimedHost;
@@ -30,8 +30,7 @@ record FleetRoutersForHostName(
         List<NodeRoutes.HomeRouter> wide) {
 
     /** Groups the nodes' offers by host. */
-    static Map<ClaimedHost, FleetRoutersForHostName> byHost(
-            NodeName self, Map<NodeName, NodeRoutes> offers) {
+    static Map<ClaimedHost, FleetRoutersForHostName> byHost(NodeName self, Map<NodeName, NodeRoutes> offers) {
         List<WildcardRouter> wide = Optional.ofNullable(offers.get(self))
                 .flatMap(NodeRoutes::facts)
                 .map(TraefikCapabilities::wide)
@@ -89,16 +88,17 @@ record FleetRoutersForHostName(
         return new FleetRoutersForHostName(others, home, wide);
     }
 
-    /** Returns the TLS options that all routers give the host; empty for the default ones, or if that node has a router for it. */
+    /**
+     * Returns the TLS options that all routers give the host; empty for the default ones, or if that node has a router
+     * for it.
+     */
     Optional<String> tlsOptionsForeignTo(NodeName self) {
         List<String> options = Stream.concat(
                         allRoutes()
                                 .filter(route -> route.gone().isEmpty())
                                 .flatMap(route -> route.variant(EntryPointScheme.HTTPS).stream())
                                 .map(OwnerRouter::tlsOptions),
-                        allHome()
-                                .filter(TcpRouterHosts::servesHttps)
-                                .map(NodeRoutes.HomeRouter::tlsOptions))
+                        allHome().filter(TcpRouterHosts::servesHttps).map(NodeRoutes.HomeRouter::tlsOptions))
                 .distinct()
                 .toList();
         boolean namedHere = routesOf(self).stream().anyMatch(TcpRouterHosts::servesHttps)

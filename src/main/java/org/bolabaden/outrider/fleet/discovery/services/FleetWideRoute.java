@@ -17,15 +17,16 @@ import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
  * @param owners the nodes that have the route, each with its offer; if none has it, those that had it last. With
  *     {@code one-at-a-time} they are in failover order
  * @param apart the nodes that have another application under the same name, each with its offer
- * @param listed the nodes that services.yaml gives the host to, or the node of a single holder that has a second copy; else empty
- * @param copies the owners' {@code X-Outrider-Copies} setting for the host
+ * @param listed the nodes that services.yaml gives the host to, or the node of a single holder that has a second copy;
+ *     else empty
+ * @param copyPolicy the owners' {@code X-Outrider-Copies} setting for the host
  */
 public record FleetWideRoute(
         ServiceName name,
         Map<NodeName, NodeRoute> owners,
         Map<NodeName, NodeRoute> apart,
         List<NodeName> listed,
-        CopyPolicy copies) {
+        CopyPolicy copyPolicy) {
     /** Returns the first owner's offer. All owners agree in everything that matters. */
     public NodeRoute route() {
         return owners.values().iterator().next();
@@ -62,16 +63,16 @@ public record FleetWideRoute(
 
     /**
      * Adds the node to the route's owners if it has a container for the route but services.yaml gives the host to other
-     * nodes. Outrider's routers can then override that container's label, as they do for an unhealthy twin.
+     * nodes. Outrider's routers can then override that container's label, as they do for an unhealthy copy.
      */
-    public FleetWideRoute asTwin(NodeName node) {
+    public FleetWideRoute asCopy(NodeName node) {
         if (!displaces(node)) {
             return this;
         }
         Map<NodeName, NodeRoute> all = new LinkedHashMap<>(owners);
         Map<NodeName, NodeRoute> others = new TreeMap<>(apart);
         all.put(node, others.remove(node));
-        return new FleetWideRoute(name, all, others, listed, copies);
+        return new FleetWideRoute(name, all, others, listed, copyPolicy);
     }
 
     public boolean isGone() {

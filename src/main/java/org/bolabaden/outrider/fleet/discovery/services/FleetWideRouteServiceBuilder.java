@@ -10,8 +10,8 @@ import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.DiscoveredHostnameSettings;
 import org.bolabaden.outrider.config.registry.DiscoveredServiceBackendFactory;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
-import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.RegistrySection;
+import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.checks.HttpStatusRanges;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
@@ -22,11 +22,11 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
-import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
 import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
 import org.bolabaden.outrider.fleet.discovery.localroutes.RouteContainer;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.support.names.HostName;
 
@@ -45,15 +45,15 @@ record FleetWideRouteServiceBuilder(
         Map<String, RouteContainer> containers,
         FleetRoutersForHostName host) {
 
-    Service of(FleetWideRoute shared, List<HopRouterSettings> variants) {
-        DiscoveredHostnameSettings wanted = rules.of(shared.route().host().text());
+    Service of(FleetWideRoute route, List<HopRouterSettings> variants) {
+        DiscoveredHostnameSettings desired = rules.of(route.route().host().text());
         Map<BackendId, Backend> backends = new LinkedHashMap<>();
-        shared.owners().forEach((node, own) -> {
+        route.owners().forEach((node, own) -> {
             if (node.equals(hops.self())
-                    || variants.stream().anyMatch(variant -> variant.edges().containsKey(node))) {
-                Backend backend = backend(shared.name(), node, own, wanted);
+                    || variants.stream().anyMatch(router -> router.edges().containsKey(node))) {
+                Backend backend = backend(route.name(), node, own, desired);
                 // If one owner is reached through another owner, both backends have the relaying node's address. Keep
-                // the relaying node's backend: it serves from its own twin, and forwards what it cannot serve.
+                // the relaying node's backend: it serves from its own copy, and forwards what it cannot serve.
                 backends.merge(
                         backend.id(),
                         backend,
@@ -61,25 +61,25 @@ record FleetWideRouteServiceBuilder(
             }
         });
         return new Service(
-                shared.name(),
+                route.name(),
                 RegistrySection.HTTP,
                 List.of(),
                 OptionalInt.empty(),
-                wanted.balance(),
+                desired.balance(),
                 Optional.empty(),
                 Optional.empty(),
                 List.of(),
-                wanted.maintenance(),
+                desired.maintenance(),
                 List.copyOf(backends.values()),
                 Optional.empty(),
                 List.of(),
                 Optional.empty(),
-                Optional.of(route(shared, variants, wanted)));
+                Optional.of(route(route, variants, desired)));
     }
 
-    private Backend backend(ServiceName name, NodeName node, NodeRoute own, DiscoveredHostnameSettings wanted) {
+    private Backend backend(ServiceName name, NodeName node, NodeRoute own, DiscoveredHostnameSettings desired) {
         NodeRoutes nodeOffers = Objects.requireNonNull(hops.offers().get(node));
-        String asked = askedName(own, wanted);
+        String asked = askedName(own, desired);
         boolean here = node.equals(hops.self());
         HealthCheckInterception interception = new HealthCheckInterception(hops, host, node, own, asked);
         Backend through = DiscoveredServiceBackendFactory.of(
@@ -90,10 +90,13 @@ record FleetWideRouteServiceBuilder(
                                 .filter(path -> own.whole()
                                         || !Rule.asWritten(own.rule()).isExactPath(asked, path))
                                 .filter(path -> !interception.isPossibleAt(path)),
-                        own.variant(own.mainScheme()).orElseThrow().needs().terms(),
+                        own.variant(own.mainScheme())
+                                .orElseThrow()
+                                .requirements()
+                                .terms(),
                         own.login(),
                         own.host().isPattern() && asked.equals(own.askedName()),
-                        wanted.check()
+                        desired.check()
                                 .filter(check -> own.path().isPresent()
                                         && takes(own, check.request().path()))
                                 .filter(check -> !interception.isPossibleAt(requestedPath(own, check))),
@@ -112,8 +115,8 @@ record FleetWideRouteServiceBuilder(
     }
 
     /** The check in services.yaml may give a pattern a name that its application knows. */
-    private static String askedName(NodeRoute route, DiscoveredHostnameSettings wanted) {
-        return wanted.check()
+    private static String askedName(NodeRoute route, DiscoveredHostnameSettings desired) {
+        return desired.check()
                 .flatMap(check -> check.request().host())
                 .filter(name -> route.host().covers(name)
                         && HostName.isValid(name)
@@ -123,7 +126,7 @@ record FleetWideRouteServiceBuilder(
 
     /** A check that accepts any status only sets the schedule. */
     private static String requestedPath(NodeRoute route, HealthCheckDefinition.Http check) {
-        return check.expect().status().equals(HttpStatusRanges.ANY_ANSWER)
+        return check.expect().status().equals(HttpStatusRanges.ANY_RESPONSE)
                 ? route.path().orElseThrow()
                 : check.request().path();
     }
@@ -133,22 +136,22 @@ record FleetWideRouteServiceBuilder(
     }
 
     private DiscoveredRoute route(
-            FleetWideRoute shared, List<HopRouterSettings> variants, DiscoveredHostnameSettings wanted) {
-        NodeRoute first = shared.route();
+            FleetWideRoute route, List<HopRouterSettings> variants, DiscoveredHostnameSettings desired) {
+        NodeRoute first = route.route();
         return new DiscoveredRoute(
                 first.router(),
                 first.rule(),
                 first.host(),
-                askedName(first, wanted),
+                askedName(first, desired),
                 first.path().orElse("/"),
                 first.guard(),
                 first.http2(),
                 first.sticky(),
                 variants,
                 hops.own().map(NodeRoutes::entryPoints).orElse(TraefikEntryPointNames.UNKNOWN),
-                shared.since(),
-                shared.contesting(),
-                shared.copies(),
+                route.since(),
+                route.contesting(),
+                route.copyPolicy(),
                 hops.ownMark());
     }
 }

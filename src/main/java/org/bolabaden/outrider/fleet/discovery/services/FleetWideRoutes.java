@@ -13,27 +13,27 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
 import org.bolabaden.outrider.fleet.ownership.HostNameOwnership;
 import org.bolabaden.outrider.fleet.ownership.HostNameOwnershipRules;
-import org.bolabaden.outrider.fleet.ownership.RouteClaim;
 import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim;
+import org.bolabaden.outrider.fleet.ownership.RouteClaim;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
- * The routes that all nodes serve: one named route for each group of twins that {@link HostNameOwnershipRules} lets serve. Pure,
- * and equal on all nodes that have the same offers.
+ * The routes that all nodes serve: one named route for each group of copies that {@link HostNameOwnershipRules} lets
+ * serve. Pure, and equal on all nodes that have the same offers.
  *
  * @param routes sorted by the names of their services
- * @param refused the claims that get no visitors from other nodes
+ * @param refused the claims that get no clients from other nodes
  */
 public record FleetWideRoutes(List<FleetWideRoute> routes, List<RejectedHostNameClaim> refused) {
 
-    private static final int LONGEST_NAME = 253;
+    private static final int MAX_NAME = 253;
 
     /**
      * Names the routes that have won their hosts.
@@ -42,27 +42,26 @@ public record FleetWideRoutes(List<FleetWideRoute> routes, List<RejectedHostName
      * @param owners the result of the contest between both kinds of label
      * @param files the registry of services.yaml, with the services of Outrider's own labels
      */
-    public static FleetWideRoutes of(
-            Map<RouteClaim, NodeRoute> offered, HostNameOwnership owners, Registry files) {
+    public static FleetWideRoutes of(Map<RouteClaim, NodeRoute> offered, HostNameOwnership owners, Registry files) {
         HostNameOwnership ownership = owners.ofTraefik();
         Map<ClaimedHost, List<RejectedHostNameClaim>> refused = ownership.refused().stream()
                 .collect(Collectors.groupingBy(refusal -> refusal.claim().host()));
         Map<ClaimedHost, CopyPolicy> copies = copies(ownership);
         Set<ServiceName> taken = new HashSet<>(files.services().keySet());
         List<FleetWideRoute> routes = new ArrayList<>();
-        for (List<RouteClaim> twins : oldestFirst(ownership)) {
-            ClaimedHost host = twins.getFirst().host();
-            ServiceName name = name(offer(oldest(twins), offered), taken);
+        for (List<RouteClaim> otherCopies : oldestFirst(ownership)) {
+            ClaimedHost host = otherCopies.getFirst().host();
+            ServiceName name = name(offer(oldest(otherCopies), offered), taken);
             taken.add(name);
             CopyPolicy said = Objects.requireNonNull(copies.get(host));
             routes.add(new FleetWideRoute(
                     name,
-                    byNode(twins, offered, said.takesTurns() ? new LinkedHashMap<>() : new TreeMap<>()),
-                    byNode(apart(twins, refused.getOrDefault(host, List.of())), offered, new TreeMap<>()),
+                    byNode(otherCopies, offered, said.takesTurns() ? new LinkedHashMap<>() : new TreeMap<>()),
+                    byNode(apart(otherCopies, refused.getOrDefault(host, List.of())), offered, new TreeMap<>()),
                     refused.getOrDefault(host, List.of()).stream()
                                     .anyMatch(refusal -> refusal.kind() == RejectedHostNameClaim.Kind.SECOND_COPY
-                                            && refusal.claim().hasRuleOf(twins.getFirst()))
-                            ? twins.stream().map(RouteClaim::node).toList()
+                                            && refusal.claim().hasRuleOf(otherCopies.getFirst()))
+                            ? otherCopies.stream().map(RouteClaim::node).toList()
                             : files.discovery().of(host.text()).nodes(),
                     said));
         }
@@ -75,7 +74,7 @@ public record FleetWideRoutes(List<FleetWideRoute> routes, List<RejectedHostName
         Map<ClaimedHost, CopyPolicy> copies = new HashMap<>();
         ownership.served().stream()
                 .flatMap(List::stream)
-                .forEach(claim -> copies.merge(claim.host(), claim.copies(), CopyPolicy::stricter));
+                .forEach(claim -> copies.merge(claim.host(), claim.copyPolicy(), CopyPolicy::stricter));
         return copies;
     }
 
@@ -86,27 +85,25 @@ public record FleetWideRoutes(List<FleetWideRoute> routes, List<RejectedHostName
                 .toList();
     }
 
-    private static RouteClaim oldest(List<RouteClaim> twins) {
-        return twins.stream().min(RouteClaim.OLDEST_FIRST).orElseThrow();
+    private static RouteClaim oldest(List<RouteClaim> copies) {
+        return copies.stream().min(RouteClaim.OLDEST_FIRST).orElseThrow();
     }
 
     /**
-     * Returns the claims of containers that have the same rule as these twins, but were refused the host name.
+     * Returns the claims of containers that have the same rule as these copies, but were refused the host name.
      * Containers on dead nodes that have been replaced are left out.
      */
-    private static List<RouteClaim> apart(List<RouteClaim> twins, List<RejectedHostNameClaim> refused) {
+    private static List<RouteClaim> apart(List<RouteClaim> copies, List<RejectedHostNameClaim> refused) {
         return refused.stream()
                 .filter(refusal -> refusal.kind() != RejectedHostNameClaim.Kind.REPLACED)
-                .filter(refusal -> refusal.holder().map(twins::contains).orElse(true))
+                .filter(refusal -> refusal.holder().map(copies::contains).orElse(true))
                 .map(RejectedHostNameClaim::claim)
-                .filter(twins.getFirst()::hasRuleOf)
+                .filter(copies.getFirst()::hasRuleOf)
                 .toList();
     }
 
     private static Map<NodeName, NodeRoute> byNode(
-            List<RouteClaim> claims,
-            Map<RouteClaim, NodeRoute> offered,
-            Map<NodeName, NodeRoute> into) {
+            List<RouteClaim> claims, Map<RouteClaim, NodeRoute> offered, Map<NodeName, NodeRoute> into) {
         claims.forEach(claim -> into.putIfAbsent(claim.node(), offer(claim, offered)));
         return into;
     }
@@ -140,6 +137,6 @@ public record FleetWideRoutes(List<FleetWideRoute> routes, List<RejectedHostName
     }
 
     private static ServiceName shortened(String name) {
-        return new ServiceName(name.substring(0, Math.min(name.length(), LONGEST_NAME)));
+        return new ServiceName(name.substring(0, Math.min(name.length(), MAX_NAME)));
     }
 }

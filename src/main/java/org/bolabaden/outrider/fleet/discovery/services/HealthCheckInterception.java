@@ -7,29 +7,26 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.values.AddressRange;
 import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes.HomeRouter;
-import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
 import org.bolabaden.outrider.fleet.traefik.model.HealthCheckRuleMatcher;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 
 /**
- * Finds out whether another router of the user's may get the health check of a route, while the route's clients still reach its container.
- * The check would then judge another container, or meet Outrider's router for another node and take the container for absent. Pure.
+ * Finds out whether another router of the user's may get the health check of a route, while the route's clients still
+ * reach its container. The check would then judge another container, or meet Outrider's router for another node and
+ * take the container for absent. Pure.
  *
- * <p>All nodes must come to the same answer, because only an owner that sends no request tells the others of a closed port. So the
- * answer does not depend on the node that asks.
+ * <p>All nodes must come to the same response, because only an owner that sends no request tells the others of a closed
+ * port. So the response does not depend on the node that asks.
  *
  * @param route the route as the owner offers it
  * @param askedName the host name in the check's request
  */
 record HealthCheckInterception(
-        HopChoices hops,
-        FleetRoutersForHostName host,
-        NodeName owner,
-        NodeRoute route,
-        String askedName) {
+        HopChoices hops, FleetRoutersForHostName host, NodeName owner, NodeRoute route, String askedName) {
 
     // A Traefik sees its own node's checks come from one of these, unless they come from the node's address.
     private static final List<String> LOOPBACK_AND_DOCKER = List.of("127.0.0.1", "::1", "172.16.0.0/12");
@@ -52,7 +49,7 @@ record HealthCheckInterception(
         Stream<String> shared = host.allRoutes()
                 .filter(other -> other.gone().isEmpty() && !harmless.contains(other.rule()))
                 .filter(other -> other.variant(scheme())
-                        .filter(variant -> mayOutrank(variant.priority()))
+                        .filter(router -> mayOutrank(router.priority()))
                         .isPresent())
                 .map(NodeRoute::rule);
         Stream<String> localOnly = host.allHome()
@@ -66,11 +63,14 @@ record HealthCheckInterception(
         return other.gone().isEmpty()
                 && other.service().equals(route.service())
                 && other.variant(scheme())
-                        .filter(variant -> !variant.needs().terms().matter())
+                        .filter(router -> !router.requirements().terms().matter())
                         .isPresent();
     }
 
-    /** Returns the same of the routers that do not name the host: the owner's, and those of a node that shares a pattern for it. */
+    /**
+     * Returns the same of the routers that do not name the host: the owner's, and those of a node that shares a pattern
+     * for it.
+     */
     private Stream<String> wildcardRules(HealthCheckRuleMatcher check) {
         return hops.offers().entrySet().stream()
                 .flatMap(node -> node.getValue().wide().stream()

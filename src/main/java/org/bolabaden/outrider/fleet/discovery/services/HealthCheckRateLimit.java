@@ -12,13 +12,13 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
  * Limits how often healthy containers are checked through their nodes' edges when there are many. Pure.
  *
  * <p>Each such check is a TLS handshake, which takes some milliseconds at either end: a thousand names every two
- * seconds would take a core of each node. So containers that have a twin get at most 50 checks a second in all. If a
- * name runs on one node, a verdict moves no visitor: this node's own such containers get five checks a second, and
+ * seconds would take a core of each node. So containers that have a copy get at most 50 checks a second in all. If a
+ * name runs on one node, a verdict moves no client: this node's own such containers get five checks a second, and
  * those of other nodes two.
  *
- * @param least the shortest time between two checks of a backend, by its service
+ * @param min the shortest time between two checks of a backend, by its service
  */
-public record HealthCheckRateLimit(Map<ServiceName, Duration> least) {
+public record HealthCheckRateLimit(Map<ServiceName, Duration> min) {
     private static final Duration FOR_EACH_IN_A_POOL = Duration.ofMillis(20);
     private static final Duration FOR_EACH_HERE = Duration.ofMillis(200);
     private static final Duration FOR_EACH_ELSEWHERE = Duration.ofMillis(500);

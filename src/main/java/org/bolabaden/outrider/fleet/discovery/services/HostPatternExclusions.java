@@ -17,25 +17,26 @@ import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.HopConfig;
 import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughName;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughReservation;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRoute;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes.HomeRouter;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRoute;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughName;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughReservation;
-import org.bolabaden.outrider.fleet.ownership.RouteClaim;
 import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim;
+import org.bolabaden.outrider.fleet.ownership.RouteClaim;
 import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
 import org.bolabaden.outrider.fleet.traefik.model.HostToRegexpRewriter;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
-import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.names.ClaimedHost;
+import org.bolabaden.outrider.support.names.HostName;
 
 /**
  * Finds the requests below a pattern of hosts that this node must not give to the pattern. Pure.
  *
- * <p>Those are the requests of the routers that outrank it, and at any priority those of a name that is guarded, local only, refused,
- * stopped, passed through or written in services.yaml. They then fare as they would if the pattern were not shared.
+ * <p>Those are the requests of the routers that outrank it, and at any priority those of a name that is guarded, local
+ * only, refused, stopped, passed through or written in services.yaml. They then fare as they would if the pattern were
+ * not shared.
  *
  * @param files the registry of services.yaml, with the services of Outrider's own labels
  * @param wide each node's routers that take hosts without naming them
@@ -51,10 +52,7 @@ record HostPatternExclusions(
     private static final int NAMES_IN_A_MATCHER = 50;
 
     HostPatternExclusions(
-            NodeName self,
-            Map<NodeName, NodeRoutes> offers,
-            Registry files,
-            List<RejectedHostNameClaim> refused) {
+            NodeName self, Map<NodeName, NodeRoutes> offers, Registry files, List<RejectedHostNameClaim> refused) {
         this(
                 self,
                 offers,
@@ -74,7 +72,10 @@ record HostPatternExclusions(
                 .toList();
     }
 
-    /** Returns the rules of the served routers whose priority is too near to keep them above Outrider's routers for the pattern. */
+    /**
+     * Returns the rules of the served routers whose priority is too near to keep them above Outrider's routers for the
+     * pattern.
+     */
     List<String> justAbove(Ranked router) {
         return texts(
                 router,
@@ -138,7 +139,7 @@ record HostPatternExclusions(
     }
 
     private Stream<Rule> ofNode(NodeName node, Ranked router) {
-        NodeRoutes said = Objects.requireNonNull(offers.get(node));
+        NodeRoutes routes = Objects.requireNonNull(offers.get(node));
         ClaimedHost pattern = router.pattern();
         return Stream.of(
                         routesBelow(node, router)
@@ -146,14 +147,14 @@ record HostPatternExclusions(
                                 .map(route -> Rule.asWritten(route.rule())),
                         homeBelow(node, router)
                                 .filter(home -> !(node.equals(self) && isNear(home.priority(), router)))
-                                .filter(home -> !isLowerCatchAll(said, home, router))
+                                .filter(home -> !isLowerCatchAll(routes, home, router))
                                 .map(HostPatternExclusions::ruleOf),
-                        said.patterns().unserved().stream()
+                        routes.patterns().unserved().stream()
                                 .filter(host -> !host.equals(pattern) && pattern.covers(host.text()))
                                 .filter(host ->
                                         !isServed(HostPatterns.matcher(host).text()))
                                 .map(HostPatterns::matcher),
-                        router.scheme() == EntryPointScheme.HTTPS ? withoutOurTls(said) : Stream.<Rule>empty(),
+                        router.scheme() == EntryPointScheme.HTTPS ? withoutOurTls(routes) : Stream.<Rule>empty(),
                         stayingAtHome(node, router))
                 .flatMap(Function.identity());
     }
@@ -191,7 +192,8 @@ record HostPatternExclusions(
         return route.gone().isEmpty()
                 && !isRefused(node, route)
                 && offers.values().stream()
-                        .noneMatch(said -> said.closed().contains(route.host().text()));
+                        .noneMatch(
+                                routes -> routes.closed().contains(route.host().text()));
     }
 
     /** Returns true if any node's container serves that rule. */
@@ -209,9 +211,9 @@ record HostPatternExclusions(
     }
 
     /** A catch-all that also names a host, as for a bare domain, keeps that host no more than any other. */
-    private static boolean isLowerCatchAll(NodeRoutes said, HomeRouter home, Ranked router) {
+    private static boolean isLowerCatchAll(NodeRoutes routes, HomeRouter home, Ranked router) {
         return home.priority() < router.priority()
-                && said.wide().stream()
+                && routes.wide().stream()
                         .filter(one -> one.at(home.host()).equals(Optional.of(home)))
                         .flatMap(one -> one.rule().stream())
                         .anyMatch(rule -> HostPatterns.in(rule).isEmpty()
@@ -222,21 +224,21 @@ record HostPatternExclusions(
         return home.rule().isEmpty() ? HostPatterns.matcher(home.host()) : Rule.asWritten(home.rule());
     }
 
-    private static Stream<Rule> withoutOurTls(NodeRoutes said) {
+    private static Stream<Rule> withoutOurTls(NodeRoutes routes) {
         Stream<String> passed = Stream.concat(
-                        said.passed().claims().stream().map(PassthroughRoute::name),
-                        said.passed().stopped().stream().map(PassthroughReservation::name))
-                .filter(name -> name.port() == PassthroughName.VISITORS)
+                        routes.passed().claims().stream().map(PassthroughRoute::name),
+                        routes.passed().stopped().stream().map(PassthroughReservation::name))
+                .filter(name -> name.port() == PassthroughName.CLIENTS)
                 .map(PassthroughName::host);
-        return Stream.concat(said.closed().stream(), passed)
+        return Stream.concat(routes.closed().stream(), passed)
                 .map(ClaimedHost::new)
                 .filter(host -> !host.isPattern())
                 .map(HostPatterns::matcher);
     }
 
     /**
-     * Returns the rules of the routers that take a part of the pattern's names without naming them, and are not shared. A catch-all is no
-     * such router: each node's ranks by its priority there, as it does beside a named host.
+     * Returns the rules of the routers that take a part of the pattern's names without naming them, and are not shared.
+     * A catch-all is no such router: each node's ranks by its priority there, as it does beside a named host.
      */
     private Stream<Rule> stayingAtHome(NodeName node, Ranked router) {
         Optional<String> usualName = HostPatterns.example(Rule.asWritten(router.rule()), router.pattern());

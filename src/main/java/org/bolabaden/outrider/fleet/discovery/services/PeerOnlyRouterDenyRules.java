@@ -6,8 +6,8 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.HopConfig;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.routes.OwnerRouter;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes.HomeRouter;
+import org.bolabaden.outrider.fleet.discovery.routes.OwnerRouter;
 
 /**
  * Finds the requests that this node must refuse because they belong to a router that another node does not share. On
@@ -24,7 +24,9 @@ record PeerOnlyRouterDenyRules(NodeName self, FleetRoutersForHostName host) {
                 .distinct();
     }
 
-    /** Returns the routers that count even below a catch-all, since their TLS options may keep it away from the host. */
+    /**
+     * Returns the routers that count even below a catch-all, since their TLS options may keep it away from the host.
+     */
     private Stream<HomeRouter> withTlsOptions() {
         boolean needed = host.wide().stream().anyMatch(TcpRouterHosts::servesHttps)
                 && host.allRoutes().noneMatch(TcpRouterHosts::servesHttps)
@@ -107,7 +109,7 @@ record PeerOnlyRouterDenyRules(NodeName self, FleetRoutersForHostName host) {
                         .filter(route -> route.rule().equals(shadow.rule()))
                         .filter(route -> allGone || route.gone().isEmpty())
                         .anyMatch(route -> route.variant(scheme)
-                                .filter(variant -> variant.priority() >= shadow.priority())
+                                .filter(router -> router.priority() >= shadow.priority())
                                 .isPresent())
                 || Stream.concat(host.homeOf(self).stream(), host.wide().stream())
                         .anyMatch(router -> router.rule().equals(shadow.rule())

@@ -7,10 +7,10 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.HopConfig;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
 import org.bolabaden.outrider.fleet.discovery.routes.LocalOnlyRouter;
-import org.bolabaden.outrider.fleet.ownership.RouteClaim;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
 import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim;
+import org.bolabaden.outrider.fleet.ownership.RouteClaim;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 import org.bolabaden.outrider.support.observe.TraefikRuleRedactor;
 
@@ -26,8 +26,8 @@ public record RejectedHostClaimHandler(
                 .filter(refusal ->
                         refusal.kind() == RejectedHostNameClaim.Kind.NOT_LISTED && wouldBeOpened(refusal.claim()))
                 .flatMap(refusal -> closed(refusal.claim())
-                        .map(requests -> new RefusedPeerRoute(
-                                requests, refusal.claim().node(), refusal.reason())));
+                        .map(requests ->
+                                new RefusedPeerRoute(requests, refusal.claim().node(), refusal.reason())));
     }
 
     /**
@@ -48,7 +48,9 @@ public record RejectedHostClaimHandler(
                         (_, host) -> host.without(claim.node(), claim.requests().rule())));
     }
 
-    /** Returns routers that refuse the visitors of this node's second copies, where no route leads them to the holder. */
+    /**
+     * Returns routers that refuse the clients of this node's second copies, where no route leads them to the holder.
+     */
     Stream<HopConfig.Closed> secondCopies(Collection<Service> served) {
         return refused.stream()
                 .filter(refusal -> refusal.kind() == RejectedHostNameClaim.Kind.SECOND_COPY
@@ -58,7 +60,7 @@ public record RejectedHostClaimHandler(
                         .flatMap(service -> service.route().stream())
                         .filter(route -> route.rule().equals(own.rule()))
                         .flatMap(route -> route.variants().stream())
-                        .noneMatch(variant -> variant.scheme() == own.scheme() && variant.priority() > own.priority()))
+                        .noneMatch(router -> router.scheme() == own.scheme() && router.priority() > own.priority()))
                 .map(own -> new HopConfig.Closed(
                         own.host(),
                         own.rule(),

@@ -10,17 +10,17 @@ import java.util.OptionalInt;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.HopRouterSettings;
 import org.bolabaden.outrider.config.registry.routes.HopConfig;
+import org.bolabaden.outrider.config.registry.routes.HopRouterSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
-import org.bolabaden.outrider.fleet.discovery.routes.OwnerRouter;
-import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
-import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
-import org.bolabaden.outrider.fleet.discovery.routes.HeaderHopRequirements;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
 import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
 import org.bolabaden.outrider.fleet.discovery.hops.HopUnavailableReasons;
+import org.bolabaden.outrider.fleet.discovery.routes.HeaderHopRequirements;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
+import org.bolabaden.outrider.fleet.discovery.routes.OwnerRouter;
+import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
 import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
 
 /**
@@ -31,7 +31,7 @@ import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
  */
 record RouteHopPlanner(
         HopChoices hops,
-        FleetWideRoute shared,
+        FleetWideRoute route,
         EntryPointScheme scheme,
         FleetRoutersForHostName host,
         HostPatternExclusions patterns) {
@@ -49,29 +49,27 @@ record RouteHopPlanner(
         boolean byProxy = !proxy.isEmpty() && (proxy.containsAll(headers) || !headers.containsAll(proxy));
         List<NodeName> reached = byProxy ? proxy : headers;
         RouterPriorities priorities = priorities();
-        OptionalInt above = priorities.above(shared.asTwin(hops.self()));
-        int below = priorities.below(shared);
+        OptionalInt above = priorities.above(route.asCopy(hops.self()));
+        int below = priorities.below(route);
         HostPatternExclusions.Ranked ranked = new HostPatternExclusions.Ranked(
-                shared.route().host(), shared.route().rule(), scheme, priorities.claimed(shared));
+                route.route().host(), route.route().rule(), scheme, priorities.claimed(route));
         List<String> others = patterns.of(ranked);
         return Stream.concat(reached.stream(), Stream.of(hops.self()))
                 .flatMap(node -> offered(node).stream())
                 .findFirst()
                 .map(first -> new HopRouterSettings(
                         scheme,
-                        shared.displaces(hops.self()) ? above.orElse(below) : below,
+                        route.displaces(hops.self()) ? above.orElse(below) : below,
                         above,
-                        Stream.concat(priorities.except(shared.asTwin(hops.self())).stream(), others.stream())
+                        Stream.concat(priorities.except(route.asCopy(hops.self())).stream(), others.stream())
                                 .toList(),
                         tlsOptions(),
-                        first.needs().terms(),
-                        priorities.guard(shared).map(guard -> guard.without(others)),
+                        first.requirements().terms(),
+                        priorities.guard(route).map(guard -> guard.without(others)),
                         edges(reached),
                         !byProxy
                                 ? HopRouterSettings.HopKind.HEADERS
-                                : isPool()
-                                        ? HopRouterSettings.HopKind.PROXY_POOL
-                                        : HopRouterSettings.HopKind.PROXY,
+                                : isPool() ? HopRouterSettings.HopKind.PROXY_POOL : HopRouterSettings.HopKind.PROXY,
                         patterns.withheld(ranked)));
     }
 
@@ -80,28 +78,25 @@ record RouteHopPlanner(
      * {@link #variant} is empty.
      */
     Optional<RefusedPeerRoute> unserved() {
-        if (shared.isGone() || shared.apart().containsKey(hops.self())) {
+        if (route.isGone() || route.apart().containsKey(hops.self())) {
             return Optional.empty();
         }
-        return others().flatMap(node ->
-                        whyNotByHeaders(node).map(why -> new RefusedPeerRoute(closed(), node, why)).stream())
+        return others().flatMap(
+                        node -> whyNotByHeaders(node).map(why -> new RefusedPeerRoute(closed(), node, why)).stream())
                 .findFirst();
     }
 
     private HopConfig.Closed closed() {
         return new HopConfig.Closed(
-                shared.route().host(),
-                shared.route().rule(),
-                scheme,
-                priorities().below(shared));
+                route.route().host(), route.route().rule(), scheme, priorities().below(route));
     }
 
     /**
-     * Returns the route's other owners that serve this scheme, the oldest first, so that a new twin changes nothing for
+     * Returns the route's other owners that serve this scheme, the oldest first, so that a new copy changes nothing for
      * the first.
      */
     private Stream<NodeName> others() {
-        return shared.owners().entrySet().stream()
+        return route.owners().entrySet().stream()
                 .sorted(Comparator.comparing(owner -> owner.getValue().since()))
                 .map(Map.Entry::getKey)
                 .filter(node -> !node.equals(hops.self())
@@ -110,23 +105,23 @@ record RouteHopPlanner(
     }
 
     private Optional<OwnerRouter> offered(NodeName node) {
-        return Optional.ofNullable(shared.owners().get(node)).flatMap(route -> route.variant(scheme));
+        return Optional.ofNullable(route.owners().get(node)).flatMap(route -> route.variant(scheme));
     }
 
     private Optional<String> whyNotByHeaders(NodeName node) {
         HopUnavailableReasons obstacles = new HopUnavailableReasons(hops);
         return barred(node)
-                .or(() -> shared.route().host().isPattern()
+                .or(() -> route.route().host().isPattern()
                         ? Optional.of(obstacles.ofPattern(entryPoint(node)))
                         : obstacles.whyNotByHeaders(
-                                entryPoint(node), offered(node).orElseThrow().needs()));
+                                entryPoint(node), offered(node).orElseThrow().requirements()));
     }
 
     /** Why neither hop may be used for that owner, with the remedy. */
     private Optional<String> barred(NodeName node) {
         return unknown(node)
                 .or(() -> hops.detour(node)
-                        .filter(shared.apart()::containsKey)
+                        .filter(route.apart()::containsKey)
                         .map(via -> "there is no direct link to " + node + ", and " + via
                                 + " (the relay node) has another application under this name;"
                                 + " remove that application, or fix the link"));
@@ -135,8 +130,8 @@ record RouteHopPlanner(
     /** Returns the parts of the node's offer that this release does not know, with the remedy. */
     private Optional<String> unknown(NodeName node) {
         return offered(node)
-                .map(OwnerRouter::needs)
-                .filter(needs -> needs.level() == HeaderHopRequirements.Level.UNKNOWN)
+                .map(OwnerRouter::requirements)
+                .filter(requirements -> requirements.level() == HeaderHopRequirements.Level.UNKNOWN)
                 .map(HeaderHopRequirements::cause);
     }
 
@@ -148,19 +143,20 @@ record RouteHopPlanner(
 
     /**
      * Returns true if HAProxy must balance the route's requests: several other nodes have the route, or it has a sticky
-     * cookie. Nodes that had it lately count too, so that a twin's restart reloads no HAProxy.
+     * cookie. Nodes that had it lately count too, so that a copy's restart reloads no HAProxy.
      */
     private boolean isPool() {
         long claims = host.routes().entrySet().stream()
                 .filter(one -> !one.getKey().equals(hops.self())
-                        && one.getValue().stream().anyMatch(shared.route()::isUnderSameRule))
+                        && one.getValue().stream().anyMatch(route.route()::isUnderSameRule))
                 .count();
-        return claims > 1 || shared.route().sticky();
+        return claims > 1 || route.route().sticky();
     }
 
     /**
-     * Returns the TLS options that this node's routers must name: those of its own label for the host, or else the first of an
-     * owner that this node has too. All routes of a host get the same, since Traefik gives routers that differ its default options.
+     * Returns the TLS options that this node's routers must name: those of its own label for the host, or else the
+     * first of an owner that this node has too. All routes of a host get the same, since Traefik gives routers that
+     * differ its default options.
      */
     private Optional<String> tlsOptions() {
         List<String> known = hops.own()

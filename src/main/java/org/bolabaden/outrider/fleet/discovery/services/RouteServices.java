@@ -22,8 +22,9 @@ import org.bolabaden.outrider.support.names.ClaimedHost;
 /**
  * The service of each shared route, or why this node has none. Immutable and pure.
  *
- * <p>The route of a named host is planned from its own host's routers, and from {@link HopChoices#withoutNamedHosts}. So it cannot
- * depend on another name, and keeps its service while those inputs are equal. A pattern depends on the names below it, and is always planned.
+ * <p>The route of a named host is planned from its own host's routers, and from {@link HopChoices#withoutNamedHosts}.
+ * So it cannot depend on another name, and keeps its service while those inputs are equal. A pattern depends on the
+ * names below it, and is always planned.
  */
 public final class RouteServices {
     final FleetWideRoutes all;
@@ -60,20 +61,20 @@ public final class RouteServices {
     public RouteServices(
             NodeSettings settings,
             Registry files,
-            DiscoveredServicesMergeResult.Input known,
-            HopChoices fleet,
+            DiscoveredServicesMergeResult.Input input,
+            HopChoices hops,
             FleetWideRoutes all,
             Optional<RouteServices> before) {
         this.all = all;
         this.settings = settings;
         this.rules = files.discovery();
-        this.hops = fleet.withoutNamedHosts();
-        this.containers = known.containers();
-        this.refused = new RejectedHostClaimHandler(fleet.self(), all.routes(), all.refused());
-        this.hosts = FleetRoutersForHostName.byHost(fleet.self(), fleet.offers());
+        this.hops = hops.withoutNamedHosts();
+        this.containers = input.containers();
+        this.refused = new RejectedHostClaimHandler(hops.self(), all.routes(), all.refused());
+        this.hosts = FleetRoutersForHostName.byHost(hops.self(), hops.offers());
         refused.removeFrom(hosts);
-        this.tcp = TcpRouterHosts.of(fleet.self(), fleet.offers(), hosts);
-        this.patterns = new HostPatternExclusions(fleet.self(), fleet.offers(), files, all.refused());
+        this.tcp = TcpRouterHosts.of(hops.self(), hops.offers(), hosts);
+        this.patterns = new HostPatternExclusions(hops.self(), hops.offers(), files, all.refused());
         Map<ServiceName, Planned> kept =
                 before.filter(this::hasSameRulesAs).map(last -> last.byName).orElse(Map.of());
         all.routes()
@@ -85,37 +86,36 @@ public final class RouteServices {
         return settings.equals(other.settings) && rules.equals(other.rules) && hops.equals(other.hops);
     }
 
-    private Planned planned(FleetWideRoute shared, Optional<Planned> last) {
-        ClaimedHost name = shared.route().host();
+    private Planned planned(FleetWideRoute route, Optional<Planned> last) {
+        ClaimedHost name = route.route().host();
         FleetRoutersForHostName host = Objects.requireNonNull(hosts.get(name));
         List<EntryPointScheme> schemes = Stream.of(EntryPointScheme.values())
                 .filter(scheme -> !tcp.take(name, scheme))
                 .toList();
         Optional<RouteContainer> container =
-                Optional.ofNullable(shared.owners().get(hops.self())).map(own -> containers.get(own.key()));
+                Optional.ofNullable(route.owners().get(hops.self())).map(own -> containers.get(own.key()));
         // The owners' order counts, which the equality of their map leaves out.
-        List<?> inputs = List.of(shared, shared.nodes(), host, schemes, container);
+        List<?> inputs = List.of(route, route.nodes(), host, schemes, container);
         return last.filter(known -> !name.isPattern() && known.inputs().equals(inputs))
-                .map(known -> new Planned(shared, inputs, known.service(), known.unserved(), known.fingerprint()))
-                .orElseGet(() -> plan(shared, inputs, host, schemes));
+                .map(known -> new Planned(route, inputs, known.service(), known.unserved(), known.fingerprint()))
+                .orElseGet(() -> plan(route, inputs, host, schemes));
     }
 
     private Planned plan(
-            FleetWideRoute shared, List<?> inputs, FleetRoutersForHostName host, List<EntryPointScheme> schemes) {
+            FleetWideRoute route, List<?> inputs, FleetRoutersForHostName host, List<EntryPointScheme> schemes) {
         List<HopRouterSettings> variants = new ArrayList<>();
         List<RefusedPeerRoute> unserved = new ArrayList<>();
         for (EntryPointScheme scheme : schemes) {
-            RouteHopPlanner choice = new RouteHopPlanner(hops, shared, scheme, host, patterns);
+            RouteHopPlanner choice = new RouteHopPlanner(hops, route, scheme, host, patterns);
             choice.variant()
                     .ifPresentOrElse(variants::add, () -> choice.unserved().ifPresent(unserved::add));
         }
         if (variants.isEmpty()) {
-            return new Planned(shared, inputs, Optional.empty(), unserved, 0);
+            return new Planned(route, inputs, Optional.empty(), unserved, 0);
         }
-        Service service =
-                new FleetWideRouteServiceBuilder(settings, rules, hops, containers, host).of(shared, variants);
+        Service service = new FleetWideRouteServiceBuilder(settings, rules, hops, containers, host).of(route, variants);
         return new Planned(
-                shared,
+                route,
                 inputs,
                 Optional.of(service),
                 unserved,

@@ -19,7 +19,7 @@ import org.bolabaden.outrider.fleet.discovery.services.CompetingRouter.Kind;
  * name at one entry point. Pure.
  *
  * <p>Routes keep the order that they would have in a single Traefik. A forwarding router gets the priority of the
- * owner's router, or one less if that number is free, so that a twin which starts on this node serves at once. It ranks
+ * owner's router, or one less if that number is free, so that a copy which starts on this node serves at once. It ranks
  * below the local container's router, but above it while that container is unhealthy, drained or gone.
  *
  * <p>Priorities are integers, so a forwarding router may have to share one with a route that should outrank it. Its
@@ -56,22 +56,22 @@ record RouterPriorities(
      * Returns the normal priority of Outrider's routers for the route. If a local container has a router for it too,
      * the priority is lower than that router's.
      */
-    int below(FleetWideRoute shared) {
-        String rule = shared.route().rule();
-        int claimed = claimed(shared);
+    int below(FleetWideRoute route) {
+        String rule = route.route().rule();
+        int claimed = claimed(route);
         int[] atHome = rivals(Kind.HOME)
                 .filter(router ->
                         router.rule().isEmpty() || (router.rule().equals(rule) && router.priority() > claimed))
                 .mapToInt(CompetingRouter::priority)
                 .toArray();
-        if (shared.isClaimedBy(self) || atHome.length > 0 || isKeptAtHome(rule, claimed)) {
+        if (route.isClaimedBy(self) || atHome.length > 0 || isKeptAtHome(rule, claimed)) {
             return RouterPriorityArithmetic.below(IntStream.of(atHome).reduce(claimed, Math::min));
         }
-        if (tiesWithCatchAll(claimed) && canRise(shared, claimed)) {
+        if (tiesWithCatchAll(claimed) && canRise(route, claimed)) {
             return RouterPriorityArithmetic.above(claimed);
         }
         // A name below a pattern may have the next lower number.
-        return shared.route().host().isPattern() ? claimed : standingIn(claimed);
+        return route.route().host().isPattern() ? claimed : standingIn(claimed);
     }
 
     /**
@@ -86,15 +86,15 @@ record RouterPriorities(
     }
 
     /**
-     * Returns the priority with which Outrider's router overrides the local container's label, to send its visitors to
-     * a twin. A label that the node had lately counts too, so that a container which comes back is checked before it
+     * Returns the priority with which Outrider's router overrides the local container's label, to send its clients to
+     * a copy. A label that the node had lately counts too, so that a container which comes back is checked before it
      * serves.
      *
      * @return empty if this node has no such label, or a router with an unknown rule has that priority
      */
-    OptionalInt above(FleetWideRoute shared) {
-        return served(shared).stream()
-                .filter(label -> canRise(shared, label))
+    OptionalInt above(FleetWideRoute route) {
+        return served(route).stream()
+                .filter(label -> canRise(route, label))
                 .mapToInt(RouterPriorityArithmetic::above)
                 .findFirst();
     }
@@ -104,15 +104,15 @@ record RouterPriorities(
      * express the order. These are the rules of higher routes that may end up with the same priority, and those of
      * local containers with equal priority, whose requests two nodes would otherwise forward to each other.
      */
-    List<String> except(FleetWideRoute shared) {
-        int claimed = claimed(shared);
-        int usual = below(shared);
+    List<String> except(FleetWideRoute route) {
+        int claimed = claimed(route);
+        int usual = below(route);
         Stream<CompetingRouter> equal =
                 rivals(Kind.LABEL).filter(label -> label.priority() == claimed && usual >= claimed);
         Stream<CompetingRouter> higher = Stream.concat(
-                usual > claimed ? nextAbove(shared, claimed) : Stream.empty(),
-                above(shared).isPresent()
-                        ? served(shared).stream().flatMap(label -> nextAbove(shared, label))
+                usual > claimed ? nextAbove(route, claimed) : Stream.empty(),
+                above(route).isPresent()
+                        ? served(route).stream().flatMap(label -> nextAbove(route, label))
                         : Stream.empty());
         return Stream.concat(equal, higher)
                 .map(CompetingRouter::rule)
@@ -123,36 +123,36 @@ record RouterPriorities(
 
     /**
      * Returns the router, ranked above the local container's, that refuses requests from nodes which did not handle the
-     * visitor's address as the route requires; empty if the route does not depend on that address.
+     * client's address as the route requires; empty if the route does not depend on that address.
      */
-    Optional<HopRouterSettings.Guard> guard(FleetWideRoute shared) {
-        return own(shared)
+    Optional<HopRouterSettings.Guard> guard(FleetWideRoute route) {
+        return own(route)
                 .flatMap(label -> label.variant(scheme))
-                .filter(variant -> variant.needs().terms().matter())
-                .map(variant -> {
-                    int priority = RouterPriorityArithmetic.above(variant.highest());
+                .filter(router -> router.requirements().terms().matter())
+                .map(ownerRouter -> {
+                    int priority = RouterPriorityArithmetic.above(ownerRouter.highest());
                     List<String> except = rivals.stream()
                             .filter(other -> other.kind() != Kind.WIDE)
-                            .filter(other -> other.priority() > variant.priority() && other.priority() <= priority)
+                            .filter(other -> other.priority() > ownerRouter.priority() && other.priority() <= priority)
                             .map(CompetingRouter::rule)
                             .filter(rule -> !rule.isEmpty()
-                                    && !rule.equals(shared.route().rule()))
+                                    && !rule.equals(route.route().rule()))
                             .filter(rule -> rivals(Kind.HOME)
                                     .noneMatch(router -> router.rule().equals(rule)))
                             .distinct()
                             .toList();
                     return new HopRouterSettings.Guard(
-                            priority, variant.needs().terms(), except);
+                            priority, ownerRouter.requirements().terms(), except);
                 });
     }
 
     /** The lowest priority that a node's label gives the route. */
-    int claimed(FleetWideRoute shared) {
-        return claims(shared).min().orElse(0);
+    int claimed(FleetWideRoute route) {
+        return claims(route).min().orElse(0);
     }
 
-    private IntStream claims(FleetWideRoute shared) {
-        return Stream.concat(shared.owners().values().stream(), shared.apart().values().stream())
+    private IntStream claims(FleetWideRoute sharedRoute) {
+        return Stream.concat(sharedRoute.owners().values().stream(), sharedRoute.apart().values().stream())
                 .flatMap(route -> route.variant(scheme).stream())
                 .mapToInt(OwnerRouter::priority);
     }
@@ -175,30 +175,30 @@ record RouterPriorities(
                 || rivals(Kind.WIDE).anyMatch(wide -> wide.priority() == priority);
     }
 
-    private boolean canRise(FleetWideRoute shared, int from) {
-        return nextAbove(shared, from)
-                .allMatch(other -> NodeRouteValidator.isRule(
-                        other.rule(), shared.route().host()));
+    private boolean canRise(FleetWideRoute route, int from) {
+        return nextAbove(route, from)
+                .allMatch(other ->
+                        NodeRouteValidator.isRule(other.rule(), route.route().host()));
     }
 
-    /** Returns the routers whose priority is one step above the given one, except those of the route's own twins. */
-    private Stream<CompetingRouter> nextAbove(FleetWideRoute shared, int priority) {
+    /** Returns the routers whose priority is one step above the given one, except those of the route's own copies. */
+    private Stream<CompetingRouter> nextAbove(FleetWideRoute route, int priority) {
         int next = RouterPriorityArithmetic.above(priority);
-        boolean twinThere = claims(shared).anyMatch(claim -> claim == next);
+        boolean copyThere = claims(route).anyMatch(claim -> claim == next);
         return rivals.stream()
                 .filter(other -> other.takesRequests() && other.priority() == next)
                 .filter(other ->
-                        !(twinThere && other.rule().equals(shared.route().rule())));
+                        !(copyThere && other.rule().equals(route.route().rule())));
     }
 
     /**
      * Returns the priority of the local container's router for the route. It is empty if there is none, or if the
-     * container is no twin of the owners' containers, so that its visitors must not go there.
+     * container is no copy of the owners' containers, so that its clients must not go there.
      */
-    private Optional<Integer> served(FleetWideRoute shared) {
-        return own(shared)
-                .filter(label -> !shared.apart().containsKey(self)
-                        && (shared.owners().containsKey(self) || label.isOfTheSame(shared.route())))
+    private Optional<Integer> served(FleetWideRoute route) {
+        return own(route)
+                .filter(label -> !route.apart().containsKey(self)
+                        && (route.owners().containsKey(self) || label.isOfTheSame(route.route())))
                 .flatMap(label -> label.variant(scheme))
                 .map(OwnerRouter::priority);
     }
@@ -207,10 +207,10 @@ record RouterPriorities(
      * Returns this node's own version of the shared route, from its containers' labels. After a router is renamed both
      * versions are known for a while, and the existing one is preferred to the removed one.
      */
-    private Optional<NodeRoute> own(FleetWideRoute shared) {
+    private Optional<NodeRoute> own(FleetWideRoute route) {
         return labels.stream()
-                .filter(label -> label.isUnderSameRule(shared.route())
-                        && (shared.isClaimedBy(self) || label.isOfTheSame(shared.route())))
+                .filter(label -> label.isUnderSameRule(route.route())
+                        && (route.isClaimedBy(self) || label.isOfTheSame(route.route())))
                 .min(Comparator.comparing(label -> label.gone().isPresent()));
     }
 

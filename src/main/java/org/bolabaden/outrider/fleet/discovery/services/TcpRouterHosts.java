@@ -8,33 +8,31 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.HopConfig;
 import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughName;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRoute;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRoute;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughName;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
- * The hosts whose connections belong to a TCP router at this node's entry point for visitors. Traefik prefers any HTTPS router that names a
- * host to every TCP router, so Outrider must write no such router for them. Pure.
+ * The hosts whose connections belong to a TCP router at this node's entry point for clients. Traefik prefers any HTTPS
+ * router that names a host to every TCP router, so Outrider must write no such router for them. Pure.
  */
 public record TcpRouterHosts(Set<String> hosts) {
 
     static TcpRouterHosts of(
-            NodeName self,
-            Map<NodeName, NodeRoutes> offers,
-            Map<ClaimedHost, FleetRoutersForHostName> http) {
+            NodeName self, Map<NodeName, NodeRoutes> offers, Map<ClaimedHost, FleetRoutersForHostName> http) {
         Set<String> hosts = new HashSet<>();
         offers.forEach((node, nodeOffers) -> nodeOffers.passed().claims().stream()
-                .filter(claim -> claim.name().port() == PassthroughName.VISITORS)
-                .filter(claim -> node.equals(self)
-                        ? claim.kind() == PassthroughRoute.Kind.TCP
-                        : claim.standing() != PassthroughRoute.Standing.OWN
-                                && Optional.ofNullable(http.get(new ClaimedHost(
-                                                claim.name().host())))
-                                        .filter(host -> outranks(host, claim, self))
+                .filter(route -> route.name().port() == PassthroughName.CLIENTS)
+                .filter(route -> node.equals(self)
+                        ? route.kind() == PassthroughRoute.Kind.TCP
+                        : route.standing() != PassthroughRoute.Standing.OWN
+                                && Optional.ofNullable(http.get(
+                                                new ClaimedHost(route.name().host())))
+                                        .filter(host -> outranks(host, route, self))
                                         .isEmpty())
-                .forEach(claim -> hosts.add(claim.name().host())));
+                .forEach(route -> hosts.add(route.name().host())));
         return new TcpRouterHosts(hosts);
     }
 
@@ -42,8 +40,8 @@ public record TcpRouterHosts(Set<String> hosts) {
      * Returns true if a node has an HTTPS router for the host that Traefik prefers to a TCP router. The host's TLS
      * connections are then not passed through to the node that claims them.
      */
-    private static boolean outranks(FleetRoutersForHostName host, PassthroughRoute claim, NodeName self) {
-        boolean ofAnyNode = claim.kind() == PassthroughRoute.Kind.TCP;
+    private static boolean outranks(FleetRoutersForHostName host, PassthroughRoute route, NodeName self) {
+        boolean ofAnyNode = route.kind() == PassthroughRoute.Kind.TCP;
         return (ofAnyNode ? host.allHome() : host.homeOf(self).stream()).anyMatch(TcpRouterHosts::servesHttps)
                 || (ofAnyNode ? host.allRoutes() : host.routesOf(self).stream()).anyMatch(TcpRouterHosts::servesHttps);
     }
@@ -63,9 +61,9 @@ public record TcpRouterHosts(Set<String> hosts) {
     /**
      * Returns the routes of other nodes that this node does not serve over HTTPS because a TCP router has their host.
      */
-    Stream<RefusedPeerRoute> unserved(NodeName self, FleetWideRoute shared) {
-        NodeRoute route = shared.route();
-        return shared.owners().keySet().stream()
+    Stream<RefusedPeerRoute> unserved(NodeName self, FleetWideRoute sharedRoute) {
+        NodeRoute route = sharedRoute.route();
+        return sharedRoute.owners().keySet().stream()
                 .filter(node -> !node.equals(self)
                         && servesHttps(route)
                         && hosts.contains(route.host().text()))

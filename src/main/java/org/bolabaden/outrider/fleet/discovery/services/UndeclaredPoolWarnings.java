@@ -23,10 +23,10 @@ import org.bolabaden.outrider.support.observe.Event;
 
 /**
  * The names whose clients are now balanced over copies on several nodes (a pool), though neither a label nor
- * services.yaml asks for that. A second copy of an application with data is often a mistake, so the operator is
+ * services.yaml asks for that. A second copy of an application with data is often an error, so the operator is
  * notified once. Immutable and pure.
  *
- * @param told when each name was reported; it stays here as long as it is served, so that a twin's restart is not
+ * @param told when each name was reported; it stays here as long as it is served, so that a copy's restart is not
  *     reported again
  */
 public record UndeclaredPoolWarnings(Map<String, Instant> told) {
@@ -54,7 +54,7 @@ public record UndeclaredPoolWarnings(Map<String, Instant> told) {
             for (FleetWideRoute route : routes) {
                 String host = route.route().host().text();
                 names.add(host);
-                // A copy that has ended stays an owner for a while, as after a move, and shares no visitors. The last
+                // A copy that has ended stays an owner for a while, as after a move, and shares no clients. The last
                 // route of a node even counts as present, since its Traefik may only have lost Docker.
                 List<NodeName> running = route.owners().entrySet().stream()
                         .filter(owner -> owner.getValue().gone().isEmpty())
@@ -62,12 +62,10 @@ public record UndeclaredPoolWarnings(Map<String, Instant> told) {
                         .map(Map.Entry::getKey)
                         .toList();
                 if (running.size() > 1
-                        && !route.copies().isSaid()
+                        && !route.copyPolicy().isSaid()
                         && route.listed().isEmpty()) {
                     pools.putIfAbsent(
-                            host,
-                            new UndeclaredPool(
-                                    route.name(), host, running, UndeclaredPool.Labels.OF_TRAEFIK));
+                            host, new UndeclaredPool(route.name(), host, running, UndeclaredPool.Labels.OF_TRAEFIK));
                 }
             }
             labelledPools.forEach(pool -> pools.putIfAbsent(pool.name(), pool));
@@ -92,8 +90,8 @@ public record UndeclaredPoolWarnings(Map<String, Instant> told) {
     }
 
     /**
-     * Returns the note in {@code outrider status} that lists the pools which began within the last day, the latest first. It is
-     * information, not a fault.
+     * Returns the note in {@code outrider status} that lists the pools which began within the last day, the latest
+     * first. It is information, not a fault.
      */
     public Optional<Cause> note(Present present, Instant now) {
         List<UndeclaredPool> pools = present.pools().stream()
@@ -113,10 +111,7 @@ public record UndeclaredPoolWarnings(Map<String, Instant> told) {
                                         + " more are now load-balanced across nodes",
                         "",
                         pools.stream().map(UndeclaredPool::description).collect(Collectors.joining("; ")),
-                        pools.stream()
-                                .map(UndeclaredPool::remedy)
-                                .distinct()
-                                .collect(Collectors.joining(" ")),
+                        pools.stream().map(UndeclaredPool::remedy).distinct().collect(Collectors.joining(" ")),
                         told.getOrDefault(first.name(), now),
                         Cause.About.CONFIGURATION,
                         List.of()));

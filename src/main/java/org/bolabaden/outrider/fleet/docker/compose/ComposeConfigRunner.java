@@ -59,8 +59,8 @@ public record ComposeConfigRunner(List<List<String>> commands) {
                 file -> words.addAll(List.of("--file", file.toAbsolutePath().toString())));
         words.addAll(List.of("--profile", "*", "config", "--format", "json"));
         words.addAll(List.of(options));
-        try (ProcessRunner commands = new ProcessRunner(new ProcessRunner.Manner(false, Duration.ZERO, MAX_OUTPUT))) {
-            return commands.run(words, environment, LIMIT) instanceof ProcessRunner.Result.Ended ended
+        try (ProcessRunner runner = new ProcessRunner(new ProcessRunner.Manner(false, Duration.ZERO, MAX_OUTPUT))) {
+            return runner.run(words, environment, LIMIT) instanceof ProcessRunner.Result.Ended ended
                             && ended.exit() == 0
                     ? Optional.of(ended.output())
                     : Optional.empty();

@@ -47,19 +47,19 @@ record ComposeFile(Path path, JsonNode tree, Map<String, String> places, List<St
      * @throws ConfigurationException if it is no Compose file
      */
     static ComposeFile read(SourceFile file) throws ConfigurationException {
-        // Outrider's own YAML reader reports mistakes with their place. It refuses multi-line values, which Compose
+        // Outrider's own YAML reader reports errors with their place. It refuses multi-line values, which Compose
         // accepts, so a second parser builds the tree.
-        ErrorCollector mistakes = new ErrorCollector();
-        Optional<YamlNode> root = new YamlReader(mistakes, key -> true).read(file);
+        ErrorCollector errors = new ErrorCollector();
+        Optional<YamlNode> root = new YamlReader(errors, key -> true).read(file);
         JsonNode tree;
         try {
             if (root.isEmpty()) {
-                mistakes.throwIfAny();
+                errors.throwIfAny();
             }
             tree = FileConfigParser.yaml(TextFileDecoder.of(file.bytes()).text())
                     .node();
         } catch (YamlEngineException duplicateKey) {
-            mistakes.throwIfAny();
+            errors.throwIfAny();
             throw foreign(file);
         }
         if (!tree.path("services").isObject() && !tree.has("include")) {
@@ -71,25 +71,28 @@ record ComposeFile(Path path, JsonNode tree, Map<String, String> places, List<St
                 && top.find("services").map(YamlNode.Entry::value).orElse(top) instanceof YamlNode.Mapping services) {
             services.entries()
                     .forEach(one -> places.put(
-                            one.key().text(), name + ":" + one.key().place().line()));
+                            one.key().text(), name + ":" + one.key().position().line()));
         }
-        return new ComposeFile(file.path(), tree, places, tags(mistakes, name));
+        return new ComposeFile(file.path(), tree, places, tags(errors, name));
     }
 
-    private static List<String> tags(ErrorCollector mistakes, String name) {
-        return mistakes.sorted().stream()
+    private static List<String> tags(ErrorCollector errors, String name) {
+        return errors.sorted().stream()
                 .filter(error -> error.message().startsWith(YamlReader.FOREIGN_TAG))
                 .map(error -> name + ":" + error.line())
                 .toList();
     }
 
     private static ConfigurationException foreign(SourceFile file) {
-        ErrorCollector mistakes = new ErrorCollector();
-        mistakes.add(SourcePosition.startOf(file.path()), "has no services, expected a Compose file");
-        return new ConfigurationException(mistakes.sorted());
+        ErrorCollector errors = new ErrorCollector();
+        errors.add(SourcePosition.startOf(file.path()), "has no services, expected a Compose file");
+        return new ConfigurationException(errors.sorted());
     }
 
-    /** Returns true for what {@code docker compose config} prints: it names the project and each network, and has absolute paths. */
+    /**
+     * Returns true for what {@code docker compose config} prints: it names the project and each network, and has
+     * absolute paths.
+     */
     boolean isResolved() {
         return tree.has("name")
                 && !tree.has("include")

@@ -49,20 +49,23 @@ public record ComposeProject(List<Container> containers, List<String> unread) {
         return projects;
     }
 
-    /** {@code docker compose up} reads the override file beside a file of the usual name; with {@code --file} it does not. */
+    /**
+     * {@code docker compose up} reads the override file beside a file of the usual name; with {@code --file} it does
+     * not.
+     */
     private static List<ComposeFile> withOverride(List<ComposeFile> named) throws ConfigurationException {
         Path first = named.getFirst().path();
         if (named.size() > 1 || !String.valueOf(first.getFileName()).matches("(docker-)?compose\\.ya?ml")) {
             return named;
         }
-        ErrorCollector mistakes = new ErrorCollector();
+        ErrorCollector errors = new ErrorCollector();
         Optional<SourceFile> override = Stream.of("compose", "docker-compose")
                 .flatMap(name -> Stream.of(name + ".override.yml", name + ".override.yaml"))
                 .map(first::resolveSibling)
                 .filter(Files::exists)
                 .findFirst()
-                .flatMap(path -> SourceFile.read(path, mistakes));
-        mistakes.throwIfAny();
+                .flatMap(path -> SourceFile.read(path, errors));
+        errors.throwIfAny();
         return override.isEmpty() ? named : List.of(named.getFirst(), ComposeFile.read(override.get()));
     }
 

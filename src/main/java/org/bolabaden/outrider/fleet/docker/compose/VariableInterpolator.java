@@ -24,7 +24,7 @@ record VariableInterpolator(Map<String, String> known) {
             "\\s*+(?:export\\s++)?(\\w++)\\s*+[=:]\\s*+(?:\"([^\"]*+)\"|'([^']*+)'|(.*?))(?:\\s++#.*)?\\s*+");
     private static final int DEEPEST = 10;
     // Values are limited in length, because lines of .env that each repeat the one before grow exponentially.
-    private static final int LONGEST = 65_536;
+    private static final int MAX = 65_536;
 
     /** Reads the variables for the Compose files of a directory. */
     static VariableInterpolator of(Path directory, Map<String, String> environment) {
@@ -49,7 +49,7 @@ record VariableInterpolator(Map<String, String> known) {
         String written = line.group(2) != null ? line.group(2) : line.group(4);
         if (written == null) {
             known.put(line.group(1), line.group(3));
-        } else if (missing(written).isEmpty() && fill(written).length() <= LONGEST) {
+        } else if (missing(written).isEmpty() && fill(written).length() <= MAX) {
             known.put(line.group(1), fill(written));
         }
     }
@@ -82,7 +82,7 @@ record VariableInterpolator(Map<String, String> known) {
             String other = text.substring(start.end(), Math.max(start.end(), from - 1));
             Optional<String> value =
                     Optional.ofNullable(known.get(name)).filter(set -> !operator.startsWith(":") || !set.isEmpty());
-            boolean tooMuch = depth >= DEEPEST || filled.length() > text.length() + LONGEST;
+            boolean tooMuch = depth >= DEEPEST || filled.length() > text.length() + MAX;
             if (!tooMuch && operator.endsWith(value.isPresent() ? "+" : "-")) {
                 filled.append(fill(other, unset, depth + 1));
             } else if (tooMuch || (value.isEmpty() && !operator.endsWith("+"))) {

@@ -28,11 +28,14 @@ import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.observe.NameListFormatter;
 import org.bolabaden.outrider.support.observe.PrintableText;
 
-/** Finds the logins that Traefik accepts although they guard nothing, or let no user in. Each may be meant, so it is only a note. Pure. */
+/**
+ * Finds the logins that Traefik accepts although they guard nothing, or let no user in. Each may be meant, so it is
+ * only a note. Pure.
+ */
 final class AuthMisconfigurations {
     private static final Set<String> LOGINS = Set.of("basicauth", "digestauth", "forwardauth");
     private static final String ROUTERS = "traefik.http.routers.";
-    private static final int LONGEST = 500;
+    private static final int MAX = 500;
     // The forms that Traefik can compare a password with: MD5, bcrypt and SHA-1.
     private static final Pattern USER = Pattern.compile(
             "[^:]*:(?:\\$(?:apr)?1\\$[^$]*\\$[./A-Za-z0-9]{22}|\\$2[abxy]\\$[0-9]{2}\\$[./A-Za-z0-9]{53}|\\{SHA\\}[+/A-Za-z0-9]{27}=)");
@@ -91,7 +94,10 @@ final class AuthMisconfigurations {
                 .noneMatch(middleware -> middleware.guards() || middleware.redirects());
     }
 
-    /** Only {@code usedBy} shows the use by Outrider's own routers. Outrider's own middlewares have a colon in their names. */
+    /**
+     * Only {@code usedBy} shows the use by Outrider's own routers. Outrider's own middlewares have a colon in their
+     * names.
+     */
     private Stream<Cause> unused() {
         TraefikConfig.Routing http = traefik.http();
         Set<String> used = Stream.of(
@@ -115,7 +121,10 @@ final class AuthMisconfigurations {
                 .map(this::unused);
     }
 
-    /** A login server's own labels often define the middleware for the other containers, and its sign-in page must stay open. */
+    /**
+     * An auth server's own labels often define the middleware for the other containers, and its sign-in page must stay
+     * open.
+     */
     private Cause unused(Middleware login) {
         Optional<Labelled> owner = containers.stream()
                 .filter(one -> one.http().middlewares().containsKey(login.name()))
@@ -214,12 +223,12 @@ final class AuthMisconfigurations {
     private Cause note(String subject, String title, String why, String next) {
         return new Cause(
                 CauseKind.LOGIN,
-                PrintableText.line(subject, LONGEST),
+                PrintableText.line(subject, MAX),
                 Condition.WELL,
-                PrintableText.line(title, LONGEST),
+                PrintableText.line(title, MAX),
                 "",
-                PrintableText.line(why, LONGEST),
-                PrintableText.line(next, LONGEST),
+                PrintableText.line(why, MAX),
+                PrintableText.line(next, MAX),
                 now,
                 Cause.About.CONFIGURATION,
                 List.of());

@@ -16,12 +16,11 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
- * Says how Traefik reaches a login server whose address has a name that only Docker's networks know. The remedy is a published port,
- * because a container's own address may later belong to another container, which would let everyone in. It is published at the node's
- * address, so that the same label works on every node. Pure.
+ * Says how Traefik reaches an auth server whose address has a name that only Docker's networks know. The remedy is a
+ * published port, because a container's own address may later belong to another container, which would let everyone in.
+ * It is published at the node's address, so that the same label works on every node. Pure.
  */
-public record AuthServerRemedy(
-        List<Container> running, TraefikConfig traefik, Optional<String> nodeAddress) {
+public record AuthServerRemedy(List<Container> running, TraefikConfig traefik, Optional<String> nodeAddress) {
     private static final String DOCKERS_HOST = "host.docker.internal";
     private static final String LOOPBACK = "127.0.0.1";
     private static final Pattern ADDRESS = Pattern.compile(
@@ -29,7 +28,7 @@ public record AuthServerRemedy(
     // Any other path, and a query, may hold a secret.
     private static final Pattern PLAIN_PATH = Pattern.compile("(?:[/._-][a-z]{0,15}[0-9]?){0,12}");
 
-    /** Returns the remedy for a host whose visitors get 500; empty if no such login server lies on its way. */
+    /** Returns the remedy for a host whose clients get 500; empty if no such auth server lies on its way. */
     public Optional<String> remedyFor(String host) {
         RouterChainResolver chains = new RouterChainResolver(traefik);
         return traefik.http().routers().values().stream()
@@ -44,7 +43,7 @@ public record AuthServerRemedy(
                                                 .findFirst()
                                                 .orElse(""))
                                 .stream())
-                .flatMap(passage -> passage.middlewares().stream())
+                .flatMap(chain -> chain.middlewares().stream())
                 .filter(middleware -> middleware.type().equals("forwardauth"))
                 .flatMap(login -> remedy(login).stream())
                 .findFirst();
@@ -107,7 +106,7 @@ public record AuthServerRemedy(
                 .findFirst();
     }
 
-    /** Another container at the port would answer in the login server's place. */
+    /** Another container at the port would answer in the auth server's place. */
     private int freePort(int inside) {
         Set<Integer> taken = running.stream()
                 .flatMap(one -> one.ports().stream())

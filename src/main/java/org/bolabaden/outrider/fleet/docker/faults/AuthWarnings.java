@@ -11,7 +11,10 @@ import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.DiagnosticsProvider;
 import org.bolabaden.outrider.support.observe.MemoizedResult;
 
-/** Gives the verdict the {@link AuthMisconfigurations} of this node. It looks again only when the containers or Traefik's configuration change. */
+/**
+ * Gives the verdict the {@link AuthMisconfigurations} of this node. It looks again only when the containers or
+ * Traefik's configuration change.
+ */
 public final class AuthWarnings implements Stage, DiagnosticsProvider {
     private final Supplier<List<Container>> containers;
     private final Supplier<Optional<TraefikConfig>> traefik;

@@ -12,8 +12,8 @@ import org.bolabaden.outrider.fleet.traefik.model.LabelConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 
 /**
- * Why Traefik has made no router of a label. Traefik tells that in its log at most, so these rules repeat those of its Docker provider.
- * No text quotes a label's value that may be a secret. Pure.
+ * Why Traefik has made no router of a label. Traefik tells that in its log at most, so these rules repeat those of its
+ * Docker provider. No text quotes a label's value that may be a secret. Pure.
  *
  * @param why a clause that follows "Traefik makes no router, because"
  * @param next the remedy
@@ -28,16 +28,16 @@ record DroppedRouterReason(String kind, String why, String next) {
      * @param needsEnable false if Traefik is known to take containers without {@code traefik.enable}
      */
     static Optional<DroppedRouterReason> of(
-            LabelDeclaredRouter asked, List<LabelDeclaredRouter> namesakes, boolean needsEnable) {
-        Container container = asked.container();
+            LabelDeclaredRouter declared, List<LabelDeclaredRouter> namesakes, boolean needsEnable) {
+        Container container = declared.container();
         return ofHealth(container)
-                .or(() -> ofTraefik1(asked))
+                .or(() -> ofTraefik1(declared))
                 .or(() -> misspeltEnable(container))
-                .or(() -> misspelt(asked))
-                .or(() -> withoutPort(asked))
-                .or(() -> withSeveralServices(asked))
+                .or(() -> misspelt(declared))
+                .or(() -> withoutPort(declared))
+                .or(() -> withSeveralServices(declared))
                 .or(() -> needsEnable ? notEnabled(container) : Optional.empty())
-                .or(() -> definedTwice(asked, namesakes))
+                .or(() -> definedTwice(declared, namesakes))
                 .or(() -> unknownLabel(container));
     }
 
@@ -59,18 +59,21 @@ record DroppedRouterReason(String kind, String why, String next) {
         };
     }
 
-    private static Optional<DroppedRouterReason> ofTraefik1(LabelDeclaredRouter asked) {
-        if (!asked.isOfTraefik1()) {
+    private static Optional<DroppedRouterReason> ofTraefik1(LabelDeclaredRouter declared) {
+        if (!declared.isOfTraefik1()) {
             return Optional.empty();
         }
         return Optional.of(new DroppedRouterReason(
                 "old_label",
-                "the label " + asked.label() + " of " + asked.container().place() + " is Traefik 1 syntax",
-                set(asked.prefix() + "rule", asked.rule())
+                "the label " + declared.label() + " of " + declared.container().place() + " is Traefik 1 syntax",
+                set(declared.prefix() + "rule", declared.rule())
                         + " Translate its other labels too, above all those for authentication or paths."));
     }
 
-    /** Traefik reads every label that begins with {@code traefik.enable}, so a right one beside a misspelt one does not help. */
+    /**
+     * Traefik reads every label that begins with {@code traefik.enable}, so a right one beside a misspelt one does not
+     * help.
+     */
     private static Optional<DroppedRouterReason> misspeltEnable(Container container) {
         return container.labels().keySet().stream()
                 .filter(label -> label.startsWith(ENABLE) && !label.equals(ENABLE))
@@ -86,13 +89,13 @@ record DroppedRouterReason(String kind, String why, String next) {
                 "Rename the label '" + label + "' to '" + known + "'.");
     }
 
-    private static Optional<DroppedRouterReason> misspelt(LabelDeclaredRouter asked) {
-        return asked.container().labels().keySet().stream()
-                .filter(label -> LabelSpellChecker.isDecoded(label) || label.equals(asked.label()))
+    private static Optional<DroppedRouterReason> misspelt(LabelDeclaredRouter declared) {
+        return declared.container().labels().keySet().stream()
+                .filter(label -> LabelSpellChecker.isDecoded(label) || label.equals(declared.label()))
                 .sorted()
                 .flatMap(label -> LabelSpellChecker.known(label)
                         .filter(known -> !known.equals(label))
-                        .map(known -> renamed(asked.container(), label, known))
+                        .map(known -> renamed(declared.container(), label, known))
                         .stream())
                 .findFirst();
     }
@@ -109,16 +112,16 @@ record DroppedRouterReason(String kind, String why, String next) {
                         "Remove the label '" + label + "', or look up the correct name in Traefik's documentation."));
     }
 
-    private static TraefikConfigTree services(LabelDeclaredRouter asked) {
-        return LabelConfigParser.tree(asked.container().labels())
-                .at(asked.protocol().key(), "services");
+    private static TraefikConfigTree services(LabelDeclaredRouter declared) {
+        return LabelConfigParser.tree(declared.container().labels())
+                .at(declared.protocol().key(), "services");
     }
 
     /** Every container needs a port, even if its routers lead to another container's service. */
-    private static Optional<DroppedRouterReason> withoutPort(LabelDeclaredRouter asked) {
-        Container container = asked.container();
-        TraefikConfigTree services = services(asked);
-        List<String> names = services.keys().isEmpty() ? List.of(asked.name()) : services.keys();
+    private static Optional<DroppedRouterReason> withoutPort(LabelDeclaredRouter declared) {
+        Container container = declared.container();
+        TraefikConfigTree services = services(declared);
+        List<String> names = services.keys().isEmpty() ? List.of(declared.name()) : services.keys();
         String port = container
                 .label("traefik.port")
                 .filter(old -> old.matches("[0-9]{1,5}"))
@@ -130,7 +133,8 @@ record DroppedRouterReason(String kind, String why, String next) {
                         "no_port",
                         container.place() + " exposes no port, and no valid Traefik label sets one",
                         set(
-                                "traefik." + asked.protocol().key() + ".services." + name + ".loadbalancer.server.port",
+                                "traefik." + declared.protocol().key() + ".services." + name
+                                        + ".loadbalancer.server.port",
                                 port)));
     }
 
@@ -141,19 +145,19 @@ record DroppedRouterReason(String kind, String why, String next) {
                 && !server.at("url").exists();
     }
 
-    private static Optional<DroppedRouterReason> withSeveralServices(LabelDeclaredRouter asked) {
-        List<String> services = services(asked).keys();
+    private static Optional<DroppedRouterReason> withSeveralServices(LabelDeclaredRouter declared) {
+        List<String> services = services(declared).keys();
         if (services.size() < 2
-                || asked.container().label(asked.prefix() + "service").isPresent()) {
+                || declared.container().label(declared.prefix() + "service").isPresent()) {
             return Optional.empty();
         }
         return Optional.of(new DroppedRouterReason(
                 "several_services",
-                asked.container().place() + " has the services " + String.join(", ", services) + ", and its router "
-                        + asked.name() + " does not say which to use",
+                declared.container().place() + " has the services " + String.join(", ", services) + ", and its router "
+                        + declared.name() + " does not say which to use",
                 set(
-                        asked.prefix() + "service",
-                        SpellingSuggester.of(asked.name(), services).orElse("SERVICE"))));
+                        declared.prefix() + "service",
+                        SpellingSuggester.of(declared.name(), services).orElse("SERVICE"))));
     }
 
     private static Optional<DroppedRouterReason> notEnabled(Container container) {
@@ -169,31 +173,34 @@ record DroppedRouterReason(String kind, String why, String next) {
                 set(ENABLE, "true") + " If the container is not meant to be served, set it to false."));
     }
 
-    /** The containers of one Compose service may share a router. Others differ at least in the service that the router gets. */
+    /**
+     * The containers of one Compose service may share a router. Others differ at least in the service that the router
+     * gets.
+     */
     private static Optional<DroppedRouterReason> definedTwice(
-            LabelDeclaredRouter asked, List<LabelDeclaredRouter> namesakes) {
+            LabelDeclaredRouter declared, List<LabelDeclaredRouter> namesakes) {
         List<Container> containers = namesakes.stream()
                 .map(LabelDeclaredRouter::container)
                 .distinct()
                 .toList();
-        if (containers.stream().map(one -> definition(one, asked)).distinct().count() < 2) {
+        if (containers.stream().map(one -> definition(one, declared)).distinct().count() < 2) {
             return Optional.empty();
         }
         Container renamed = containers.stream()
-                .min(Comparator.comparing(one -> one.name().equalsIgnoreCase(asked.name())))
+                .min(Comparator.comparing(one -> one.name().equalsIgnoreCase(declared.name())))
                 .orElseThrow();
         return Optional.of(new DroppedRouterReason(
                 "defined_twice",
                 containers.stream().map(Container::place).collect(Collectors.joining(" and ")) + " define the router "
-                        + asked.name() + " differently",
-                "In the labels of " + renamed.place() + ", replace '.routers." + asked.name() + ".' by '.routers."
+                        + declared.name() + " differently",
+                "In the labels of " + renamed.place() + ", replace '.routers." + declared.name() + ".' by '.routers."
                         + LabelDeclaredRouter.routerName(renamed) + ".'."));
     }
 
-    private static List<Object> definition(Container container, LabelDeclaredRouter asked) {
-        TraefikConfigTree section =
-                LabelConfigParser.tree(container.labels()).at(asked.protocol().key());
-        TraefikConfigTree router = section.at("routers", asked.name());
+    private static List<Object> definition(Container container, LabelDeclaredRouter declared) {
+        TraefikConfigTree section = LabelConfigParser.tree(container.labels())
+                .at(declared.protocol().key());
+        TraefikConfigTree router = section.at("routers", declared.name());
         List<String> services = section.at("services").keys();
         Object service = services.isEmpty()
                 ? List.of(container.name(), container.label("com.docker.compose.project"))

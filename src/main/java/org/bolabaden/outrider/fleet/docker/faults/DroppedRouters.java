@@ -20,8 +20,8 @@ import org.bolabaden.outrider.support.cause.RequestPathStepFault;
 import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 
 /**
- * Finds the routers that the labels of running containers ask for, and that Traefik's API does not list at all. A container whose health
- * check has no verdict yet is left out. Pure.
+ * Finds the routers that the labels of running containers ask for, and that Traefik's API does not list at all. A
+ * container whose health check has no verdict yet is left out. Pure.
  */
 public final class DroppedRouters {
     private final NodeName self;
@@ -73,7 +73,10 @@ public final class DroppedRouters {
                 .filter(router -> !router.isOwn());
     }
 
-    /** If another router serves the host, a label of Traefik 1 or one without a fault was probably left there on purpose. */
+    /**
+     * If another router serves the host, a label of Traefik 1 or one without a fault was probably left there on
+     * purpose.
+     */
     private Stream<SiteRequestPathFault> faults(LabelDeclaredRouter one, boolean needsEnable, Set<String> served) {
         List<LabelDeclaredRouter> namesakes = asked.stream()
                 .filter(other -> other.prefix().equals(one.prefix()))

@@ -1,5 +1,5 @@
 /**
- * Finds mistakes in the labels that containers have for Traefik. In come this node's containers and what Traefik has
+ * Finds errors in the labels that containers have for Traefik. In come this node's containers and what Traefik has
  * made of them; out go the routers that it has dropped and the logins that do not work, each with its remedy.
  */
 @NullMarked

@@ -23,21 +23,21 @@ import org.bolabaden.outrider.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.fleet.holders.HolderOutcome;
 import org.bolabaden.outrider.fleet.ownership.HostNameOwnership;
 import org.bolabaden.outrider.fleet.ownership.HostNameOwnershipRules;
-import org.bolabaden.outrider.fleet.ownership.RouteClaim;
 import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim;
+import org.bolabaden.outrider.fleet.ownership.RouteClaim;
 import org.bolabaden.outrider.fleet.ownership.UndeclaredPool;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
  * Settles conflicts over service names and ports between pools, which are the copies of one container across the nodes.
- * A service of services.yaml wins. A port then goes to its holder, and a name to the pool that has had it, or else to the older
- * one. The loser of a name gets a longer one, such as {@code PROJECT-NAME}; the loser of a port is not served.
- * {@link HostNameOwnershipRules} decides who gets a host name. Pure.
+ * A service of services.yaml wins. A port then goes to its holder, and a name to the pool that has had it, or else to
+ * the older one. The loser of a name gets a longer one, such as {@code PROJECT-NAME}; the loser of a port is not
+ * served. {@link HostNameOwnershipRules} decides who gets a host name. Pure.
  */
 public final class ContainerConflictResolver {
     private final Registry registry;
     private final Set<String> hosts;
-    private final HolderOutcome holdings;
+    private final HolderOutcome holders;
     private final List<RejectedHostNameClaim> lost = new ArrayList<>();
     private final Map<Integer, String> ports = new HashMap<>();
     private final SortedMap<String, ContainerPool> named = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
@@ -46,8 +46,8 @@ public final class ContainerConflictResolver {
 
     private final List<TcpLabelConflict> takenByServices = new ArrayList<>();
 
-    private ContainerConflictResolver(Registry registry, HostNameOwnership hostOwners, HolderOutcome holdings) {
-        this.holdings = holdings;
+    private ContainerConflictResolver(Registry registry, HostNameOwnership hostOwners, HolderOutcome holders) {
+        this.holders = holders;
         this.registry = registry;
         this.hosts = Stream.concat(
                         hostOwners.served().stream().flatMap(List::stream),
@@ -71,21 +71,22 @@ public final class ContainerConflictResolver {
             Registry registry,
             Map<NodeName, List<PublishedPortService>> offers,
             HostNameOwnership hostOwners,
-            HolderOutcome holdings) {
-        ContainerConflictResolver contest = new ContainerConflictResolver(registry, hostOwners, holdings);
+            HolderOutcome holders) {
+        ContainerConflictResolver conflicts = new ContainerConflictResolver(registry, hostOwners, holders);
         HttpLabelHostOwners owned = HttpLabelHostOwners.of(offers, hostOwners);
-        contest.lost.addAll(owned.contested());
-        contest.refused.addAll(owned.refused());
-        List<ContainerPool> pools = contest.admitted(owned.offers());
+        conflicts.lost.addAll(owned.contested());
+        conflicts.refused.addAll(owned.refused());
+        List<ContainerPool> pools = conflicts.admitted(owned.offers());
         // Name the HTTP services first: their name is their host name, while a TCP service can be renamed in a
         // conflict.
         pools.stream()
                 .filter(pool -> pools.stream().noneMatch(pool::hasMovedTo))
                 .sorted(Comparator.comparing(
                                 (ContainerPool pool) -> pool.offer().section() == RegistrySection.TCP)
-                        .thenComparing(pool -> contest.formerName(pool.offer()).isEmpty()))
-                .forEach(contest::enter);
-        return contest;
+                        .thenComparing(
+                                pool -> conflicts.formerName(pool.offer()).isEmpty()))
+                .forEach(conflicts::enter);
+        return conflicts;
     }
 
     /** Refuses the containers that the holders keep out, and returns the pools of the others. */
@@ -94,7 +95,7 @@ public final class ContainerConflictResolver {
         Map<NodeName, List<PublishedPortService>> out = those(offers, Optional::isPresent);
         for (ContainerPool pool : ContainerPool.of(out)) {
             HolderOutcome.Refused why =
-                    pool.members().getFirst().refusal(holdings).orElseThrow();
+                    pool.members().getFirst().refusal(holders).orElseThrow();
             if (!why.secondCopy()) {
                 refuse(pool, why.reason());
                 continue;
@@ -109,16 +110,16 @@ public final class ContainerConflictResolver {
     }
 
     private Map<NodeName, List<PublishedPortService>> those(
-            Map<NodeName, List<PublishedPortService>> offers, Predicate<Optional<HolderOutcome.Refused>> wanted) {
+            Map<NodeName, List<PublishedPortService>> offers, Predicate<Optional<HolderOutcome.Refused>> desired) {
         Map<NodeName, List<PublishedPortService>> some = new TreeMap<>(offers);
         some.replaceAll((node, all) -> all.stream()
-                .filter(offer -> wanted.test(new ContainerPool.Member(node, offer).refusal(holdings)))
+                .filter(published -> desired.test(new ContainerPool.Member(node, published).refusal(holders)))
                 .toList());
         return some;
     }
 
     boolean admits(ContainerPool.Member member) {
-        return member.refusal(holdings).isEmpty();
+        return member.refusal(holders).isEmpty();
     }
 
     /** Returns the claims that lost a host name in a conflict between Traefik's labels and {@code outrider.http}. */
@@ -140,7 +141,10 @@ public final class ContainerConflictResolver {
         return List.copyOf(refused);
     }
 
-    /** Returns why containers with {@code outrider.tcp} become no service, by their node and {@code PublishedPortService.key}. */
+    /**
+     * Returns why containers with {@code outrider.tcp} become no service, by their node and
+     * {@code PublishedPortService.key}.
+     */
     public Map<String, String> withoutPort() {
         return Map.copyOf(withoutPort);
     }
@@ -180,43 +184,45 @@ public final class ContainerConflictResolver {
     }
 
     private void enter(ContainerPool pool) {
-        PublishedPortService offer = pool.offer();
-        if (offer.section() == RegistrySection.HTTP) {
-            if (!isWritten(offer.name())) {
-                named.put(offer.name(), pool);
+        PublishedPortService published = pool.offer();
+        if (published.section() == RegistrySection.HTTP) {
+            if (!isWritten(published.name())) {
+                named.put(published.name(), pool);
             }
-        } else if (isWritten(offer.name())) {
+        } else if (isWritten(published.name())) {
             refuse(pool, "services.yaml has a service of that name; rename one of the two, or remove the label");
-        } else if (ports.containsKey(offer.port())) {
+        } else if (ports.containsKey(published.port())) {
             refuse(
                     pool,
-                    ports.get(offer.port())
+                    ports.get(published.port())
                             + " already uses that port; choose another with outrider.tcp=OTHER_PORT:CONTAINER_PORT");
         } else {
-            freeName(offer)
+            freeName(published)
                     .ifPresentOrElse(
                             name -> {
                                 named.put(name, pool);
-                                ports.put(offer.port(), pool.description());
+                                ports.put(published.port(), pool.description());
                             },
                             () -> refuse(
                                     pool, "other containers already use its service name; expected another" + " name"));
         }
     }
 
-    private static Stream<String> possibleNames(PublishedPortService offer) {
+    private static Stream<String> possibleNames(PublishedPortService published) {
         return Stream.of(
-                offer.name(), offer.project().orElse("") + "-" + offer.name(), offer.name() + "-" + offer.port());
+                published.name(),
+                published.project().orElse("") + "-" + published.name(),
+                published.name() + "-" + published.port());
     }
 
-    private Optional<String> formerName(PublishedPortService offer) {
-        return holdings.at(offer.place())
+    private Optional<String> formerName(PublishedPortService published) {
+        return holders.at(published.place())
                 .map(HolderOutcome.Holding::service)
-                .filter(name -> possibleNames(offer).anyMatch(name::equals));
+                .filter(name -> possibleNames(published).anyMatch(name::equals));
     }
 
-    private Optional<String> freeName(PublishedPortService offer) {
-        return Stream.concat(formerName(offer).stream(), possibleNames(offer))
+    private Optional<String> freeName(PublishedPortService published) {
+        return Stream.concat(formerName(published).stream(), possibleNames(published))
                 .filter(name -> PublishedPortService.isName(name)
                         && !named.containsKey(name)
                         && !isWritten(name)

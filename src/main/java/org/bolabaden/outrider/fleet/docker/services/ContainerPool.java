@@ -24,14 +24,14 @@ import org.bolabaden.outrider.fleet.holders.HolderOutcome;
  */
 record ContainerPool(List<Member> members, Instant since) {
     /** A container, and its node. */
-    record Member(NodeName node, PublishedPortService offer) {
-        Optional<HolderOutcome.Refused> refusal(HolderOutcome holdings) {
-            return holdings.refusal(offer.place(), new ApplicationCopyId(node, offer.application()));
+    record Member(NodeName node, PublishedPortService published) {
+        Optional<HolderOutcome.Refused> refusal(HolderOutcome holders) {
+            return holders.refusal(published.place(), new ApplicationCopyId(node, published.application()));
         }
 
         /** Returns the text that tells it from the containers of all nodes. */
         String key() {
-            return node + " " + offer.key();
+            return node + " " + published.key();
         }
     }
 
@@ -45,15 +45,17 @@ record ContainerPool(List<Member> members, Instant since) {
         // that began with it could merge the containers of two projects.
         new TreeMap<>(offers)
                 .entrySet().stream()
-                        .flatMap(node -> node.getValue().stream().map(offer -> new Member(node.getKey(), offer)))
-                        .sorted(Comparator.comparing(
-                                        (Member one) -> one.offer().project().isEmpty())
-                                .thenComparing(one -> one.offer().since())
-                                .thenComparing(one -> one.offer().project().orElse("")))
+                        .flatMap(
+                                node -> node.getValue().stream().map(published -> new Member(node.getKey(), published)))
+                        .sorted(Comparator.comparing((Member one) ->
+                                        one.published().project().isEmpty())
+                                .thenComparing(one -> one.published().since())
+                                .thenComparing(one -> one.published().project().orElse("")))
                         .forEach(member -> join(
                                 member,
                                 byName.computeIfAbsent(
-                                        member.offer().name().toLowerCase(Locale.ROOT), first -> new ArrayList<>())));
+                                        member.published().name().toLowerCase(Locale.ROOT),
+                                        first -> new ArrayList<>())));
         return byName.values().stream()
                 .flatMap(List::stream)
                 .map(ContainerPool::pool)
@@ -63,27 +65,28 @@ record ContainerPool(List<Member> members, Instant since) {
 
     private static void join(Member member, List<List<Member>> groups) {
         groups.stream()
-                .filter(group -> group.getFirst().offer().isSameAs(member.offer()))
+                .filter(group -> group.getFirst().published().isSameAs(member.published()))
                 .findFirst()
                 .ifPresentOrElse(group -> group.add(member), () -> groups.add(new ArrayList<>(List.of(member))));
     }
 
     private static ContainerPool pool(List<Member> group) {
         boolean anyRuns =
-                group.stream().anyMatch(member -> member.offer().gone().isEmpty());
+                group.stream().anyMatch(member -> member.published().gone().isEmpty());
         // Two containers on the host's network, or a port that a label names twice, are one backend.
         Map<String, Member> distinct = new LinkedHashMap<>();
         group.stream()
-                .filter(member -> !anyRuns || member.offer().gone().isEmpty())
+                .filter(member -> !anyRuns || member.published().gone().isEmpty())
                 .sorted(Comparator.comparing(Member::node)
-                        .thenComparing(member -> member.offer().gone().orElse(Instant.EPOCH), Comparator.reverseOrder())
-                        .thenComparing(member -> member.offer().published()))
+                        .thenComparing(
+                                member -> member.published().gone().orElse(Instant.EPOCH), Comparator.reverseOrder())
+                        .thenComparing(member -> member.published().published()))
                 .forEach(member -> distinct.putIfAbsent(
-                        member.node() + ":" + member.offer().published(), member));
+                        member.node() + ":" + member.published().published(), member));
         return new ContainerPool(
                 List.copyOf(distinct.values()),
                 group.stream()
-                        .map(member -> member.offer().since())
+                        .map(member -> member.published().since())
                         .min(Instant::compareTo)
                         .orElseThrow());
     }
@@ -91,14 +94,15 @@ record ContainerPool(List<Member> members, Instant since) {
     /** Returns the strictest setting for copies that any of the containers has. */
     CopyPolicy copies() {
         return CopyPolicy.strictest(
-                members.stream().map(member -> member.offer().copies()));
+                members.stream().map(member -> member.published().copyPolicy()));
     }
 
     /** Returns the members in the order in which they serve: the oldest first, if they serve one at a time. */
     List<Member> inOrderOfTurns() {
         return copies().takesTurns()
                 ? members.stream()
-                        .sorted(Comparator.comparing(member -> member.offer().since()))
+                        .sorted(Comparator.comparing(
+                                member -> member.published().since()))
                         .toList()
                 : members;
     }
@@ -114,10 +118,13 @@ record ContainerPool(List<Member> members, Instant since) {
 
     /** Returns the service that all containers of the pool offer. */
     PublishedPortService offer() {
-        return members.getFirst().offer();
+        return members.getFirst().published();
     }
 
-    /** Returns true if these containers are gone because the same ones now ask for another port. That service then gets their name. */
+    /**
+     * Returns true if these containers are gone because the same ones now ask for another port. That service then gets
+     * their name.
+     */
     boolean hasMovedTo(ContainerPool other) {
         return !runs()
                 && other.runs()

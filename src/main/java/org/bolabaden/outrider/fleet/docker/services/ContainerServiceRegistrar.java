@@ -7,12 +7,12 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.ServiceTurn;
+import org.bolabaden.outrider.config.registry.BackendTls;
 import org.bolabaden.outrider.config.registry.Node;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.RegistrySection;
-import org.bolabaden.outrider.config.registry.BackendTls;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.ServiceTurn;
 import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.checks.HttpStatusRanges;
 import org.bolabaden.outrider.config.registry.checks.HttpVersion;
@@ -29,20 +29,21 @@ import org.bolabaden.outrider.support.names.Endpoint;
  *
  * @param self this node, as the registry calls it
  * @param ports the ports that are free on this node; HAProxy listens at no other
- * @param stopping the containers that were told to stop and still run, by their node and {@code PublishedPortService.key}
+ * @param stopping the containers that were told to stop and still run, by their node and
+ *     {@code PublishedPortService.key}
  */
 public record ContainerServiceRegistrar(
         Registry registry, NodeName self, Map<NodeName, Node> nodes, Set<Integer> ports, Set<String> stopping) {
     /** Returns the registry with the containers' services added; unchanged if there are none. */
-    public Registry with(ContainerConflictResolver contest) {
+    public Registry with(ContainerConflictResolver conflicts) {
         Map<ServiceName, Service> all = new LinkedHashMap<>(registry.services());
         StringBuilder mark = new StringBuilder();
-        contest.served().forEach((name, pool) -> {
-            Service service = service(name, pool, contest);
+        conflicts.served().forEach((name, pool) -> {
+            Service service = service(name, pool, conflicts);
             all.put(name, service);
             mark.append(name).append(service.port()).append(service.backends()).append(service.ownBinds());
-            if (service.copies().isSaid()) {
-                mark.append(service.copies());
+            if (service.copyPolicy().isSaid()) {
+                mark.append(service.copyPolicy());
             }
             if (service.hasPublicPort()) {
                 mark.append("public");
@@ -53,10 +54,10 @@ public record ContainerServiceRegistrar(
                 : registry.with(all, Integer.toHexString(mark.toString().hashCode()));
     }
 
-    private Service service(ServiceName name, ContainerPool pool, ContainerConflictResolver contest) {
+    private Service service(ServiceName name, ContainerPool pool, ContainerConflictResolver conflicts) {
         PublishedPortService first = pool.offer();
         List<Backend> backends = pool.inOrderOfTurns().stream()
-                .filter(member -> contest.admits(member) && isThere(member, pool))
+                .filter(member -> conflicts.admits(member) && isThere(member, pool))
                 .map(member -> backend(name, member))
                 .toList();
         boolean bound = first.port() == 0 || ports.contains(first.port());
@@ -66,12 +67,10 @@ public record ContainerServiceRegistrar(
                 first.port() == 0 ? OptionalInt.empty() : OptionalInt.of(first.port()),
                 backends,
                 pool.copies(),
-                isPublic(pool, contest));
+                isPublic(pool, conflicts));
         if (backends.isEmpty()) {
             service = service.with(
-                    pool.copies(),
-                    Optional.of(ServiceTurn.none("none of its containers is running")),
-                    backends);
+                    pool.copies(), Optional.of(ServiceTurn.none("none of its containers is running")), backends);
         }
         return bound
                 ? service
@@ -81,11 +80,11 @@ public record ContainerServiceRegistrar(
     }
 
     /** A client may reach any copy that is not refused, so the port is public only if all of those say so. */
-    private static boolean isPublic(ContainerPool pool, ContainerConflictResolver contest) {
+    private static boolean isPublic(ContainerPool pool, ContainerConflictResolver conflicts) {
         List<ContainerPool.Member> admitted =
-                pool.members().stream().filter(contest::admits).toList();
+                pool.members().stream().filter(conflicts::admits).toList();
         return !admitted.isEmpty()
-                && admitted.stream().allMatch(member -> member.offer().publicPort());
+                && admitted.stream().allMatch(member -> member.published().publicPort());
     }
 
     /** A container that is gone has no backend, since any other program may listen at its address by now. */
@@ -100,7 +99,7 @@ public record ContainerServiceRegistrar(
 
     private Backend backend(ServiceName service, ContainerPool.Member member) {
         String host = member.node().value();
-        int port = member.offer().published();
+        int port = member.published().published();
         String address = Optional.ofNullable(nodes.get(member.node()))
                 .flatMap(Node::address)
                 .orElse(host);
@@ -112,7 +111,7 @@ public record ContainerServiceRegistrar(
                 Weight.DEFAULT,
                 Optional.empty(),
                 BackendTls.DEFAULT,
-                check(member.offer().section(), registry.discovery().schedule()));
+                check(member.published().section(), registry.discovery().schedule()));
     }
 
     /** Returns the check of a container at its published port. */
@@ -123,7 +122,7 @@ public record ContainerServiceRegistrar(
                 new HealthCheckDefinition.Http(
                         new HealthCheckDefinition.Common(schedule),
                         new HealthCheckDefinition.Http.Request("GET", "/", Optional.empty(), Map.of()),
-                        HealthCheckDefinition.Http.Expectation.of(HttpStatusRanges.ANY_ANSWER, Optional.empty()),
+                        HealthCheckDefinition.Http.Expectation.of(HttpStatusRanges.ANY_RESPONSE, Optional.empty()),
                         Optional.empty(),
                         HttpVersion.HTTP_1_1);
         };

@@ -11,12 +11,12 @@ import org.bolabaden.outrider.fleet.docker.LocalPublishedServices.NotReached;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.fleet.ownership.HostNameOwnership;
 import org.bolabaden.outrider.fleet.ownership.HostNameOwnershipRules;
-import org.bolabaden.outrider.fleet.ownership.RouteClaim;
 import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim;
+import org.bolabaden.outrider.fleet.ownership.RouteClaim;
 
 /**
- * Which containers get the host name in their {@code outrider.http} label. {@link HostNameOwnershipRules} decides that, also
- * against Traefik labels that ask for the same name. Pure.
+ * Which containers get the host name in their {@code outrider.http} label. {@link HostNameOwnershipRules} decides that,
+ * also against Traefik labels that ask for the same name. Pure.
  *
  * @param offers each node's containers, without those that were refused their host name
  * @param refusals the refused requests for these host names, from either kind of label
@@ -26,7 +26,7 @@ public record HttpLabelHostOwners(
     static HttpLabelHostOwners of(Map<NodeName, List<PublishedPortService>> offers, HostNameOwnership ownership) {
         Set<String> hosts = offers.values().stream()
                 .flatMap(List::stream)
-                .map(offer -> offer.place().host())
+                .map(published -> published.place().host())
                 .collect(Collectors.toSet());
         // A container that was recreated at another port has two claims with one id, which differ in their times.
         Set<List<?>> served = ownership.served().stream()
@@ -35,8 +35,8 @@ public record HttpLabelHostOwners(
                 .collect(Collectors.toSet());
         Map<NodeName, List<PublishedPortService>> owned = new TreeMap<>(offers);
         owned.replaceAll((node, services) -> services.stream()
-                .filter(offer -> offer.section() != RegistrySection.HTTP
-                        || served.contains(List.of(node, offer.key(), offer.since(), offer.gone())))
+                .filter(published -> published.section() != RegistrySection.HTTP
+                        || served.contains(List.of(node, published.key(), published.since(), published.gone())))
                 .toList());
         return new HttpLabelHostOwners(
                 owned,

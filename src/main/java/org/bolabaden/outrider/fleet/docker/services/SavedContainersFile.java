@@ -60,8 +60,8 @@ public record SavedContainersFile(Map<NodeName, List<PublishedPortService>> serv
     }
 
     /**
-     * Chooses the ports that HAProxy binds: those that were free when they were first wanted. One port that is taken would keep HAProxy
-     * from loading its whole file.
+     * Chooses the ports that HAProxy binds: those that were free when they were first wanted. One port that is taken
+     * would keep HAProxy from loading its whole file.
      *
      * @param bound the ports that were chosen last
      * @param free further ports at which no program listens

@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The content of the header {@code Authentication-Info}, which comes with a peer's good answer.
+ * The content of the header {@code Authentication-Info}, which comes with a peer's good response.
  *
  * @param nonce the nonce for the next request
  * @param proof shows that the answering node knows the token; empty if it was not asked to prove that
@@ -25,7 +25,7 @@ public record AuthenticationInfoHeader(String nonce, Optional<String> proof) {
     /**
      * Parses the header {@code Authentication-Info}.
      *
-     * @return empty if it is missing, as in the answers of releases that know no proof
+     * @return empty if it is missing, as in the responses of releases that know no proof
      */
     public static Optional<AuthenticationInfoHeader> read(@Nullable String header) {
         return Optional.ofNullable(header)

@@ -15,9 +15,10 @@ import javax.crypto.spec.SecretKeySpec;
 /**
  * One side of the exchange in which a certificate's private key goes from one node to another. Used once; free of I/O.
  *
- * <p>Each side makes a fresh X25519 key. The asker's proof is made with a key that is derived from the token, the fingerprint and its
- * X25519 key, so none of them can be exchanged on the way. The answer is AES-256-GCM under HKDF of that derived key and the shared
- * secret, with the question as associated data. A recording stays closed even if the token leaks later.
+ * <p>Each side makes a fresh X25519 key. The asker's proof is made with a key that is derived from the token, the
+ * fingerprint and its X25519 key, so none of them can be exchanged on the way. The response is AES-256-GCM under HKDF
+ * of that derived key and the shared secret, with the request as associated data. A recording stays closed even if the
+ * token leaks later.
  */
 public final class EncryptedKeyExchange {
     /** The path at which a peer serves a certificate; the fingerprint is appended to it. */
@@ -54,7 +55,7 @@ public final class EncryptedKeyExchange {
     }
 
     /**
-     * Derives the key that authenticates one request for a certificate, and from which the answer's encryption key is
+     * Derives the key that authenticates one request for a certificate, and from which the response's encryption key is
      * made.
      */
     public static PeerHmacKey keyOf(PeerHmacKey token, String fingerprint, String askersKey) {
@@ -62,29 +63,28 @@ public final class EncryptedKeyExchange {
     }
 
     /** Encrypts a text for the requesting node. Returns this side's public key, a dot, and the ciphertext in base64. */
-    public String close(String text, PeerHmacKey request, PeerRequestNonces question, String askersKey)
+    public String close(String text, PeerHmacKey request, PeerRequestNonces nonces, String askersKey)
             throws GeneralSecurityException {
-        byte[] sealed = cipher(Cipher.ENCRYPT_MODE, request, question, askersKey, publicKey())
+        byte[] sealed = cipher(Cipher.ENCRYPT_MODE, request, nonces, askersKey, publicKey())
                 .doFinal(text.getBytes(StandardCharsets.UTF_8));
         return publicKey() + "." + Base64.getEncoder().encodeToString(sealed);
     }
 
     /**
-     * Decrypts a peer's answer to a request for a certificate or the registry.
+     * Decrypts a peer's response to a request for a certificate or the registry.
      *
      * @throws GeneralSecurityException unless a node with the token encrypted it for this very request
      */
-    public String open(String answer, PeerHmacKey request, PeerRequestNonces question) throws GeneralSecurityException {
-        String[] parts = answer.split("\\.", -1);
+    public String open(String response, PeerHmacKey request, PeerRequestNonces nonces) throws GeneralSecurityException {
+        String[] parts = response.split("\\.", -1);
         if (parts.length != 2) {
             throw new GeneralSecurityException("not a sealed text");
         }
-        Cipher cipher = cipher(Cipher.DECRYPT_MODE, request, question, parts[0], parts[0]);
+        Cipher cipher = cipher(Cipher.DECRYPT_MODE, request, nonces, parts[0], parts[0]);
         return new String(cipher.doFinal(decoded(parts[1])), StandardCharsets.UTF_8);
     }
 
-    private Cipher cipher(
-            int mode, PeerHmacKey request, PeerRequestNonces question, String othersKey, String holdersKey)
+    private Cipher cipher(int mode, PeerHmacKey request, PeerRequestNonces nonces, String othersKey, String holdersKey)
             throws GeneralSecurityException {
         KeyAgreement agreement = KeyAgreement.getInstance(CURVE);
         agreement.init(own.getPrivate());
@@ -93,7 +93,7 @@ public final class EncryptedKeyExchange {
         SecretKeySpec key = new SecretKeySpec(request.hkdf(agreement.generateSecret(), holdersKey), "AES");
         Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
         cipher.init(mode, key, new GCMParameterSpec(TAG_BITS, new byte[NONCE_BYTES]));
-        cipher.updateAAD(question.header(request).getBytes(StandardCharsets.UTF_8));
+        cipher.updateAAD(nonces.header(request).getBytes(StandardCharsets.UTF_8));
         return cipher;
     }
 

@@ -54,10 +54,10 @@ public final class NonceIssuer {
      * Returns true if the request has a valid nonce and was not answered before. Call this only for requests whose
      * proof is right.
      */
-    public synchronized boolean take(PeerRequestNonces question) {
+    public synchronized boolean take(PeerRequestNonces nonces) {
         turn();
-        Round asked = question.nonce().equals(previous.nonce()) ? previous : current;
-        return question.nonce().equals(asked.nonce()) && asked.answered().add(question.random());
+        Round asked = nonces.nonce().equals(previous.nonce()) ? previous : current;
+        return nonces.nonce().equals(asked.nonce()) && asked.answered().add(nonces.random());
     }
 
     private void turn() {

@@ -4,13 +4,13 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 
 /**
- * Decides how a request to one peer is authenticated, and whether its answer is believed, if a token is configured.
+ * Decides how a request to one peer is authenticated, and whether its response is believed, if a token is configured.
  * Immutable and pure.
  *
- * <p>A peer of this release hands out a nonce, is asked with a proof, and proves itself. Its answer is believed and
+ * <p>A peer of this release hands out a nonce, is asked with a proof, and proves itself. Its response is believed and
  * carries the next nonce. A peer of an earlier release hands out no nonce and wants the plain token. The token is sent,
- * and the answer believed, only if {@code trusted} is true: over TLS with a verified certificate, or to an address from
- * which the token has just come. Any other server counts as a stranger and is sent no secret.
+ * and the response believed, only if {@code trusted} is true: over TLS with a verified certificate, or to an address
+ * from which the token has just come. Any other server counts as a stranger and is sent no secret.
  *
  * @param nonce the nonce that the peer handed out last; empty if it gave none or runs an earlier release
  * @param earlier true if the peer ran an earlier release when it last answered
@@ -37,7 +37,7 @@ public record PeerAuthHandshake(Optional<String> nonce, boolean earlier) {
         record Plain() implements Ask {}
 
         /** The request carries a proof of the token. */
-        record Proof(PeerRequestNonces question) implements Ask {}
+        record Proof(PeerRequestNonces nonces) implements Ask {}
 
         /** The request carries the plain token. */
         record Token() implements Ask {}
@@ -47,7 +47,7 @@ public record PeerAuthHandshake(Optional<String> nonce, boolean earlier) {
      * A peer's reply.
      *
      * @param nonce the nonce that the peer handed out with a refusal
-     * @param proof the proof that came with a good answer
+     * @param proof the proof that came with a good response
      * @param tag the header {@code ETag}
      * @param body must wrap a whole array
      */
@@ -67,7 +67,7 @@ public record PeerAuthHandshake(Optional<String> nonce, boolean earlier) {
         record Again(PeerAuthHandshake next, Ask ask) implements Step {}
 
         /**
-         * The reply counts as the peer's answer, whatever its status.
+         * The reply counts as the peer's response, whatever its status.
          *
          * @param byToken true if the peer was sent the plain token
          */
@@ -102,7 +102,7 @@ public record PeerAuthHandshake(Optional<String> nonce, boolean earlier) {
      * @param trusted true if the plain token may be sent to the peer now
      */
     public Step after(Ask asked, Reply reply, Call call, boolean again, boolean trusted) {
-        if (asked instanceof Ask.Proof(PeerRequestNonces question) && isProven(reply, question, call.key())) {
+        if (asked instanceof Ask.Proof(PeerRequestNonces nonces) && isProven(reply, nonces, call.key())) {
             Optional<String> following = reply.proof().map(AuthenticationInfoHeader::nonce);
             return new Step.Taken(new PeerAuthHandshake(following, false), false);
         }
@@ -127,12 +127,12 @@ public record PeerAuthHandshake(Optional<String> nonce, boolean earlier) {
         return good && !trusted ? new Step.Refused(this, UNPROVEN) : new Step.Taken(this, asked instanceof Ask.Token);
     }
 
-    private static boolean isProven(Reply reply, PeerRequestNonces question, PeerHmacKey key) {
+    private static boolean isProven(Reply reply, PeerRequestNonces nonces, PeerHmacKey key) {
         return reply.proof()
                 .flatMap(AuthenticationInfoHeader::proof)
                 .filter(proof -> PeerHmacKey.isSame(
                         key.proofOf(
-                                question,
+                                nonces,
                                 reply.status(),
                                 reply.tag(),
                                 reply.body().array()),

@@ -23,9 +23,9 @@ public final class PeerHmacKey {
     // times slower, and take some 50 ms once for each token. A random token would not need them.
     private static final int ROUNDS = 10_000;
     private static final int BITS = 256;
-    // Each proof names its purpose, so that a request's proof is not valid for an answer.
-    private static final String QUESTION = "question GET /api/v1/local";
-    private static final String ANSWER = "answer GET /api/v1/local";
+    // Each proof names its purpose, so that a request's proof is not valid for a response.
+    private static final String REQUEST = "question GET /api/v1/local";
+    private static final String RESPONSE = "answer GET /api/v1/local";
 
     private final SecretKeySpec key;
 
@@ -46,8 +46,8 @@ public final class PeerHmacKey {
     }
 
     /** Returns the proof that the sender of this request knows the token. */
-    public String proofOf(PeerRequestNonces question) {
-        return mac(bytes(QUESTION), bytes(question.node()), bytes(question.nonce()), bytes(question.random()));
+    public String proofOf(PeerRequestNonces nonces) {
+        return mac(bytes(REQUEST), bytes(nonces.node()), bytes(nonces.nonce()), bytes(nonces.random()));
     }
 
     /**
@@ -55,12 +55,12 @@ public final class PeerHmacKey {
      *
      * @param tag the header {@code ETag}
      */
-    public String proofOf(PeerRequestNonces question, int status, String tag, byte[] body) {
+    public String proofOf(PeerRequestNonces nonces, int status, String tag, byte[] body) {
         return mac(
-                bytes(ANSWER),
-                bytes(question.node()),
-                bytes(question.nonce()),
-                bytes(question.random()),
+                bytes(RESPONSE),
+                bytes(nonces.node()),
+                bytes(nonces.nonce()),
+                bytes(nonces.random()),
                 bytes(Integer.toString(status)),
                 bytes(tag),
                 body);

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param node the name of the asked node, so that no other node answers
  * @param nonce the value that the asked node handed out, so that the request cannot be replayed later
- * @param random the asker's value for this request, so that an answer to another request is not valid for it
+ * @param random the asker's value for this request, so that a response to another request is not valid for it
  */
 public record PeerRequestNonces(String node, String nonce, String random) {
     /** The scheme of {@code Authorization} and {@code WWW-Authenticate}. */
@@ -21,7 +21,7 @@ public record PeerRequestNonces(String node, String nonce, String random) {
     private static final Pattern CHALLENGE = Pattern.compile("(?:^|, *)" + SCHEME + " nonce=\"([^\"]*)\"");
 
     /** A request with the proof that its sender knows the token. */
-    public record Signed(PeerRequestNonces question, String proof) {}
+    public record Signed(PeerRequestNonces nonces, String proof) {}
 
     /** Returns the value of the header {@code Authorization} for this request. */
     public String header(PeerHmacKey key) {

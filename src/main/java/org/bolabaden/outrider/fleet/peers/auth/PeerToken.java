@@ -13,11 +13,11 @@ import org.bolabaden.outrider.support.secret.SecretWarnings;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The token that all sidecars share. Its file is checked at each request, so that it can be replaced; its key is derived
- * once for each token. Thread-safe.
+ * The token that all sidecars share. Its file is checked at each request, so that it can be replaced; its key is
+ * derived once for each token. Thread-safe.
  */
 public final class PeerToken {
-    private static final int LONGEST = 4_096;
+    private static final int MAX = 4_096;
     private static final int RANDOM_BYTES = 18;
 
     private final SecureRandom random = new SecureRandom();
@@ -52,7 +52,7 @@ public final class PeerToken {
                 return last;
             }
         }
-        String text = SecretFile.line(file, LONGEST).strip();
+        String text = SecretFile.line(file, MAX).strip();
         synchronized (this) {
             Loaded known = last;
             if (known == null || !known.text().equals(text)) {
@@ -84,9 +84,9 @@ public final class PeerToken {
      */
     public PeerHmacKey keyForCertificates(Optional<Path> file) throws IOException {
         Loaded known = read(file.orElseThrow(() -> new IOException("this node has no peers.token_file")));
-        if (known.text().length() < SecretWarnings.SHORTEST) {
+        if (known.text().length() < SecretWarnings.MIN) {
             throw new IOException(
-                    "the token in peers.token_file is shorter than " + SecretWarnings.SHORTEST + " characters");
+                    "the token in peers.token_file is shorter than " + SecretWarnings.MIN + " characters");
         }
         return known.key();
     }

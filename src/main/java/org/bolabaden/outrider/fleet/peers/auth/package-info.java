@@ -1,6 +1,6 @@
 /**
  * Lets two sidecars prove to each other that they know the token of {@code peers.token_file}, without sending it. The
- * asking node gets a nonce from the other and proves its knowledge with it; the answer carries a proof too.
+ * asking node gets a nonce from the other and proves its knowledge with it; the response carries a proof too.
  * {@link org.bolabaden.outrider.fleet.peers.auth.LegacyTokenPeers} says to which addresses the plain token may still go, since
  * earlier releases know no other way. Only {@link org.bolabaden.outrider.fleet.peers.auth.PeerToken}, which reads the file,
  * does I/O.
@@ -14,7 +14,7 @@
  *                random="R", proof="…"
  * </pre>
  *
- * <p>The question's proof covers the node that is meant, N1, R, method and path; the answer's covers these, status, ETag and body.
+ * <p>The request's proof covers the node that is meant, N1, R, method and path; the response's covers these, status, ETag and body.
  */
 @NullMarked
 package org.bolabaden.outrider.fleet.peers.auth;

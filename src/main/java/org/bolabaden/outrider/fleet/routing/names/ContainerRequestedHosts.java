@@ -10,12 +10,12 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughName;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughStatus;
-import org.bolabaden.outrider.fleet.ownership.RouteClaim;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim;
+import org.bolabaden.outrider.fleet.ownership.RouteClaim;
 import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
 import org.bolabaden.outrider.fleet.routing.services.HostNameOwners;
 import org.bolabaden.outrider.fleet.routing.services.ServicesFromOutriderLabels;
@@ -25,17 +25,17 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 /** Lists the names and ports that containers ask for, on all nodes, with what the decision has refused. Pure. */
 public final class ContainerRequestedHosts {
 
-    private final HopChoices fleet;
+    private final HopChoices hops;
     private final ServicesFromOutriderLabels labelled;
     private final Map<String, List<RejectedHostNameClaim>> refusedByHost;
     private final Map<PassthroughName, PassthroughStatus> passed;
 
     public ContainerRequestedHosts(
-            HopChoices fleet,
+            HopChoices hops,
             HostNameOwners owners,
             ServicesFromOutriderLabels labelled,
             List<PassthroughStatus> passed) {
-        this.fleet = fleet;
+        this.hops = hops;
         this.labelled = labelled;
         this.refusedByHost = owners.ownership().refused().stream()
                 .collect(Collectors.groupingBy(refusal -> refusal.claim().host().text()));
@@ -52,14 +52,13 @@ public final class ContainerRequestedHosts {
      * @param traefik this node's Traefik; until it was read, the offers that an earlier process saved stand for it
      */
     public Stream<RequestedName> all(FleetRouteClaims claims, Optional<TraefikConfig> traefik) {
-        NodeName self = fleet.self();
-        TraefikEntryPointNames visitors =
-                fleet.own().map(NodeRoutes::entryPoints).orElse(TraefikEntryPointNames.UNKNOWN);
+        NodeName self = hops.self();
+        TraefikEntryPointNames clients = hops.own().map(NodeRoutes::entryPoints).orElse(TraefikEntryPointNames.UNKNOWN);
         return Stream.of(
                         traefik.stream()
                                 .flatMap(config ->
-                                        new RouterRequestedHosts(self, config, visitors).all(this::refusalOfOwn)),
-                        fleet.offers().entrySet().stream()
+                                        new RouterRequestedHosts(self, config, clients).all(this::refusalOfOwn)),
+                        hops.offers().entrySet().stream()
                                 .filter(node ->
                                         traefik.isEmpty() || !node.getKey().equals(self))
                                 .flatMap(node -> ofTraefik(node.getKey(), node.getValue(), claims)),
@@ -68,11 +67,11 @@ public final class ContainerRequestedHosts {
     }
 
     private Optional<String> refusalOfOwn(Router router, String host) {
-        return fleet.own().stream()
+        return hops.own().stream()
                 .flatMap(own -> refusedByHost.containsKey(host) ? own.routes().stream() : Stream.empty())
                 .filter(route ->
                         route.host().text().equals(host) && route.router().equals(router.shortName()))
-                .flatMap(route -> refusal(fleet.self(), host, route.rule()).stream())
+                .flatMap(route -> refusal(hops.self(), host, route.rule()).stream())
                 .findFirst();
     }
 
@@ -84,9 +83,8 @@ public final class ContainerRequestedHosts {
                 .findFirst();
     }
 
-    private Stream<RequestedName> ofTraefik(
-            NodeName node, NodeRoutes offers, FleetRouteClaims claims) {
-        Stream<RequestedName> home = offers.home().stream()
+    private Stream<RequestedName> ofTraefik(NodeName node, NodeRoutes routes, FleetRouteClaims claims) {
+        Stream<RequestedName> home = routes.home().stream()
                 .flatMap(router -> router.schemes().stream()
                         .map(scheme -> new RequestedName(
                                 router.host().text(),
@@ -96,9 +94,7 @@ public final class ContainerRequestedHosts {
                                 "for " + router.host(),
                                 Optional.of(atHome(node)))));
         return Stream.of(
-                        rows(
-                                claims,
-                                claim -> claim.node().equals(node) && claim.source() == RouteClaim.Source.TRAEFIK),
+                        rows(claims, claim -> claim.node().equals(node) && claim.source() == RouteClaim.Source.TRAEFIK),
                         home,
                         rows(claims, claim -> claim.node().equals(node) && claim.isPassed()))
                 .flatMap(Function.identity());
@@ -109,8 +105,8 @@ public final class ContainerRequestedHosts {
                 + node + " says why";
     }
 
-    private Stream<RequestedName> rows(FleetRouteClaims claims, Predicate<RouteClaim> wanted) {
-        return claims.all().stream().filter(wanted.and(RouteClaim::runs)).flatMap(this::rows);
+    private Stream<RequestedName> rows(FleetRouteClaims claims, Predicate<RouteClaim> desired) {
+        return claims.all().stream().filter(desired.and(RouteClaim::runs)).flatMap(this::rows);
     }
 
     private Stream<RequestedName> rows(RouteClaim claim) {
@@ -132,9 +128,7 @@ public final class ContainerRequestedHosts {
         if (claim.source() == RouteClaim.Source.TRAEFIK) {
             return claim.requests().priorities().keySet().stream().map(ContainerRequestedHosts::port);
         }
-        return claim.port() > 0
-                ? Stream.of(claim.port())
-                : Stream.of(RequestedNames.HTTP, RequestedNames.HTTPS);
+        return claim.port() > 0 ? Stream.of(claim.port()) : Stream.of(RequestedNames.HTTP, RequestedNames.HTTPS);
     }
 
     private Optional<String> refusal(RouteClaim claim) {

@@ -10,7 +10,10 @@ import org.bolabaden.outrider.fleet.gone.GoneServices;
 import org.bolabaden.outrider.fleet.gone.RouteClaimKey;
 import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
 
-/** Keeps the names that are down in the {@link RequestedNames}, and takes those out that were removed or forgotten. Pure. */
+/**
+ * Keeps the names that are down in the {@link RequestedNames}, and takes those out that were removed or forgotten.
+ * Pure.
+ */
 public record GoneNameRetention(GoneServices gone, FleetRouteClaims claims) {
 
     /** Returns the rows of the running containers, corrected for the gone ones. */
@@ -20,12 +23,11 @@ public record GoneNameRetention(GoneServices gone, FleetRouteClaims claims) {
                 .flatMap(this::rows)
                 .map(GoneNameRetention::request)
                 .collect(Collectors.toSet());
-        List<RequestedName> wanted =
+        List<RequestedName> desired =
                 running.filter(row -> !ended.contains(request(row))).toList();
-        Set<String> known =
-                wanted.stream().map(GoneNameRetention::request).collect(Collectors.toSet());
+        Set<String> known = desired.stream().map(GoneNameRetention::request).collect(Collectors.toSet());
         return Stream.concat(
-                wanted.stream(),
+                desired.stream(),
                 gone.all().stream()
                         .filter(GoneService::isDown)
                         .flatMap(this::rows)
@@ -37,17 +39,17 @@ public record GoneNameRetention(GoneServices gone, FleetRouteClaims claims) {
     }
 
     private Stream<RequestedName> rows(GoneService one) {
-        RouteClaimKey name = one.name();
+        RouteClaimKey key = one.name();
         RequestedName.Source source =
-                switch (name.kind()) {
+                switch (key.kind()) {
                     case ROUTE -> RequestedName.Source.HTTP_ROUTER;
                     case PASSED -> RequestedName.Source.TCP_ROUTER;
                     case OWN_LABEL -> RequestedName.Source.OWN_LABEL;
                 };
-        String asker = name.kind() == RouteClaimKey.Kind.OWN_LABEL ? name.host() : name.asker();
+        String asker = key.kind() == RouteClaimKey.Kind.OWN_LABEL ? key.host() : key.asker();
         return ports(one)
                 .map(port -> new RequestedName(
-                        name.hasHost() ? name.host() : "",
+                        key.hasHost() ? key.host() : "",
                         port,
                         source,
                         Optional.of(one.node()),
@@ -56,11 +58,11 @@ public record GoneNameRetention(GoneServices gone, FleetRouteClaims claims) {
     }
 
     private Stream<Integer> ports(GoneService one) {
-        RouteClaimKey name = one.name();
-        if (name.port() > 0) {
-            return Stream.of(name.port());
+        RouteClaimKey key = one.name();
+        if (key.port() > 0) {
+            return Stream.of(key.port());
         }
-        String id = name.id();
+        String id = key.id();
         return claims.all().stream()
                 .filter(claim -> claim.node().equals(one.node()) && claim.id().equals(id))
                 .findFirst()

@@ -7,11 +7,12 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
  * One request for a name or a port: a row of the {@link RequestedNames}.
  *
  * @param host a host name or a wildcard, in lower case; empty if every connection at the port is asked for
- * @param port the port at which visitors arrive. 443 and 80 stand for the entry points for visitors, whichever ports they have. It is 0 for
- *     a router that listens nowhere
+ * @param port the port at which clients arrive. 443 and 80 stand for the entry points for clients, whichever ports they
+ *     have. It is 0 for a router that listens nowhere
  * @param node the node whose container or file asks; empty for services.yaml, which all nodes share
  * @param asker the name of the service, router, entry point or container
- * @param refusal why the request is not served, in the words of the program that refused it; empty if it was not refused
+ * @param refusal why the request is not served, in the words of the program that refused it; empty if it was not
+ *     refused
  */
 public record RequestedName(
         String host, int port, Source source, Optional<NodeName> node, String asker, Optional<String> refusal) {

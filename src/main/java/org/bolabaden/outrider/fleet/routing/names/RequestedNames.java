@@ -10,8 +10,8 @@ import org.bolabaden.outrider.config.registry.Registry;
 /**
  * Every name and port that anything asks for, whether it is served or not. Immutable and pure.
  *
- * <p>A peer reports only the routers that its Traefik serves. So a router that Traefik has refused, and {@code tls.domains}, are in the
- * table of their own node alone.
+ * <p>A peer reports only the routers that its Traefik serves. So a router that Traefik has refused, and
+ * {@code tls.domains}, are in the table of their own node alone.
  */
 public record RequestedNames(List<RequestedName> rows) {
 

@@ -19,9 +19,9 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 /**
  * Lists the names and ports that the routers of this node's Traefik ask for. Pure.
  *
- * @param visitors the entry points for visitors
+ * @param clients the entry points for clients
  */
-record RouterRequestedHosts(NodeName self, TraefikConfig traefik, TraefikEntryPointNames visitors) {
+record RouterRequestedHosts(NodeName self, TraefikConfig traefik, TraefikEntryPointNames clients) {
 
     /**
      * Returns the rows for the {@link RequestedNames}.
@@ -44,9 +44,8 @@ record RouterRequestedHosts(NodeName self, TraefikConfig traefik, TraefikEntryPo
     private Stream<RequestedName> of(Router router, BiFunction<Router, String, Optional<String>> refusals) {
         Optional<String> error = router.refusal().map(why -> "Traefik refuses it: " + why);
         Set<String> named = Rule.readOrGuess(router.ruleText()).hosts();
-        RequestedName.Source source = router.protocol() == Protocol.HTTP
-                ? RequestedName.Source.HTTP_ROUTER
-                : RequestedName.Source.TCP_ROUTER;
+        RequestedName.Source source =
+                router.protocol() == Protocol.HTTP ? RequestedName.Source.HTTP_ROUTER : RequestedName.Source.TCP_ROUTER;
         Stream<RequestedName> hosts = (named.isEmpty() ? Stream.of("") : named.stream())
                 .flatMap(host -> ports(router)
                         .map(port -> new RequestedName(
@@ -82,7 +81,7 @@ record RouterRequestedHosts(NodeName self, TraefikConfig traefik, TraefikEntryPo
 
     private int port(EntryPoint entryPoint) {
         return Stream.of(EntryPointScheme.values())
-                .filter(scheme -> visitors.of(scheme).equals(Optional.of(entryPoint.name())))
+                .filter(scheme -> clients.of(scheme).equals(Optional.of(entryPoint.name())))
                 .map(ContainerRequestedHosts::port)
                 .findFirst()
                 .orElse(entryPoint.port());

@@ -24,13 +24,16 @@ public record ConfiguredNodes(NodeName self, Set<NodeName> peers, Map<NodeName, 
         return new ConfiguredNodes(self, Set.of(), nodes);
     }
 
-    /** A rename takes two edits. Between them, services.yaml has this node's address under another name than watcher.yaml. */
-    public static ConfiguredNodes of(Configuration files) {
-        NodeName self = files.registry().nameOf(files.settings().node());
+    /**
+     * A rename takes two edits. Between them, services.yaml has this node's address under another name than
+     * watcher.yaml.
+     */
+    public static ConfiguredNodes of(Configuration configured) {
+        NodeName self = configured.registry().nameOf(configured.settings().node());
         Set<NodeName> peers = new LinkedHashSet<>(
-                PeerList.of(files.settings(), files.registry()).keySet());
-        Map<NodeName, Node> nodes = new LinkedHashMap<>(files.registry().nodes());
-        Optional<String> own = Optional.of(files.settings().api().listen().host());
+                PeerList.of(configured.settings(), configured.registry()).keySet());
+        Map<NodeName, Node> nodes = new LinkedHashMap<>(configured.registry().nodes());
+        Optional<String> own = Optional.of(configured.settings().api().listen().host());
         List<Node> here = nodes.values().stream()
                 .filter(node -> node.address().equals(own))
                 .toList();

@@ -7,14 +7,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
-import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRoute;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughName;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughReservation;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRoute;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.fleet.gone.GoneNote;
 import org.bolabaden.outrider.fleet.gone.RouteClaimKey;
@@ -31,7 +31,7 @@ import org.bolabaden.outrider.support.names.ClaimedHost;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one place where routes, passed names and containers with Outrider's labels become {@link RouteClaim}s. Pure.
+ * The one place where routes, passthrough names and containers with Outrider's labels become {@link RouteClaim}s. Pure.
  *
  * @param all the stopped ones included: node by node those of Traefik, and then those of Outrider's labels
  * @param routes the route behind each claim of an HTTP router
@@ -42,13 +42,13 @@ public record FleetRouteClaims(List<RouteClaim> all, Map<RouteClaim, NodeRoute> 
             Map<NodeName, NodeRoutes> traefik, Map<NodeName, List<PublishedPortService>> containers) {
         List<RouteClaim> all = new ArrayList<>();
         Map<RouteClaim, NodeRoute> routes = new LinkedHashMap<>();
-        traefik.forEach((node, offers) -> {
-            for (NodeRoute route : offers.routes()) {
+        traefik.forEach((node, nodeRoutes) -> {
+            for (NodeRoute route : nodeRoutes.routes()) {
                 all.add(ofRoute(node, route));
                 routes.putIfAbsent(all.getLast(), route);
             }
-            offers.passed().claims().forEach(name -> all.add(ofPassed(node, name)));
-            offers.passed().stopped().forEach(name -> all.add(ofStopped(node, name)));
+            nodeRoutes.passed().claims().forEach(name -> all.add(ofPassed(node, name)));
+            nodeRoutes.passed().stopped().forEach(name -> all.add(ofStopped(node, name)));
         });
         containers.forEach((node, offers) -> offers.forEach(container -> all.add(ofLabel(node, container))));
         return new FleetRouteClaims(List.copyOf(all), routes);
@@ -57,7 +57,7 @@ public record FleetRouteClaims(List<RouteClaim> all, Map<RouteClaim, NodeRoute> 
     /** Returns the claims of one node. */
     public static FleetRouteClaims of(
             NodeName node, Optional<NodeRoutes> traefik, List<PublishedPortService> containers) {
-        return of(traefik.map(offers -> Map.of(node, offers)).orElse(Map.of()), Map.of(node, containers));
+        return of(traefik.map(routes -> Map.of(node, routes)).orElse(Map.of()), Map.of(node, containers));
     }
 
     /** Returns how many of the stopped claims are over by now. A claim ends so without any news from its node. */
@@ -75,7 +75,7 @@ public record FleetRouteClaims(List<RouteClaim> all, Map<RouteClaim, NodeRoute> 
 
     private static RouteClaim ofRoute(NodeName node, NodeRoute route) {
         Map<EntryPointScheme, Integer> priorities = new EnumMap<>(EntryPointScheme.class);
-        route.variants().forEach((scheme, variant) -> priorities.put(scheme, variant.priority()));
+        route.variants().forEach((scheme, router) -> priorities.put(scheme, router.priority()));
         String host = route.host().text();
         boolean all = route.whole() || Rule.asWritten(route.rule()).reach(host) == RuleHostCoverage.ALL;
         return new RouteClaim(
@@ -86,7 +86,7 @@ public record FleetRouteClaims(List<RouteClaim> all, Map<RouteClaim, NodeRoute> 
                 Asker.router(Source.TRAEFIK, route.router(), route.application()),
                 new Requests(route.rule(), all, route.whole(), priorities),
                 route.protection(),
-                route.copies(),
+                route.copyPolicy(),
                 Sharing.SHARED,
                 route.since(),
                 route.gone());
@@ -101,7 +101,7 @@ public record FleetRouteClaims(List<RouteClaim> all, Map<RouteClaim, NodeRoute> 
                 Asker.label(container.section(), container.name(), container.project()),
                 Requests.ALL,
                 Guard.NONE,
-                container.copies(),
+                container.copyPolicy(),
                 Sharing.SHARED,
                 container.since(),
                 container.gone());
@@ -111,7 +111,7 @@ public record FleetRouteClaims(List<RouteClaim> all, Map<RouteClaim, NodeRoute> 
         Sharing unshared = name.standing() == PassthroughRoute.Standing.OWN ? Sharing.LOCAL_ONLY : Sharing.CLOSED;
         Guard guard = name.isGuarded() ? Guard.OF_CONNECTIONS : Guard.NONE;
         return new Passed(node, name.name(), name.kind(), name.router(), name.priority())
-                .claim(guard, name.copies(), name.isShared() ? Sharing.SHARED : unshared, name.since(), null);
+                .claim(guard, name.copyPolicy(), name.isShared() ? Sharing.SHARED : unshared, name.since(), null);
     }
 
     private static RouteClaim ofStopped(NodeName node, PassthroughReservation name) {
@@ -119,24 +119,27 @@ public record FleetRouteClaims(List<RouteClaim> all, Map<RouteClaim, NodeRoute> 
                 .claim(Guard.OF_CONNECTIONS, CopyPolicy.UNSAID, Sharing.CLOSED, name.since(), name.gone());
     }
 
-    /** Returns the claim of a passed name whose router has gone. It has left its node's offers, and only the ledger has it. */
+    /**
+     * Returns the claim of a passthrough name whose router has gone. It has left its node's offers, and only the ledger
+     * has it.
+     */
     public RouteClaim ofMissing(NodeName node, GoneNote missing) {
-        RouteClaimKey name = missing.name();
-        String id = name.id();
+        RouteClaimKey key = missing.key();
+        String id = key.id();
         Instant since = all.stream()
                 .filter(one ->
                         !one.runs() && one.node().equals(node) && one.id().equals(id))
                 .map(RouteClaim::since)
                 .findFirst()
                 .orElse(missing.since());
-        return new Passed(node, new PassthroughName(name.host(), name.port()), PassthroughRoute.Kind.TCP, name.asker(), 0)
+        return new Passed(node, new PassthroughName(key.host(), key.port()), PassthroughRoute.Kind.TCP, key.asker(), 0)
                 .claim(Guard.NONE, CopyPolicy.UNSAID, Sharing.SHARED, since, missing.since());
     }
 
-    private record Passed(NodeName node, PassthroughName name, PassthroughRoute.Kind kind, String router, int priority) {
+    private record Passed(
+            NodeName node, PassthroughName name, PassthroughRoute.Kind kind, String router, int priority) {
 
-        RouteClaim claim(
-                Guard guard, CopyPolicy copies, Sharing sharing, Instant since, @Nullable Instant gone) {
+        RouteClaim claim(Guard guard, CopyPolicy copyPolicy, Sharing sharing, Instant since, @Nullable Instant gone) {
             Source source = kind == PassthroughRoute.Kind.TCP ? Source.TCP_ROUTER : Source.CLIENT_CERTIFICATE;
             return new RouteClaim(
                     new ClaimedHost(name.host()),
@@ -146,7 +149,7 @@ public record FleetRouteClaims(List<RouteClaim> all, Map<RouteClaim, NodeRoute> 
                     Asker.router(source, router, "router " + router),
                     new Requests("", true, true, Map.of(EntryPointScheme.HTTPS, priority)),
                     guard,
-                    copies,
+                    copyPolicy,
                     sharing,
                     since,
                     Optional.ofNullable(gone));

@@ -9,7 +9,8 @@ import org.bolabaden.outrider.fleet.discovery.routes.HostNameOwnershipTimestamp;
 import org.bolabaden.outrider.fleet.holders.ClaimRank;
 
 /**
- * The part of a node's report by which a release without {@link ClaimRank}s keeps the order of rivals when a node loses its state.
+ * The part of a node's report by which a release without {@link ClaimRank}s keeps the order of rivals when a node loses
+ * its state.
  *
  * @param begun when the node began without state; it says so for ten minutes
  * @param remembered the ages that it remembers for its peers
@@ -24,8 +25,7 @@ public record HostOwnershipTimestampReport(Optional<Instant> begun, List<HostNam
         remembered = List.copyOf(remembered);
     }
 
-    public static HostOwnershipTimestampReport of(
-            Optional<Instant> begun, List<ClaimRank> ranks, NodeName self) {
+    public static HostOwnershipTimestampReport of(Optional<Instant> begun, List<ClaimRank> ranks, NodeName self) {
         return new HostOwnershipTimestampReport(
                 begun,
                 ranks.stream()

@@ -10,7 +10,9 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.routes.HostNameOwnershipTimestamp;
 import org.bolabaden.outrider.support.names.HostName;
 
-/** Writes and reads a {@link HostOwnershipTimestampReport} as JSON. An invalid entry is left out, and the others hold. */
+/**
+ * Writes and reads a {@link HostOwnershipTimestampReport} as JSON. An invalid entry is left out, and the others hold.
+ */
 public final class HostOwnershipTimestampReportJson {
 
     private static final int MAX = 10_000;

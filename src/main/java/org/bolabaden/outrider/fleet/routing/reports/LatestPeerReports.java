@@ -7,13 +7,13 @@ import java.util.Set;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
-import org.bolabaden.outrider.fleet.holders.PeerHolderReports;
 import org.bolabaden.outrider.fleet.gone.GoneReport;
+import org.bolabaden.outrider.fleet.holders.PeerHolderReports;
 
 /**
  * The last reports of the peers that were heard since this process began.
  *
- * @param offers the routes and passed names of each; empty for a peer that answered without any
+ * @param offers the routes and passthrough names of each; empty for a peer that answered without any
  * @param containers the containers with Outrider's own labels
  * @param ages what each says about the ages of claims
  * @param gone what each says about gone names

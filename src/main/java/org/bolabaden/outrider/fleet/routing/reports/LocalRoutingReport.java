@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
-import org.bolabaden.outrider.fleet.holders.HolderReport;
 import org.bolabaden.outrider.fleet.gone.GoneReport;
+import org.bolabaden.outrider.fleet.holders.HolderReport;
 
 /**
  * What this node tells its peers about the names that it has.
  *
- * @param offers its routes and passed names; empty if discovery is off, or its Traefik was never read
+ * @param offers its routes and passthrough names; empty if discovery is off, or its Traefik was never read
  * @param containers its containers with Outrider's own labels
  */
 public record LocalRoutingReport(
@@ -25,9 +25,7 @@ public record LocalRoutingReport(
 
     /** Creates the report of a node that knows of no gone name. */
     public LocalRoutingReport(
-            Optional<NodeRoutes> offers,
-            List<PublishedPortService> containers,
-            HostOwnershipTimestampReport ages) {
+            Optional<NodeRoutes> offers, List<PublishedPortService> containers, HostOwnershipTimestampReport ages) {
         this(offers, containers, ages, GoneReport.NONE, HolderReport.EMPTY);
     }
 }

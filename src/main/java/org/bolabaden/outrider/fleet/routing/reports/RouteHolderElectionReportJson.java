@@ -12,13 +12,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.holders.TurnEligibility;
 import org.bolabaden.outrider.fleet.holders.ApplicationCopyId;
 import org.bolabaden.outrider.fleet.holders.ApplicationId;
 import org.bolabaden.outrider.fleet.holders.CandidateContainerStatus;
 import org.bolabaden.outrider.fleet.holders.ClaimRank;
-import org.bolabaden.outrider.fleet.holders.HolderReport;
 import org.bolabaden.outrider.fleet.holders.HolderRecord;
+import org.bolabaden.outrider.fleet.holders.HolderReport;
+import org.bolabaden.outrider.fleet.holders.TurnEligibility;
 import org.bolabaden.outrider.fleet.ownership.ClaimedPlace;
 import org.bolabaden.outrider.support.json.JsonRecord;
 import org.bolabaden.outrider.support.json.SkipIfInvalidRecord;
@@ -37,7 +37,7 @@ public record RouteHolderElectionReportJson(
         Optional<Boolean> unsure)
         implements JsonRecord {
     private static final int MAX = 20_000;
-    private static final int LONGEST_TEXT = 600;
+    private static final int MAX_TEXT = 600;
     // A counter at the end of the range would overflow at its next change.
     private static final long HIGHEST_COUNT = 1L << 52;
 
@@ -84,7 +84,7 @@ public record RouteHolderElectionReportJson(
                     one.term(),
                     one.revision(),
                     CopyIdJson.of(one.id()),
-                    one.copies().isSaid() ? one.copies().word() : "",
+                    one.copyPolicy().isSaid() ? one.copyPolicy().word() : "",
                     one.standing().word(),
                     one.sortedRefused().stream().map(CopyIdJson::of).toList(),
                     one.names().service(),
@@ -127,8 +127,7 @@ public record RouteHolderElectionReportJson(
                             && term >= 0
                             && term < HIGHEST_COUNT
                             && Math.abs(since.getEpochSecond()) < HIGHEST_COUNT
-                    ? Stream.of(new ClaimRank(
-                            new ClaimRank.Of(new NodeName(node), claim), term, since, ended))
+                    ? Stream.of(new ClaimRank(new ClaimRank.Of(new NodeName(node), claim), term, since, ended))
                     : Stream.empty();
         }
     }
@@ -149,7 +148,7 @@ public record RouteHolderElectionReportJson(
     record CheckedCopy(PlaceJson place, String node, String state) implements SkipIfInvalidRecord {}
 
     private static String line(String text) {
-        return PrintableText.line(text, LONGEST_TEXT);
+        return PrintableText.line(text, MAX_TEXT);
     }
 
     public static RouteHolderElectionReportJson of(HolderReport report) {

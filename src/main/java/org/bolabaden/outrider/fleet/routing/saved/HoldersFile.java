@@ -51,13 +51,13 @@ final class HoldersFile {
     }
 
     /** Writes the file atomically. It is on the disk when this method returns. */
-    static void write(Path stateDirectory, StoredHolders ledger) throws IOException {
+    static void write(Path stateDirectory, StoredHolders stored) throws IOException {
         FILE.write(
                 stateDirectory.resolve(NAME),
                 new Stored(
-                        ledger.knowledge().word(),
-                        ledger.waits(),
-                        RouteHolderElectionReportJson.of(ledger.stored()),
+                        stored.knowledge().word(),
+                        stored.waits(),
+                        RouteHolderElectionReportJson.of(stored.stored()),
                         Optional.of(BootId.read())));
     }
 }

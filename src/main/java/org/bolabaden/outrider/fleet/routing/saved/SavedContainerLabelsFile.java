@@ -9,15 +9,15 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
-import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRoute;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughName;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRoute;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.support.files.StateFile;
 import org.bolabaden.outrider.support.json.JsonRecord;
 
 /**
- * {@code labels.json} in the state directory: what this node's labels said about copies of its routers when Docker last answered.
- * Traefik keeps its routers while Docker is silent, and its API does not show these labels.
+ * {@code labels.json} in the state directory: what this node's labels said about copies of its routers when Docker last
+ * answered. Traefik keeps its routers while Docker is silent, and its API does not show these labels.
  */
 final class SavedContainerLabelsFile {
     private static final String NAME = "labels.json";
@@ -29,16 +29,15 @@ final class SavedContainerLabelsFile {
             return copies.entrySet().stream()
                     .collect(Collectors.toMap(
                             Map.Entry::getKey,
-                            one -> CopyPolicy.of(one.getValue())
-                                    .orElse(CopyPolicy.THIS_NODE_ONLY)));
+                            one -> CopyPolicy.of(one.getValue()).orElse(CopyPolicy.THIS_NODE_ONLY)));
         }
     }
 
     private SavedContainerLabelsFile() {}
 
     /**
-     * Reads the settings. Without an intact file, as after an upgrade, each host stays at home that this node's last offers kept there
-     * as a whole.
+     * Reads the settings. Without an intact file, as after an upgrade, each host stays at home that this node's last
+     * offers kept there as a whole.
      */
     static Map<String, CopyPolicy> read(Path stateDirectory, Optional<NodeRoutes> lastOffers) {
         return FILE.readIfIntact(stateDirectory.resolve(NAME), Stored::settings)
@@ -48,15 +47,15 @@ final class SavedContainerLabelsFile {
                         .collect(Collectors.toMap(host -> host, _ -> CopyPolicy.THIS_NODE_ONLY)));
     }
 
-    private static Stream<String> keptHosts(NodeRoutes offers) {
+    private static Stream<String> keptHosts(NodeRoutes routes) {
         return Stream.concat(
-                offers.home().stream()
+                routes.home().stream()
                         .filter(router -> router.rule().isEmpty())
                         .map(router -> router.host().text()),
-                offers.passed().claims().stream()
-                        .filter(claim -> claim.standing() == PassthroughRoute.Standing.OWN
-                                && claim.name().port() == PassthroughName.VISITORS)
-                        .map(claim -> claim.name().host()));
+                routes.passed().claims().stream()
+                        .filter(route -> route.standing() == PassthroughRoute.Standing.OWN
+                                && route.name().port() == PassthroughName.CLIENTS)
+                        .map(route -> route.name().host()));
     }
 
     static void write(Path stateDirectory, Map<String, CopyPolicy> settings) throws IOException {

@@ -7,18 +7,18 @@ import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.OwnersFile;
-import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.fleet.docker.services.SavedContainersFile;
-import org.bolabaden.outrider.fleet.holders.StoredHolders;
 import org.bolabaden.outrider.fleet.gone.GoneNotes;
+import org.bolabaden.outrider.fleet.holders.StoredHolders;
 import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
 
 /**
- * The part of a decision that survives a restart, so that a restarted Outrider changes no route and still serves the names of a node
- * that is out of reach.
+ * The part of a decision that survives a restart, so that a restarted Outrider changes no route and still serves the
+ * names of a node that is out of reach.
  *
- * @param routes the routes and passed names of each node's Traefik
+ * @param routes the routes and passthrough names of each node's Traefik
  * @param containers the containers with Outrider's own labels, and the ports that this node gave them
  * @param owners this node's name, the dead nodes, and the pools that were reported
  * @param gone the names that the nodes have lost, and those that were forgotten
@@ -42,7 +42,9 @@ public record SavedRouting(
             Map.of(),
             StoredHolders.UNSAVED);
 
-    /** Returns the routes with this node's entry under its present name, so that they keep their age when it is renamed. */
+    /**
+     * Returns the routes with this node's entry under its present name, so that they keep their age when it is renamed.
+     */
     public Map<NodeName, NodeRoutes> routesFor(NodeName self) {
         Map<NodeName, NodeRoutes> all = new TreeMap<>(routes);
         owners.self().map(all::remove).ifPresent(own -> all.put(self, own));
@@ -50,8 +52,8 @@ public record SavedRouting(
     }
 
     /** Returns the links that this node reported last. */
-    public NodeLinkReport links(Configuration files) {
-        NodeName self = ConfiguredNodes.of(files).self();
+    public NodeLinkReport links(Configuration configured) {
+        NodeName self = ConfiguredNodes.of(configured).self();
         return Optional.ofNullable(routesFor(self).get(self))
                 .map(NodeRoutes::links)
                 .orElse(NodeLinkReport.WHOLE);

@@ -10,9 +10,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
-import org.bolabaden.outrider.fleet.gone.GoneNotes;
-import org.bolabaden.outrider.fleet.gone.GoneNote;
 import org.bolabaden.outrider.fleet.gone.GoneFile;
+import org.bolabaden.outrider.fleet.gone.GoneNote;
+import org.bolabaden.outrider.fleet.gone.GoneNotes;
 import org.bolabaden.outrider.fleet.gone.RouteClaimKey;
 import org.bolabaden.outrider.fleet.ownership.RouteClaim;
 import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
@@ -22,9 +22,10 @@ import org.bolabaden.outrider.support.json.JsonRecord;
 import org.bolabaden.outrider.support.observe.EventSink;
 
 /**
- * Keeps the names of a restored node wanted. Docker on its new host has none of the containers, which would otherwise look as if an operator
- * had removed them. The restore says so by a file in the state directory, and puts the backup's routing files aside, since they are too old
- * to route by. A restore from another node adds that node's files, which are newer, and count if they know the restored node.
+ * Keeps the names of a restored node wanted. Docker on its new host has none of the containers, which would otherwise
+ * look as if an operator had removed them. The restore says so by a file in the state directory, and puts the backup's
+ * routing files aside, since they are too old to route by. A restore from another node adds that node's files, which
+ * are newer, and count if they know the restored node.
  */
 public final class ServicesExpectedAfterRestore {
 
@@ -38,22 +39,23 @@ public final class ServicesExpectedAfterRestore {
     @RegisterForReflection
     private record Mark(boolean pending) implements JsonRecord {}
 
-    /** Enters the saved names among the gone ones, at the first start after a restore. Call it before the routing reads its state. */
+    /**
+     * Enters the saved names among the gone ones, at the first start after a restore. Call it before the routing reads
+     * its state.
+     */
     public static void keepWanted(NodeName self, Path stateDirectory, EventSink events, Instant now) {
         Path mark = stateDirectory.resolve(NAME);
         if (FILE.readIfIntact(mark, Mark::pending).orElse(false)) {
             SavedRouting backup = new RoutingStateStore(stateDirectory.resolve(OF_THE_BACKUP), _ -> {}).last();
             SavedRouting peer = new RoutingStateStore(stateDirectory.resolve(OF_A_PEER), _ -> {}).last();
             SavedRouting newest = knows(peer, self) ? peer : backup;
-            List<GoneNote> names =
-                    List.copyOf(namesOf(self, newest, now).values());
+            List<GoneNote> names = List.copyOf(namesOf(self, newest, now).values());
             new FailureReportingStateWriter(
                             events, "sites that are still missing after the restore will not be reported as" + " down")
                     .write(() -> {
                         GoneFile.write(
                                 stateDirectory,
-                                new GoneNotes(
-                                        Map.of(self, names), newest.gone().forgotten()));
+                                new GoneNotes(Map.of(self, names), newest.gone().forgotten()));
                         FILE.write(mark, new Mark(false));
                     });
         }
@@ -64,22 +66,20 @@ public final class ServicesExpectedAfterRestore {
     }
 
     private static Map<String, GoneNote> namesOf(NodeName self, SavedRouting saved, Instant now) {
-        Optional<NodeRoutes> own =
-                Optional.ofNullable(saved.routes().get(self));
+        Optional<NodeRoutes> own = Optional.ofNullable(saved.routes().get(self));
         Set<String> stopped = saved.gone().waiting(self);
         Map<String, GoneNote> names = new TreeMap<>();
         saved.gone()
                 .of(self)
                 .forEach(one -> names.put(
-                        one.name().id(),
-                        stopped.contains(one.name().id()) ? GoneNote.notRestored(one.name(), now) : one));
+                        one.key().id(), stopped.contains(one.key().id()) ? GoneNote.notRestored(one.key(), now) : one));
         FleetRouteClaims.of(self, own, saved.containers().services().getOrDefault(self, List.of())).all().stream()
                 .filter(RouteClaim::isShared)
                 .map(RouteClaimKey::of)
                 .filter(RouteClaimKey::isOfDocker)
-                .forEach(name -> names.putIfAbsent(name.id(), GoneNote.notRestored(name, now)));
+                .forEach(key -> names.putIfAbsent(key.id(), GoneNote.notRestored(key, now)));
         // The peers end the note of a forgotten name as soon as the new host's proxy answers.
-        names.values().removeIf(one -> saved.gone().hasForgotten(self, one.name()));
+        names.values().removeIf(one -> saved.gone().hasForgotten(self, one.key()));
         return names;
     }
 }

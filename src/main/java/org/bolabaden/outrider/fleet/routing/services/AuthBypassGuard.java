@@ -13,17 +13,17 @@ import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughName;
 import org.bolabaden.outrider.fleet.discovery.passthrough.UnavailablePassthroughCopies;
 import org.bolabaden.outrider.fleet.ownership.AbsentNodes;
 import org.bolabaden.outrider.fleet.ownership.HostNameOwnershipRules;
-import org.bolabaden.outrider.fleet.ownership.RouteClaim;
 import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim;
+import org.bolabaden.outrider.fleet.ownership.RouteClaim;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
- * Keeps a guarded name from an open rival of another kind of label, and from one that is passed through. Among HTTP routers
- * {@link HostNameOwnershipRules} does the same. Pure, and equal on all nodes that have the same offers.
+ * Keeps a guarded name from an open rival of another kind of label, and from one that is passed through. Among HTTP
+ * routers {@link HostNameOwnershipRules} does the same. Pure, and equal on all nodes that have the same offers.
  *
- * <p>An owner with a guard holds its name against the open containers of other nodes that rank below it. It goes on holding for ten minutes
- * after it has stopped, and for as long as Docker has the stopped container, so that a restart opens nothing.
- * A container that starts after the owner has stopped, or after its node has died,
+ * <p>An owner with a guard holds its name against the open containers of other nodes that rank below it. It goes on
+ * holding for ten minutes after it has stopped, and for as long as Docker has the stopped container, so that a restart
+ * opens nothing. A container that starts after the owner has stopped, or after its node has died,
  * is its replacement.
  *
  * @param holds the guarded owners of each name
@@ -31,7 +31,7 @@ import org.bolabaden.outrider.support.names.ClaimedHost;
 record AuthBypassGuard(Map<PassthroughName, List<RouteClaim>> holds, AbsentNodes nodes) {
 
     /**
-     * Finds the guarded owners: the passed names, and the HTTPS routers that have stopped.
+     * Finds the guarded owners: the passthrough names, and the HTTPS routers that have stopped.
      *
      * @param owners tells which nodes services.yaml forbids a host, and which are dead
      */
@@ -45,7 +45,9 @@ record AuthBypassGuard(Map<PassthroughName, List<RouteClaim>> holds, AbsentNodes
                 owners.nodes());
     }
 
-    /** An owner holds nothing against a container of its own node, or against one that has started as its replacement. */
+    /**
+     * An owner holds nothing against a container of its own node, or against one that has started as its replacement.
+     */
     private Stream<RouteClaim> holdsAgainst(RouteClaim rival) {
         return holds.getOrDefault(PassthroughName.ofClaim(rival), List.of()).stream()
                 .filter(hold -> !hold.node().equals(rival.node()))
@@ -56,8 +58,8 @@ record AuthBypassGuard(Map<PassthroughName, List<RouteClaim>> holds, AbsentNodes
     }
 
     /**
-     * Returns the refusal of an open claim to a host, if a passed name holds it. An HTTP router loses only to client certificates,
-     * whatever its age. It goes before a TCP router, as in one Traefik.
+     * Returns the refusal of an open claim to a host, if a passthrough name holds it. An HTTP router loses only to
+     * client certificates, whatever its age. It goes before a TCP router, as in one Traefik.
      */
     Optional<RejectedHostNameClaim> refusal(RouteClaim claim) {
         if (claim.isGuarded()) {
@@ -72,25 +74,27 @@ record AuthBypassGuard(Map<PassthroughName, List<RouteClaim>> holds, AbsentNodes
     }
 
     /**
-     * Leaves out a stopped container's claim if its node runs a container that this guard has refused for the same host. The requests
-     * for the stopped one would reach that container.
+     * Leaves out a stopped container's claim if its node runs a container that this guard has refused for the same
+     * host. The requests for the stopped one would reach that container.
      */
-    static List<List<RouteClaim>> withoutDetours(
-            List<List<RouteClaim>> served, List<RejectedHostNameClaim> refused) {
+    static List<List<RouteClaim>> withoutDetours(List<List<RouteClaim>> served, List<RejectedHostNameClaim> refused) {
         Set<Map.Entry<NodeName, ClaimedHost>> open = refused.stream()
                 .filter(refusal -> refusal.kind() == RejectedHostNameClaim.Kind.GUARDED)
                 .map(refusal ->
                         Map.entry(refusal.claim().node(), refusal.claim().host()))
                 .collect(Collectors.toSet());
         return served.stream()
-                .map(twins -> twins.stream()
+                .map(copies -> copies.stream()
                         .filter(claim -> claim.runs() || !open.contains(Map.entry(claim.node(), claim.host())))
                         .toList())
-                .filter(twins -> !twins.isEmpty())
+                .filter(copies -> !copies.isEmpty())
                 .toList();
     }
 
-    /** Returns the open passed names that wait for a stopped owner, each with that owner's node. A running one is chosen anyway. */
+    /**
+     * Returns the open passthrough names that wait for a stopped owner, each with that owner's node. A running one is
+     * chosen anyway.
+     */
     Map<UnavailablePassthroughCopies.Copy, NodeName> waiting(List<RouteClaim> claims) {
         Map<UnavailablePassthroughCopies.Copy, NodeName> waiting = new HashMap<>();
         claims.stream()

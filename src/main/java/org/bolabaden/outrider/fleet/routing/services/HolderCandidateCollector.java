@@ -12,6 +12,10 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.docker.ContainerState;
 import org.bolabaden.outrider.fleet.docker.ContainerStates;
+import org.bolabaden.outrider.fleet.gone.GoneNote;
+import org.bolabaden.outrider.fleet.gone.GoneNotes;
+import org.bolabaden.outrider.fleet.gone.GoneReason;
+import org.bolabaden.outrider.fleet.gone.RouteClaimKey;
 import org.bolabaden.outrider.fleet.holders.ApplicationCopyId;
 import org.bolabaden.outrider.fleet.holders.ApplicationId;
 import org.bolabaden.outrider.fleet.holders.CandidateContainerStatus;
@@ -19,19 +23,15 @@ import org.bolabaden.outrider.fleet.holders.HolderCandidate;
 import org.bolabaden.outrider.fleet.holders.HolderCandidates;
 import org.bolabaden.outrider.fleet.holders.HolderStep;
 import org.bolabaden.outrider.fleet.holders.StoredHolders;
-import org.bolabaden.outrider.fleet.gone.GoneNotes;
-import org.bolabaden.outrider.fleet.gone.GoneNote;
-import org.bolabaden.outrider.fleet.gone.GoneReason;
-import org.bolabaden.outrider.fleet.gone.RouteClaimKey;
 import org.bolabaden.outrider.fleet.ownership.AbsentNodes;
+import org.bolabaden.outrider.fleet.ownership.ClaimedPlace;
 import org.bolabaden.outrider.fleet.ownership.HostNameOwnershipRules;
 import org.bolabaden.outrider.fleet.ownership.RouteClaim;
-import org.bolabaden.outrider.fleet.ownership.ClaimedPlace;
 import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
 import org.bolabaden.outrider.fleet.traefik.model.LabelConfigParser;
 
 /**
- * Lists the claims of all nodes as contenders for places. Pure.
+ * Lists the claims of all nodes as candidates for places. Pure.
  *
  * @param files the registry of services.yaml
  * @param withTraefik the nodes whose Traefik's offers count
@@ -46,14 +46,14 @@ public record HolderCandidateCollector(
         GoneNotes gone,
         Optional<ContainerStates> docker) {
 
-    /** Returns the contenders for all ports, and for the hosts that have a holder or ask for one. */
+    /** Returns the candidates for all ports, and for the hosts that have a holder or ask for one. */
     public HolderCandidates all(StoredHolders known, boolean dockerRead, boolean traefikRead) {
         List<RouteClaim> asking = asking().toList();
         Set<String> hosts = known.holders().keySet().stream()
                 .map(ClaimedPlace::host)
                 .collect(Collectors.toCollection(HashSet::new));
         asking.stream()
-                .filter(claim -> claim.copies().takesTurns())
+                .filter(claim -> claim.copyPolicy().takesTurns())
                 .forEach(claim -> hosts.add(claim.host().text()));
         HostNameOwnershipRules rules = new HostNameOwnershipRules(files, nodes);
         Map<ClaimedPlace, List<HolderCandidate>> byPlace = HolderCandidates.grouped(
@@ -63,7 +63,7 @@ public record HolderCandidateCollector(
                                         && rules.whyNot(claim.host().text(), claim.node())
                                                 .isEmpty()))
                         .flatMap(claim ->
-                                applications(claim, known.notes()).map(application -> contender(claim, application))),
+                                applications(claim, known.notes()).map(application -> candidate(claim, application))),
                 known.holders().values());
         return new HolderCandidates(
                 byPlace,
@@ -81,7 +81,7 @@ public record HolderCandidateCollector(
                 claims.all().stream().filter(claim -> claim.isShared() && !isFormerAddress(claim)),
                 withTraefik.stream()
                         .flatMap(node -> gone.of(node).stream()
-                                .filter(missing -> missing.name().kind() == RouteClaimKey.Kind.PASSED)
+                                .filter(missing -> missing.key().kind() == RouteClaimKey.Kind.PASSED)
                                 .map(missing -> claims.ofMissing(node, missing))));
     }
 
@@ -114,20 +114,20 @@ public record HolderCandidateCollector(
         return running.isEmpty() ? Stream.of(application) : running.stream();
     }
 
-    private HolderCandidate contender(RouteClaim claim, ApplicationId application) {
-        RouteClaimKey name = RouteClaimKey.of(claim);
+    private HolderCandidate candidate(RouteClaim claim, ApplicationId application) {
+        RouteClaimKey key = RouteClaimKey.of(claim);
         NodeName node = nodes.present(claim.node());
         Optional<GoneNote> missing =
-                gone.of(node).stream().filter(one -> one.name().equals(name)).findFirst();
+                gone.of(node).stream().filter(one -> one.key().equals(key)).findFirst();
         Optional<Instant> stopped = claim.gone().or(() -> missing.map(GoneNote::since));
         Optional<Instant> ended =
                 stopped.or(() -> Optional.ofNullable(nodes.dead().get(node)));
         Optional<ContainerStates> own = node.equals(self) ? docker : Optional.empty();
-        boolean over = missing.filter(one -> one.absence() == GoneReason.REMOVED)
-                        .isPresent()
-                || (ended.isPresent() && gone.hasForgotten(node, name))
-                || own.filter(states -> states.isOfOneOff(name.asker(), name.host()))
-                        .isPresent();
+        boolean over =
+                missing.filter(one -> one.absence() == GoneReason.REMOVED).isPresent()
+                        || (ended.isPresent() && gone.hasForgotten(node, key))
+                        || own.filter(states -> states.isOfOneOff(key.asker(), key.host()))
+                                .isPresent();
         HolderCandidate.Presence idle =
                 missing.filter(GoneNote::hasNeverStarted).isPresent()
                         ? HolderCandidate.Presence.CREATED
@@ -141,7 +141,10 @@ public record HolderCandidateCollector(
                 ended);
     }
 
-    /** Returns true if this node's container is known to be removed. Only Docker can tell that, so a router from a file never is. */
+    /**
+     * Returns true if this node's container is known to be removed. Only Docker can tell that, so a router from a file
+     * never is.
+     */
     public boolean isRemoved(ClaimedPlace place, ApplicationCopyId id) {
         if (!place.isByOwnLabel() && !id.application().name().endsWith("@" + LabelConfigParser.PROVIDER)) {
             return false;
@@ -155,10 +158,10 @@ public record HolderCandidateCollector(
     private boolean awaitsRestore(ClaimedPlace place) {
         return gone.of(self).stream()
                 .filter(GoneNote::isNotRestored)
-                .map(GoneNote::name)
-                .anyMatch(name -> name.hasHost()
-                        ? name.host().equals(place.host())
-                        : ClaimedPlace.port(name.port()).equals(place));
+                .map(GoneNote::key)
+                .anyMatch(key -> key.hasHost()
+                        ? key.host().equals(place.host())
+                        : ClaimedPlace.port(key.port()).equals(place));
     }
 
     /** Returns the ids of this node's stopped names that have to stay among its offers. */

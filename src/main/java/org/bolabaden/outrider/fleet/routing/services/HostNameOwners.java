@@ -12,29 +12,29 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.discovery.passthrough.UnavailablePassthroughCopies;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
-import org.bolabaden.outrider.fleet.discovery.passthrough.UnavailablePassthroughCopies;
+import org.bolabaden.outrider.fleet.gone.GoneNotes;
 import org.bolabaden.outrider.fleet.holders.ApplicationCopyId;
 import org.bolabaden.outrider.fleet.holders.ApplicationId;
-import org.bolabaden.outrider.fleet.holders.HolderOutcome;
 import org.bolabaden.outrider.fleet.holders.ClaimRank;
-import org.bolabaden.outrider.fleet.gone.GoneNotes;
+import org.bolabaden.outrider.fleet.holders.HolderOutcome;
 import org.bolabaden.outrider.fleet.ownership.AbsentNodes;
+import org.bolabaden.outrider.fleet.ownership.ClaimedPlace;
 import org.bolabaden.outrider.fleet.ownership.HostNameOwnership;
 import org.bolabaden.outrider.fleet.ownership.HostNameOwnershipRules;
-import org.bolabaden.outrider.fleet.ownership.RouteClaim;
-import org.bolabaden.outrider.fleet.ownership.ClaimedPlace;
 import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim;
+import org.bolabaden.outrider.fleet.ownership.RouteClaim;
 import org.bolabaden.outrider.fleet.ownership.StoppedContainerClaimRetention;
 import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
 
 /**
- * The owners of all host names that containers ask for, by Traefik's labels or by {@code outrider.http}. Pure, and equal on all nodes
- * that have the same offers.
+ * The owners of all host names that containers ask for, by Traefik's labels or by {@code outrider.http}. Pure, and
+ * equal on all nodes that have the same offers.
  *
  * @param routes the route behind each claim by Traefik's labels
- * @param waiting the open passed names that wait for a stopped owner with a guard, each with that owner's node
+ * @param waiting the open passthrough names that wait for a stopped owner with a guard, each with that owner's node
  */
 public record HostNameOwners(
         Map<RouteClaim, NodeRoute> routes,
@@ -42,8 +42,8 @@ public record HostNameOwners(
         Map<UnavailablePassthroughCopies.Copy, NodeName> waiting) {
 
     /**
-     * Lets the claims of both kinds compete. A router takes no part if it was removed over ten minutes ago and the ledger does not
-     * know its container as stopped, or if some node's TLS options keep its host from being shared.
+     * Lets the claims of both kinds compete. A router takes no part if it was removed over ten minutes ago and the
+     * ledger does not know its container as stopped, or if some node's TLS options keep its host from being shared.
      *
      * @param files the registry of services.yaml
      */
@@ -53,7 +53,7 @@ public record HostNameOwners(
             FleetRouteClaims claims,
             AbsentNodes nodes,
             GoneNotes gone,
-            HolderOutcome holdings,
+            HolderOutcome holders,
             Instant now) {
         BiPredicate<NodeName, String> awaited = gone.waitingHosts();
         Predicate<RouteClaim> counts = claim -> claim.gone()
@@ -71,7 +71,7 @@ public record HostNameOwners(
                                 .filter(claim -> !closed.contains(claim.host().text()) && counts.test(claim)),
                         claims.all().stream()
                                 .filter(claim -> claim.source() == RouteClaim.Source.OUTRIDER && claim.hasHost()))
-                .forEach(claim -> secondCopy(claim, holdings, nodes)
+                .forEach(claim -> secondCopy(claim, holders, nodes)
                         .or(() -> guarded.refusal(claim))
                         .ifPresentOrElse(refused::add, () -> competing.add(claim)));
         HostNameOwnership decided = owners.of(competing);
@@ -83,10 +83,10 @@ public record HostNameOwners(
     }
 
     private static Optional<RejectedHostNameClaim> secondCopy(
-            RouteClaim claim, HolderOutcome holdings, AbsentNodes nodes) {
+            RouteClaim claim, HolderOutcome holders, AbsentNodes nodes) {
         ClaimedPlace place = claim.place();
         String name = place.isByOwnLabel() ? place.host() : claim.asker().name();
-        return holdings.refusal(place, new ApplicationCopyId(nodes.present(claim.node()), ApplicationId.of(name)))
+        return holders.refusal(place, new ApplicationCopyId(nodes.present(claim.node()), ApplicationId.of(name)))
                 .map(why -> RejectedHostNameClaim.of(claim, RejectedHostNameClaim.Kind.SECOND_COPY, why.reason()));
     }
 

@@ -7,10 +7,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.BackendTls;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.RegistrySection;
+import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
@@ -22,15 +22,15 @@ import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
- * A passed name in the form of a service, so that {@code status}, {@code explain} and drains know it. No proxy gets this service, and its
- * backends are not checked: their states are those of the copies.
+ * A passthrough name in the form of a service, so that {@code status}, {@code explain} and drains know it. No proxy
+ * gets this service, and its backends are not checked: their states are those of the copies.
  *
  * @param service has one backend for each copy, in the same order
  */
 public record PassthroughService(Service service, PassthroughCopies copies) {
 
     /**
-     * Names the passed names.
+     * Names the passthrough names.
      *
      * @param running the other services, whose names are taken
      */

@@ -15,14 +15,14 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.ConfigWithDiscoveredServices;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughName;
 import org.bolabaden.outrider.fleet.discovery.passthrough.UnavailablePassthroughCopies;
+import org.bolabaden.outrider.fleet.gone.GoneServicesResult;
+import org.bolabaden.outrider.fleet.gone.RouteClaimOutcome;
 import org.bolabaden.outrider.fleet.holders.ApplicationCopyId;
 import org.bolabaden.outrider.fleet.holders.ApplicationId;
 import org.bolabaden.outrider.fleet.holders.HolderOutcome;
-import org.bolabaden.outrider.fleet.gone.GoneServicesResult;
-import org.bolabaden.outrider.fleet.gone.RouteClaimOutcome;
 import org.bolabaden.outrider.fleet.ownership.HostNameOwnershipRules;
-import org.bolabaden.outrider.fleet.ownership.RouteClaim;
 import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim;
+import org.bolabaden.outrider.fleet.ownership.RouteClaim;
 import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.Drains;
@@ -30,37 +30,39 @@ import org.bolabaden.outrider.health.drain.Drains;
 /** Adds to each shared claim what the decision has made of it. Pure. */
 public final class RouteClaimOutcomes {
 
-    private final ConfigWithDiscoveredServices state;
+    private final ConfigWithDiscoveredServices discovered;
     private final HostNameOwners owners;
     private final ServicesFromOutriderLabels labelled;
-    private final HolderOutcome holdings;
+    private final HolderOutcome holders;
     private final Set<String> refused;
     private final Map<String, ServiceName> routes = new HashMap<>();
     private final Map<Integer, Service> ports = new HashMap<>();
     private final Map<PassthroughName, ServiceName> passed = new HashMap<>();
 
     public RouteClaimOutcomes(
-            ConfigWithDiscoveredServices state,
+            ConfigWithDiscoveredServices discovered,
             HostNameOwners owners,
             ServicesFromOutriderLabels labelled,
             List<PassthroughService> names,
-            HolderOutcome holdings) {
-        this.holdings = holdings;
-        this.state = state;
+            HolderOutcome holders) {
+        this.holders = holders;
+        this.discovered = discovered;
         this.owners = owners;
         this.labelled = labelled;
         Set<String> served = requests(owners.ownership().served().stream().flatMap(List::stream));
         this.refused = requests(owners.ownership().refused().stream().map(RejectedHostNameClaim::claim));
         refused.removeAll(served);
-        state.shared()
+        discovered
+                .shared()
                 .routes()
                 .forEach(route ->
                         routes.put(route.route().host() + " " + route.route().rule(), route.name()));
-        state.shared()
+        discovered
+                .shared()
                 .routes()
                 .forEach(route ->
                         route.owners().forEach((node, own) -> routes.put(node + " " + own.key(), route.name())));
-        labelled.files()
+        labelled.configured()
                 .registry()
                 .services()
                 .values()
@@ -84,17 +86,17 @@ public final class RouteClaimOutcomes {
     public GoneServicesResult.Input input(
             FleetRouteClaims claims, Registry files, Drains drains, Set<NodeName> unanswered) {
         HostNameOwnershipRules rules =
-                new HostNameOwnershipRules(files, state.known().nodes());
+                new HostNameOwnershipRules(files, discovered.input().nodes());
         Set<ServiceName> taken =
-                new HashSet<>(state.running().registry().services().keySet());
+                new HashSet<>(discovered.running().registry().services().keySet());
         taken.addAll(passed.values());
         return new GoneServicesResult.Input(
-                state.choices().self(),
+                discovered.choices().self(),
                 claims.all().stream()
                         .filter(RouteClaim::isShared)
                         .map(claim -> new RouteClaimOutcome(claim, isRefused(claim), service(claim)))
                         .toList(),
-                state.known().nodes().dead(),
+                discovered.input().nodes().dead(),
                 unanswered,
                 (node, host) -> rules.whyNot(host, node).isPresent(),
                 taken,
@@ -104,8 +106,9 @@ public final class RouteClaimOutcomes {
     private boolean isRefused(RouteClaim claim) {
         if (claim.isPassed()) {
             return owners.waiting()
-                            .containsKey(new UnavailablePassthroughCopies.Copy(claim.node(), PassthroughName.ofClaim(claim)))
-                    || holdings.refusal(claim.place(), new ApplicationCopyId(claim.node(), ApplicationId.of(claim)))
+                            .containsKey(
+                                    new UnavailablePassthroughCopies.Copy(claim.node(), PassthroughName.ofClaim(claim)))
+                    || holders.refusal(claim.place(), new ApplicationCopyId(claim.node(), ApplicationId.of(claim)))
                             .isPresent();
         }
         return claim.hasHost()
@@ -122,7 +125,7 @@ public final class RouteClaimOutcomes {
                                 routes.get(host + " " + claim.requests().rule())));
             case OUTRIDER ->
                 claim.hasHost()
-                        ? labelled.files()
+                        ? labelled.configured()
                                 .registry()
                                 .service(new ServiceName(host))
                                 .map(Service::name)

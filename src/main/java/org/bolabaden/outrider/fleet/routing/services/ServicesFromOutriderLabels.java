@@ -16,8 +16,8 @@ import org.bolabaden.outrider.fleet.docker.services.ContainerServiceRegistrar;
 import org.bolabaden.outrider.fleet.docker.services.HostNameLabelConflicts;
 import org.bolabaden.outrider.fleet.docker.services.SavedContainersFile;
 import org.bolabaden.outrider.fleet.docker.services.TcpLabelConflict;
-import org.bolabaden.outrider.fleet.holders.HolderOutcome;
 import org.bolabaden.outrider.fleet.gone.GoneNotes;
+import org.bolabaden.outrider.fleet.holders.HolderOutcome;
 import org.bolabaden.outrider.fleet.ownership.HostNameOwnership;
 import org.bolabaden.outrider.fleet.ownership.RouteClaim;
 import org.bolabaden.outrider.fleet.ownership.UndeclaredPool;
@@ -26,7 +26,7 @@ import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
 /**
  * The services that containers get by Outrider's own labels. Pure.
  *
- * @param files the user's configuration with these services added
+ * @param configured the user's configuration with these services added
  * @param known the containers, and the ports that HAProxy binds for them here
  * @param notReached the labels that give no working service on this node, with the reasons
  * @param contests the hosts for which Traefik's labels ask too
@@ -36,7 +36,7 @@ import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
  * @param pools those of them that are pools without a label that says so
  */
 public record ServicesFromOutriderLabels(
-        Configuration files,
+        Configuration configured,
         SavedContainersFile known,
         List<NotReached> notReached,
         HostNameLabelConflicts contests,
@@ -46,26 +46,33 @@ public record ServicesFromOutriderLabels(
         List<UndeclaredPool> pools) {
 
     public static ServicesFromOutriderLabels of(
-            Configuration files,
+            Configuration configured,
             NodeName self,
             SavedContainersFile known,
             HostNameOwnership ownership,
-            HolderOutcome holdings,
+            HolderOutcome holders,
             Set<String> stopping) {
-        ContainerConflictResolver contest =
-                ContainerConflictResolver.of(files.registry(), known.services(), ownership, holdings);
+        ContainerConflictResolver conflicts =
+                ContainerConflictResolver.of(configured.registry(), known.services(), ownership, holders);
         Registry all = new ContainerServiceRegistrar(
-                        files.registry(), self, ConfiguredNodes.of(files).nodes(), known.ports(), stopping)
-                .with(contest);
+                        configured.registry(),
+                        self,
+                        ConfiguredNodes.of(configured).nodes(),
+                        known.ports(),
+                        stopping)
+                .with(conflicts);
         return new ServicesFromOutriderLabels(
-                all.equals(files.registry()) ? files : new Configuration(files.settings(), all, files.at()),
+                all.equals(configured.registry())
+                        ? configured
+                        : new Configuration(configured.settings(), all, configured.at()),
                 known,
-                Stream.concat(contest.refused().stream(), known.atTakenPorts()).toList(),
-                HostNameLabelConflicts.of(contest.contested()),
-                contest.withoutPort(),
-                contest.takenPorts(known.ports()),
-                contest.names(),
-                contest.unaskedPools());
+                Stream.concat(conflicts.refused().stream(), known.atTakenPorts())
+                        .toList(),
+                HostNameLabelConflicts.of(conflicts.contested()),
+                conflicts.withoutPort(),
+                conflicts.takenPorts(known.ports()),
+                conflicts.names(),
+                conflicts.unaskedPools());
     }
 
     public Optional<String> whyNotAtItsPort(RouteClaim claim) {
@@ -76,14 +83,13 @@ public record ServicesFromOutriderLabels(
     }
 
     /** Returns these services together with the routes of Traefik's labels, to find new pools in. */
-    public UndeclaredPoolWarnings.Present beside(
-            ConfigWithDiscoveredServices state, GoneNotes gone) {
+    public UndeclaredPoolWarnings.Present beside(ConfigWithDiscoveredServices discovered, GoneNotes gone) {
         return UndeclaredPoolWarnings.Present.of(
-                state.shared().routes(), (node, route) -> gone.lacks(node, route.key()), names, pools);
+                discovered.shared().routes(), (node, route) -> gone.lacks(node, route.key()), names, pools);
     }
 
     public boolean hasService(String host) {
-        return files.registry().services().keySet().stream()
+        return configured.registry().services().keySet().stream()
                 .anyMatch(name -> name.value().equalsIgnoreCase(host));
     }
 }

@@ -9,9 +9,9 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.ServiceTurn;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.ServiceTurn;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredServicesMergeResult;
@@ -20,14 +20,14 @@ import org.bolabaden.outrider.fleet.ownership.AbsentNodes;
 import org.bolabaden.outrider.fleet.ownership.ClaimedPlace;
 
 /** Writes the fleet's turn into each service of containers that has one, so that the plan follows it. Pure. */
-public record TurnApplier(HolderOutcome holdings, AbsentNodes nodes) {
+public record TurnApplier(HolderOutcome holders, AbsentNodes nodes) {
     /**
      * Returns the services with their turns.
      *
      * @param labelled the names of the services by Outrider's own labels
      */
     public DiscoveredServicesMergeResult addTo(DiscoveredServicesMergeResult shared, Set<String> labelled) {
-        if (holdings.byPlace().isEmpty()) {
+        if (holders.byPlace().isEmpty()) {
             return shared;
         }
         Registry registry = shared.registry();
@@ -39,7 +39,7 @@ public record TurnApplier(HolderOutcome holdings, AbsentNodes nodes) {
         // its requests on anyway.
         shared.routes()
                 .forEach(route -> registry.service(route.name())
-                        .filter(service -> service.copies().takesTurns())
+                        .filter(service -> service.copyPolicy().takesTurns())
                         .flatMap(service -> inTurn(
                                 service,
                                 node -> route.nodes().stream()
@@ -62,12 +62,12 @@ public record TurnApplier(HolderOutcome holdings, AbsentNodes nodes) {
     }
 
     private Optional<Service> inTurn(Service service, Predicate<NodeName> binding) {
-        return holdings.at(ClaimedPlace.of(service))
+        return holders.at(ClaimedPlace.of(service))
                 .flatMap(holding -> holding.turn()
                         .filter(turn -> turn.node().map(binding::test).orElse(true))
                         .flatMap(turn -> among(service, turn))
                         .map(turn -> service.with(
-                                service.copies().stricter(holding.copies()),
+                                service.copyPolicy().stricter(holding.copyPolicy()),
                                 Optional.of(turn),
                                 service.backends().stream()
                                         .sorted(Comparator.comparing(
@@ -75,7 +75,10 @@ public record TurnApplier(HolderOutcome holdings, AbsentNodes nodes) {
                                         .toList())));
     }
 
-    /** A node without a copy may reach the one in turn only by way of another copy's node, which then passes the requests on. */
+    /**
+     * A node without a copy may reach the one in turn only by way of another copy's node, which then passes the
+     * requests on.
+     */
     private Optional<ServiceTurn> among(Service service, ServiceTurn turn) {
         boolean relayed = service.route().isPresent()
                 && !service.hasLocal()

@@ -27,7 +27,10 @@ public final class ApiConfigParser {
         return read(entryPoints, http, tcp, oldRules, TraefikConfig.EMPTY);
     }
 
-    /** Builds the same configuration, and takes the routers that have not changed from one that this class has built before. */
+    /**
+     * Builds the same configuration, and takes the routers that have not changed from one that this class has built
+     * before.
+     */
     public static TraefikConfig read(
             List<JsonNode> entryPoints, Lists http, Lists tcp, Optional<Boolean> oldRules, TraefikConfig before) {
         return new TraefikConfig(

@@ -5,8 +5,9 @@ import java.lang.ref.SoftReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A valid regular expression of a rule. Its compiled form can be ten thousand times as large as its text, and Traefik may have any number
- * of rules. So the collector may drop that form when memory is short, and it is then compiled again.
+ * A valid regular expression of a rule. Its compiled form can be ten thousand times as large as its text, and Traefik
+ * may have any number of rules. So the collector may drop that form when memory is short, and it is then compiled
+ * again.
  */
 public final class CachedRuleRegex {
     private final String text;

@@ -9,7 +9,8 @@ public sealed interface ConfigValueType {
      * A mapping whose keys are known.
      *
      * @param keys in lower case: Traefik does not tell the cases apart
-     * @param mayBeEmpty whether it may be {@code {}} or {@code true}: any other that is empty makes Traefik refuse the file
+     * @param mayBeEmpty whether it may be {@code {}} or {@code true}: any other that is empty makes Traefik refuse the
+     *     file
      */
     record Mapping(Map<String, ConfigValueType> keys, boolean mayBeEmpty) implements ConfigValueType {
         /** Returns a copy of this shape that allows an empty mapping. */
@@ -25,7 +26,7 @@ public sealed interface ConfigValueType {
     record Many(Mapping each) implements ConfigValueType {}
 
     /** The shape of a key that was added in a release of Traefik. Earlier releases do not know the key. */
-    record Since(TraefikVersion release, ConfigValueType shape) implements ConfigValueType {}
+    record Since(TraefikVersion release, ConfigValueType type) implements ConfigValueType {}
 
     /** Any value is allowed, such as the settings of a plugin. */
     record Any() implements ConfigValueType {}

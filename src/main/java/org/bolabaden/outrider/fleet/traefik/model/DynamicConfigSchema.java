@@ -43,13 +43,13 @@ public final class DynamicConfigSchema {
     private static ConfigValueType.Mapping mapping(TraefikConfigTree table, boolean mayBeEmpty) {
         Map<String, ConfigValueType> keys = new LinkedHashMap<>();
         table.keys().forEach(written -> {
-            ConfigValueType shape = shape(table.at(written), written.endsWith("?"));
-            if (written.startsWith(SINCE) && shape instanceof ConfigValueType.Mapping newer) {
+            ConfigValueType type = shape(table.at(written), written.endsWith("?"));
+            if (written.startsWith(SINCE) && type instanceof ConfigValueType.Mapping newer) {
                 TraefikVersion release = first(written.substring(SINCE.length()));
                 newer.keys().forEach((key, known) -> keys.put(key, new ConfigValueType.Since(release, known)));
             } else {
                 for (String key : written.replace("?", "").split(", ", -1)) {
-                    keys.put(key.toLowerCase(Locale.ROOT), shape);
+                    keys.put(key.toLowerCase(Locale.ROOT), type);
                 }
             }
         });

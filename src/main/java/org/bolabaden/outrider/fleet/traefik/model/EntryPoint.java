@@ -26,11 +26,11 @@ public record EntryPoint(String name, TraefikConfigTree definition) implements C
     }
 
     /**
-     * Returns the name of the entry point for visitors: the one with the usual name, else the only one at that port,
+     * Returns the name of the entry point for clients: the one with the usual name, else the only one at that port,
      * else the only one there that is not bound to a private address. Otherwise it is empty, since a wrong guess would
      * open an internal entry point to strangers.
      */
-    public static Optional<String> forVisitors(int port, String usual, Map<String, EntryPoint> entryPoints) {
+    public static Optional<String> forClients(int port, String usual, Map<String, EntryPoint> entryPoints) {
         List<EntryPoint> there = entryPoints.values().stream()
                 .filter(one -> one.port() == port && !one.udp())
                 .toList();
@@ -125,7 +125,10 @@ public record EntryPoint(String name, TraefikConfigTree definition) implements C
         return Trust.of(definition.at("proxyProtocol"));
     }
 
-    /** Which encoded characters a path may have, by keys such as {@code allowEncodedSlash}. Missing if the release's defaults hold. */
+    /**
+     * Which encoded characters a path may have, by keys such as {@code allowEncodedSlash}. Missing if the release's
+     * defaults hold.
+     */
     public TraefikConfigTree encodedCharacters() {
         return definition.at("http", "encodedCharacters");
     }

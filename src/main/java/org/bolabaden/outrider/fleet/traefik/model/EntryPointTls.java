@@ -14,11 +14,12 @@ import org.bolabaden.outrider.support.json.JsonRecord;
  * @param options the full name of the TLS options that a router without {@code tls} inherits
  * @param resolver the inherited certificate resolver, if it takes its names from the routers' rules; else empty
  * @param understood false if a router would inherit a key that Outrider does not know
- * @param rivals the rules that get a host's connections unless a router names it: TCP routers, and wildcards with TLS options
+ * @param rivals the rules that get a host's connections unless a router names it: TCP routers, and wildcards with TLS
+ *     options
  * @param hosts the TLS options that the user's routers give their hosts, where these are not the default ones
  * @param harmless the options besides the default ones that certainly ask for no client certificate
- * @param defaultHosts the other hosts of the user's routers. None while there are only default options, so that a new container does not
- *     change what is stored
+ * @param defaultHosts the other hosts of the user's routers. None while there are only default options, so that a new
+ *     container does not change what is stored
  */
 @RegisterForReflection
 public record EntryPointTls(
@@ -90,7 +91,10 @@ public record EntryPointTls(
                 .map(Rule::text);
     }
 
-    /** A host whose routers differ has the default options. Since 3.7.3 Traefik renames these routers, and their other hosts have them too. */
+    /**
+     * A host whose routers differ has the default options. Since 3.7.3 Traefik renames these routers, and their other
+     * hosts have them too.
+     */
     private static Map<String, String> optionsInForce(List<Router> https, EntryPoint at) {
         Map<String, String> options = new TreeMap<>();
         https.forEach(router -> hostsOf(router)

@@ -19,14 +19,14 @@ public final class EntryPointsForTlsRouters {
 
     private EntryPointsForTlsRouters() {}
 
-    /** The entry point for HTTPS visitors, by its usual name or its port. */
+    /** The entry point for HTTPS clients, by its usual name or its port. */
     public static Optional<String> forHttps(TraefikConfig config) {
-        return EntryPoint.forVisitors(HTTPS, USUAL, config.entryPoints());
+        return EntryPoint.forClients(HTTPS, USUAL, config.entryPoints());
     }
 
-    /** The entry points for visitors, by their usual names or their ports. */
-    public static List<String> forVisitors(TraefikConfig config) {
-        return Stream.of(forHttps(config), EntryPoint.forVisitors(HTTP, "web", config.entryPoints()))
+    /** The entry points for clients, by their usual names or their ports. */
+    public static List<String> forClients(TraefikConfig config) {
+        return Stream.of(forHttps(config), EntryPoint.forClients(HTTP, "web", config.entryPoints()))
                 .flatMap(Optional::stream)
                 .distinct()
                 .toList();

@@ -17,8 +17,8 @@ import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 /**
  * Makes a configuration of a file of Traefik's file provider, in YAML or TOML.
  *
- * <p>A file that cannot be parsed, or that is a Go template, may still protect hosts. Each rule in its text then becomes a router with
- * the middleware {@link #UNSEEN}.
+ * <p>A file that cannot be parsed, or that is a Go template, may still protect hosts. Each rule in its text then
+ * becomes a router with the middleware {@link #UNSEEN}.
  */
 public final class FileConfigParser {
     /** The name of Traefik's file provider. */

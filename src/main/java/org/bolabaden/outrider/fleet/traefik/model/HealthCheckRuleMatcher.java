@@ -9,7 +9,8 @@ import org.bolabaden.outrider.fleet.traefik.model.Rule.Answer;
 import org.bolabaden.outrider.support.observe.Version;
 
 /**
- * Tests whether a Traefik router's rule matches a health check, which is a GET without a query and without a client's own headers. Pure.
+ * Tests whether a Traefik router's rule matches a health check, which is a GET without a query and without a client's
+ * own headers. Pure.
  *
  * @param mayHaveSender tells whether the address range of a {@code ClientIP} may include the check's sender
  */

@@ -6,20 +6,20 @@ import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.names.ClaimedHost;
+import org.bolabaden.outrider.support.names.HostName;
 
 /**
  * The literal domain at the end of a {@code HostRegexp} or of a wildcard in {@code Host}. Pure.
  *
- * <p>A regular expression without anchors, or with bare dots, takes odd names outside that domain too. That does no harm: whoever
- * relies on the domain also {@linkplain HostPatterns#matcher demands it}.
+ * <p>A regular expression without anchors, or with bare dots, takes odd names outside that domain too. That does no
+ * harm: whoever relies on the domain also {@linkplain HostPatterns#matcher demands it}.
  *
  * @param names host names that the matcher probably takes, the most usual first
  */
 record HostPatternDomainSuffix(ClaimedHost pattern, List<String> names) {
 
-    private static final int LONGEST = 500;
+    private static final int MAX = 500;
     private static final String DOT = "\\.";
     private static final Pattern END = Pattern.compile("(?:\\\\\\.\\?)?(?:\\((?:\\?:)?:[^()]*+\\)\\?)?(?:\\$|\\\\z)?$");
     private static final Pattern LABELS = Pattern.compile("(?:\\\\?\\.[A-Za-z0-9_-]++)++$");
@@ -32,7 +32,7 @@ record HostPatternDomainSuffix(ClaimedHost pattern, List<String> names) {
                 && (argument.startsWith("*.") || RuleMatcherEvaluator.isOfAnyDepth(matcher))) {
             return of(argument.substring(argument.indexOf('.') + 1).replaceFirst("\\.$", ""), List.of());
         }
-        return matcher.name().equals("hostregexp") && matcher.pattern().isPresent() && argument.length() <= LONGEST
+        return matcher.name().equals("hostregexp") && matcher.pattern().isPresent() && argument.length() <= MAX
                 ? ofRegex(argument.replace("[.]", DOT).replace("\\-", "-"))
                 : Optional.empty();
     }

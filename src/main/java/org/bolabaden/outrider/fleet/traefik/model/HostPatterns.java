@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.names.ClaimedHost;
+import org.bolabaden.outrider.support.names.HostName;
 
 /** Finds the patterns of hosts in a rule, and narrows a rule to one of them. Pure. */
 public final class HostPatterns {
@@ -29,7 +29,9 @@ public final class HostPatterns {
                         .toList();
     }
 
-    /** Returns the domains of those patterns that the rule takes as names too, as {@code ^(.+\.)?example\.org$} does. */
+    /**
+     * Returns the domains of those patterns that the rule takes as names too, as {@code ^(.+\.)?example\.org$} does.
+     */
     public static Stream<String> apexes(Rule rule, List<ClaimedHost> patterns) {
         return patterns.stream().map(ClaimedHost::domain).filter(rule::mayTake);
     }
@@ -78,8 +80,8 @@ public final class HostPatterns {
     }
 
     /**
-     * Returns what the rule asks of the requests below a pattern; empty if it takes none. The result has no {@code Host}, which would
-     * bear on that host's TLS, and whose wildcard an older Traefik does not know.
+     * Returns what the rule asks of the requests below a pattern; empty if it takes none. The result has no
+     * {@code Host}, which would bear on that host's TLS, and whose wildcard an older Traefik does not know.
      */
     public static Optional<Rule> within(Rule rule, ClaimedHost pattern) {
         return Optional.of(remainder(rule, pattern)).filter(rest -> !rest.equals(NEVER));
@@ -99,11 +101,7 @@ public final class HostPatterns {
     }
 
     private static Rule joined(
-            List<Rule> parts,
-            ClaimedHost pattern,
-            Rule neutral,
-            Rule deciding,
-            Function<List<Rule>, Rule> join) {
+            List<Rule> parts, ClaimedHost pattern, Rule neutral, Rule deciding, Function<List<Rule>, Rule> join) {
         List<Rule> left = parts.stream()
                 .map(part -> remainder(part, pattern))
                 .filter(part -> !part.equals(neutral))
@@ -156,7 +154,9 @@ public final class HostPatterns {
                 .anyMatch(one -> one.name().equals("host") && one.argument().startsWith("*"));
     }
 
-    /** Returns true if a restricted rule asks for nothing but its host, and takes the usual names if that is a pattern. */
+    /**
+     * Returns true if a restricted rule asks for nothing but its host, and takes the usual names if that is a pattern.
+     */
     public static boolean takesAll(Rule rule, ClaimedHost host) {
         return host.isPattern()
                 ? rule.matchers().allMatch(RuleMatcherEvaluator::isOfHost) && rule.mayTake(host.sample())

@@ -14,9 +14,10 @@ import org.bolabaden.outrider.support.names.ClaimedHost;
 /**
  * Rewrites a rule so that it takes the same requests without naming their hosts, and reads such a rule back. Pure.
  *
- * <p>Traefik gives a host the TLS options of the routers that name it in {@code Host}, and the default ones if two of them differ. A
- * router with {@code HostRegexp} has no part in that. The rule names a placeholder instead, in a condition that is always true: without
- * any {@code Host}, Traefik would warn, and give the router the connections of {@code HostSNI(`*`)}.
+ * <p>Traefik gives a host the TLS options of the routers that name it in {@code Host}, and the default ones if two of
+ * them differ. A router with {@code HostRegexp} has no part in that. The rule names a placeholder instead, in a
+ * condition that is always true: without any {@code Host}, Traefik would warn, and give the router the connections of
+ * {@code HostSNI(`*`)}.
  */
 public final class HostToRegexpRewriter {
     private static final String DOMAIN = ".outrider.invalid";
@@ -34,7 +35,7 @@ public final class HostToRegexpRewriter {
 
     private HostToRegexpRewriter() {}
 
-    /** Returns a host name that no visitor asks for. Routers with different TLS options need different labels. */
+    /** Returns a host name that no client asks for. Routers with different TLS options need different labels. */
     public static String placeholder(String label) {
         return label + DOMAIN;
     }
@@ -63,11 +64,12 @@ public final class HostToRegexpRewriter {
     }
 
     /**
-     * Returns the rule with a final dot after each of its hosts, and with patterns for the hosts that it only leaves out.
+     * Returns the rule with a final dot after each of its hosts, and with patterns for the hosts that it only leaves
+     * out.
      *
-     * <p>Traefik looks for conflicts by spelling, and gives a connection the TLS options of the longer spelling. So such a router keeps
-     * its options, and another router of the host keeps its own. A Traefik that checks options by router answers 421 for the latter if
-     * the two differ.
+     * <p>Traefik looks for conflicts by spelling, and gives a connection the TLS options of the longer spelling. So
+     * such a router keeps its options, and another router of the host keeps its own. A Traefik that checks options by
+     * router answers 421 for the latter if the two differ.
      */
     public static String withFinalDots(String rule) {
         Set<String> taken = Rule.readOrGuess(rule).hosts();

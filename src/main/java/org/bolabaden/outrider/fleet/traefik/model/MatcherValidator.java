@@ -47,11 +47,11 @@ final class MatcherValidator {
 
     static void checkArguments(String name, List<String> arguments) {
         String matcher = spelling(name);
-        int least = matcher.startsWith("Header") ? 2 : 1;
-        int most = matcher.startsWith("Query") ? 2 : least;
-        if (arguments.size() < least || arguments.size() > most) {
+        int min = matcher.startsWith("Header") ? 2 : 1;
+        int max = matcher.startsWith("Query") ? 2 : min;
+        if (arguments.size() < min || arguments.size() > max) {
             throw new RuleException(
-                    name + " takes " + (least == 1 ? "one argument" : "two arguments") + ", not " + arguments.size());
+                    name + " takes " + (min == 1 ? "one argument" : "two arguments") + ", not " + arguments.size());
         }
         if (arguments.contains("")) {
             throw new RuleException(matcher + " has an empty argument");

@@ -36,7 +36,10 @@ public record Middleware(Protocol protocol, String name, TraefikConfigTree defin
         return new Middleware(protocol, name, TraefikConfigTree.MISSING);
     }
 
-    /** The definition's only key in lower case, such as {@code basicauth}; {@code plugin} for any plugin; else {@link #UNKNOWN}. */
+    /**
+     * The definition's only key in lower case, such as {@code basicauth}; {@code plugin} for any plugin; else
+     * {@link #UNKNOWN}.
+     */
     public String type() {
         List<String> kinds = definition.beyond(UnknownConfigKeyFinder.STATUS_FIELDS);
         return kinds.size() == 1 ? kinds.getFirst().toLowerCase(Locale.ROOT) : UNKNOWN;

@@ -6,7 +6,7 @@ package org.bolabaden.outrider.fleet.traefik.model;
  * path matches. Pure.
  */
 final class RegexSamplePathGenerator {
-    private static final int LONGEST = 1000;
+    private static final int MAX = 1000;
 
     private final String pattern;
     private int at;
@@ -33,7 +33,7 @@ final class RegexSamplePathGenerator {
         StringBuilder text = new StringBuilder();
         while (at < pattern.length() && pattern.charAt(at) != '|' && pattern.charAt(at) != ')') {
             String one = one();
-            text.append(one.repeat(Math.min(times(), LONGEST)));
+            text.append(one.repeat(Math.min(times(), MAX)));
         }
         return text.toString();
     }
@@ -90,8 +90,8 @@ final class RegexSamplePathGenerator {
         int times = takes('*') || takes('?') ? 0 : 1;
         if (takes('{')) {
             int end = Math.max(at, pattern.indexOf('}', at));
-            String least = pattern.substring(at, end).replaceFirst(",.*", "");
-            times = least.matches("[0-9]{1,3}") ? Integer.parseInt(least) : 1;
+            String min = pattern.substring(at, end).replaceFirst(",.*", "");
+            times = min.matches("[0-9]{1,3}") ? Integer.parseInt(min) : 1;
             at = end + 1;
         } else if (times == 1) {
             takes('+');

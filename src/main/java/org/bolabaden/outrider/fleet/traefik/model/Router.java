@@ -115,7 +115,7 @@ public record Router(
         return definition.at(key).texts().stream().map(this::qualify).toList();
     }
 
-    /** Returns false if Traefik found a mistake in the router and does not serve it. */
+    /** Returns false if Traefik found an error in the router and does not serve it. */
     public boolean enabled() {
         return !definition.at("status").text().equals("disabled");
     }
@@ -141,7 +141,10 @@ public record Router(
         return isOwn(name, definition);
     }
 
-    /** Returns true if this or an earlier release of Outrider wrote the router, with or without an entry point before its name. */
+    /**
+     * Returns true if this or an earlier release of Outrider wrote the router, with or without an entry point before
+     * its name.
+     */
     public static boolean isOwn(String name, TraefikConfigTree definition) {
         if (!name.endsWith("@" + FileConfigParser.PROVIDER)) {
             return false;

@@ -8,7 +8,8 @@ import java.util.stream.Stream;
  *
  * @param routers the root router, then its child, and so on
  * @param steps the middlewares in the order in which the request passes them, each chain replaced by its parts
- * @param services the last router's service, then the one that it hands the request to, and so on; empty if the router has none
+ * @param services the last router's service, then the one that it hands the request to, and so on; empty if the router
+ *     has none
  */
 public record RouterChain(List<Router> routers, List<Step> steps, List<TraefikService> services) {
     /** The kind of element that lists a middleware. */

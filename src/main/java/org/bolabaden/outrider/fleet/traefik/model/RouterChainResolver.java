@@ -12,8 +12,8 @@ import org.bolabaden.outrider.fleet.traefik.model.RouterChain.Step;
 /**
  * Follows a request from an entry point through routers, their children, chains of middlewares and services.
  *
- * <p>The work is bounded. What is missing, nested too deep or beyond the bounds appears as an unknown middleware or service, and is never
- * left out silently.
+ * <p>The work is bounded. What is missing, nested too deep or beyond the bounds appears as an unknown middleware or
+ * service, and is never left out silently.
  */
 public final class RouterChainResolver {
     private static final int DEEPEST = 10;
@@ -48,42 +48,34 @@ public final class RouterChainResolver {
         List<String> listed = root.middlewares();
         // The API has put the entry point's middlewares in front of the router's own.
         boolean included = Collections.indexOfSubList(listed, defaults) == 0;
-        RouterChain start = new RouterChain(
-                List.of(), steps(root.protocol(), defaults, Source.ENTRY_POINT, entryPoint), List.of());
+        RouterChain start =
+                new RouterChain(List.of(), steps(root.protocol(), defaults, Source.ENTRY_POINT, entryPoint), List.of());
         List<RouterChain> found = new ArrayList<>();
         follow(start, root, included ? listed.subList(defaults.size(), listed.size()) : listed, found);
         return List.copyOf(found);
     }
 
-    private void follow(
-            RouterChain before,
-            Router router,
-            List<String> middlewares,
-            List<RouterChain> found) {
-        RouterChain passage =
+    private void follow(RouterChain before, Router router, List<String> middlewares, List<RouterChain> found) {
+        RouterChain chain =
                 before.with(router).with(steps(router.protocol(), middlewares, Source.ROUTER, router.name()));
         List<Router> next =
                 router.protocol() == Protocol.HTTP ? children.getOrDefault(router.name(), List.of()) : List.of();
         if (!router.service().isEmpty()) {
-            follow(passage, router.protocol(), router.service(), found);
+            follow(chain, router.protocol(), router.service(), found);
         } else if (next.isEmpty()) {
-            found.add(passage);
+            found.add(chain);
         }
         for (Router child : next) {
-            if (passage.routers().size() >= DEEPEST || found.size() >= MAX_PASSAGES) {
-                found.add(passage.with(List.of(new Step(
+            if (chain.routers().size() >= DEEPEST || found.size() >= MAX_PASSAGES) {
+                found.add(chain.with(List.of(new Step(
                         Middleware.unknown(Protocol.HTTP, child.name()), Source.ROUTER, router.name(), child.name()))));
                 return;
             }
-            follow(passage, child, child.middlewares(), found);
+            follow(chain, child, child.middlewares(), found);
         }
     }
 
-    private void follow(
-            RouterChain before,
-            Protocol protocol,
-            String name,
-            List<RouterChain> found) {
+    private void follow(RouterChain before, Protocol protocol, String name, List<RouterChain> found) {
         TraefikService service = config.of(protocol).services().get(name);
         if (service == null) {
             found.add(before.with(TraefikService.unknown(protocol, name)));
@@ -96,13 +88,12 @@ public final class RouterChainResolver {
                     .with(List.of(new Step(Middleware.unknown(protocol, name), Source.SERVICE, name, name))));
             return;
         }
-        RouterChain passage =
-                before.with(service).with(steps(protocol, service.middlewares(), Source.SERVICE, name));
+        RouterChain chain = before.with(service).with(steps(protocol, service.middlewares(), Source.SERVICE, name));
         List<String> next = service.children();
         if (next.isEmpty()) {
-            found.add(passage);
+            found.add(chain);
         }
-        next.forEach(child -> follow(passage, protocol, child, found));
+        next.forEach(child -> follow(chain, protocol, child, found));
     }
 
     private List<Step> steps(Protocol protocol, List<String> names, Source source, String owner) {

@@ -7,7 +7,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Routers with an index by host name, so that a question about one host meets only the routers that can concern it. Immutable. */
+/**
+ * Routers with an index by host name, so that a request about one host meets only the routers that can concern it.
+ * Immutable.
+ */
 public final class RoutersByHost {
     private final List<Router> all;
     // Both hold positions in that list.
@@ -38,7 +41,10 @@ public final class RoutersByHost {
         return all;
     }
 
-    /** Returns, in their order, the routers whose rule names the host, may take hosts that it does not name, or cannot be read. */
+    /**
+     * Returns, in their order, the routers whose rule names the host, may take hosts that it does not name, or cannot
+     * be read.
+     */
     public Stream<Router> concerning(String host) {
         return Stream.concat(
                         naming.getOrDefault(RuleMatcherEvaluator.canonical(host), List.of()).stream(), wide.stream())

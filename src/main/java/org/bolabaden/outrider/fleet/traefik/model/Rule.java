@@ -8,8 +8,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A router's rule: matchers that are joined and negated. The matching methods expect the syntax of Traefik 3, which {@link #read} returns,
- * and host names in lower case.
+ * A router's rule: matchers that are joined and negated. The matching methods expect the syntax of Traefik 3, which
+ * {@link #read} returns, and host names in lower case.
  */
 public sealed interface Rule {
     /** The syntax that a rule is written in. */
@@ -23,7 +23,7 @@ public sealed interface Rule {
     /** Whether a rule takes a request. */
     enum Answer {
         NO,
-        /** The answer depends on more than the request's host and path. */
+        /** The response depends on more than the request's host and path. */
         PERHAPS,
         YES
     }
@@ -64,7 +64,8 @@ public sealed interface Rule {
     }
 
     /**
-     * Parses leniently and translates into the syntax of Traefik 3. A rule with {@link HostToRegexpRewriter} gets its hosts back.
+     * Parses leniently and translates into the syntax of Traefik 3. A rule with {@link HostToRegexpRewriter} gets its
+     * hosts back.
      *
      * @throws RuleException if the text is no rule, or cannot be translated
      */
@@ -72,7 +73,9 @@ public sealed interface Rule {
         return new V2RuleTranslator(syntax).of(asWritten(HostToRegexpRewriter.read(text)));
     }
 
-    /** Reads a rule that may protect a host. If it is unreadable, it takes some requests of every host name in its text. */
+    /**
+     * Reads a rule that may protect a host. If it is unreadable, it takes some requests of every host name in its text.
+     */
     static Rule readOrGuess(String text) {
         try {
             return read(text, Syntax.EITHER);
@@ -137,7 +140,10 @@ public sealed interface Rule {
         return reach("no-such-host.invalid");
     }
 
-    /** Returns true if the rule may take a host that is not among {@link #hosts()}, by a wildcard, a pattern or a negation. */
+    /**
+     * Returns true if the rule may take a host that is not among {@link #hosts()}, by a wildcard, a pattern or a
+     * negation.
+     */
     default boolean takesUnnamedHosts() {
         return switch (this) {
             case All all -> all.parts().stream().allMatch(Rule::takesUnnamedHosts);

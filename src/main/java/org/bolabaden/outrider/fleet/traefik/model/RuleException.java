@@ -6,9 +6,9 @@ import org.bolabaden.outrider.support.observe.PrintableText;
 public final class RuleException extends IllegalArgumentException {
     private static final long serialVersionUID = 1L;
     // Messages are cut at this length, since they may quote a part of the rule, which can be of any length.
-    private static final int LONGEST = 300;
+    private static final int MAX = 300;
 
     RuleException(String message) {
-        super(PrintableText.line(message, LONGEST));
+        super(PrintableText.line(message, MAX));
     }
 }

@@ -4,8 +4,9 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Rewrites a rule for one host: {@code (Host(`a.org`) || Host(`b.org`)) && Path(`/x`)} becomes {@code Host(`a.org`) && Path(`/x`)} for
- * {@code a.org}. Labels that say the same in different words then give the same text, and a pattern beside a name takes no other host.
+ * Rewrites a rule for one host: {@code (Host(`a.org`) || Host(`b.org`)) && Path(`/x`)} becomes {@code Host(`a.org`) &&
+ * Path(`/x`)} for {@code a.org}. Labels that say the same in different words then give the same text, and a pattern
+ * beside a name takes no other host.
  */
 record RuleForHostNameSimplifier(String host) {
     private static final Rule ALWAYS = new Rule.All(List.of());

@@ -16,7 +16,7 @@ final class RuleMatcherEvaluator {
     private static final Set<String> OF_PATHS = Set.of("path", "pathprefix", "pathregexp");
 
     // Patterns are limited because the memory for compiling one grows with the square of its length.
-    private static final int LONGEST_PATTERN = 4_096;
+    private static final int MAX_PATTERN = 4_096;
 
     private RuleMatcherEvaluator() {}
 
@@ -24,7 +24,9 @@ final class RuleMatcherEvaluator {
         return OF_NAMES.contains(matcher.name()) || OF_HOST_PATTERNS.contains(matcher.name());
     }
 
-    /** Returns true for a name such as {@code **.example.org}, by which Traefik 3.8 takes all names below that domain. */
+    /**
+     * Returns true for a name such as {@code **.example.org}, by which Traefik 3.8 takes all names below that domain.
+     */
     static boolean isOfAnyDepth(Matcher matcher) {
         return OF_NAMES.contains(matcher.name()) && matcher.argument().startsWith("**.");
     }
@@ -53,7 +55,7 @@ final class RuleMatcherEvaluator {
      */
     private static boolean isSafeToCompile(String pattern) {
         boolean beyondAscii = pattern.contains("\\x{") || pattern.chars().anyMatch(c -> c > 0x7f);
-        return pattern.length() <= LONGEST_PATTERN
+        return pattern.length() <= MAX_PATTERN
                 && RegexSizeEstimator.of(pattern) <= RegexSizeEstimator.MAX
                 && !(beyondAscii && pattern.contains("(?"));
     }
@@ -91,8 +93,9 @@ final class RuleMatcherEvaluator {
     }
 
     /**
-     * Since Traefik 3.7, {@code *.example.org} takes names with exactly one more label. Traefik 3.7.1 accepts other names that begin
-     * with a star and matches nothing by them, while 3.8 knows {@code **.example.org}. So they perhaps take every name with that ending.
+     * Since Traefik 3.7, {@code *.example.org} takes names with exactly one more label. Traefik 3.7.1 accepts other
+     * names that begin with a star and matches nothing by them, while 3.8 knows {@code **.example.org}. So they perhaps
+     * take every name with that ending.
      */
     private static Answer ofName(String name, String host) {
         if (name.startsWith("*.")) {

@@ -7,8 +7,9 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Parses a rule: matchers with quoted arguments, joined by {@code &&}, {@code ||}, {@code !} and parentheses. In strict mode it refuses
- * what Traefik 3 refuses. In lenient mode it accepts any matcher, so that it reads the rules of older and newer releases too.
+ * Parses a rule: matchers with quoted arguments, joined by {@code &&}, {@code ||}, {@code !} and parentheses. In strict
+ * mode it refuses what Traefik 3 refuses. In lenient mode it accepts any matcher, so that it reads the rules of older
+ * and newer releases too.
  */
 final class RuleParser {
     // The limit on nesting is deeper than any real rule, and far from a stack overflow.
@@ -142,7 +143,9 @@ final class RuleParser {
         throw wrong("the " + (quote == '`' ? "backtick" : "double quote") + " is not closed");
     }
 
-    /** Escapes of control codes and code points are not decoded, so a lenient reading that needs their meaning fails. */
+    /**
+     * Escapes of control codes and code points are not decoded, so a lenient reading that needs their meaning fails.
+     */
     private String escaped() {
         char next = text.charAt(++at);
         boolean encoded = GO_ESCAPES.indexOf(next) >= 0;

@@ -30,11 +30,11 @@ final class RulePathMatcher {
     private static Answer joined(List<Rule> parts, Answer neutral, Answer deciding, String host, String path) {
         Answer whole = neutral;
         for (Rule part : parts) {
-            Answer answer = answer(part, host, path);
-            if (answer == deciding) {
+            Answer response = answer(part, host, path);
+            if (response == deciding) {
                 return deciding;
             }
-            whole = answer == neutral ? whole : answer;
+            whole = response == neutral ? whole : response;
         }
         return whole;
     }
@@ -50,7 +50,7 @@ final class RulePathMatcher {
                 .sorted(Comparator.comparing(path -> isExact(rule, host, path)))
                 .toList();
         return Stream.of(Answer.YES, Answer.PERHAPS)
-                .flatMap(wanted -> paths.stream().filter(path -> answer(rule, host, path) == wanted))
+                .flatMap(desired -> paths.stream().filter(path -> answer(rule, host, path) == desired))
                 .findFirst();
     }
 

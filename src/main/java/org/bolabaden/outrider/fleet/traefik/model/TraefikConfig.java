@@ -43,8 +43,8 @@ public record TraefikConfig(
         }
 
         /**
-         * Returns the service and its children, since Traefik counts only at load balancers. Mirrors are left out: their
-         * responses reach no visitor.
+         * Returns the service and its children, since Traefik counts only at load balancers. Mirrors are left out:
+         * their responses reach no client.
          */
         private List<String> withChildren(String name) {
             return Stream.concat(
@@ -56,8 +56,8 @@ public record TraefikConfig(
         }
 
         /**
-         * Returns the hosts whose routers with TLS at that entry point are all disabled, each with these routers. Traefik still applies
-         * their TLS options.
+         * Returns the hosts whose routers with TLS at that entry point are all disabled, each with these routers.
+         * Traefik still applies their TLS options.
          */
         public Map<String, List<Router>> onlyBrokenAt(String entryPoint) {
             Map<String, List<Router>> byHost = new TreeMap<>();
@@ -115,7 +115,10 @@ public record TraefikConfig(
         return new TraefikConfig(entryPoints, http, tcp, files.tlsOptions, files.unreadableFiles, oldRules);
     }
 
-    /** Returns false if a working router's service is missing: then a container came or went between two requests to the API. */
+    /**
+     * Returns false if a working router's service is missing: then a container came or went between two requests to the
+     * API.
+     */
     public boolean isWhole() {
         return http.routers().values().stream()
                 .filter(Router::enabled)

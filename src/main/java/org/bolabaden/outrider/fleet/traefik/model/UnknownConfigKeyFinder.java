@@ -29,15 +29,15 @@ final class UnknownConfigKeyFinder {
                 ((ConfigValueType.Named) Objects.requireNonNull(kinds.keys().get(kind))).each());
     }
 
-    static List<String> of(TraefikConfigTree definition, ConfigValueType shape) {
-        return below(definition, shape)
+    static List<String> of(TraefikConfigTree definition, ConfigValueType type) {
+        return below(definition, type)
                 .filter(path -> !STATUS.contains(path.toLowerCase(Locale.ROOT)))
                 .distinct()
                 .toList();
     }
 
-    private static Stream<String> below(TraefikConfigTree tree, ConfigValueType shape) {
-        return switch (shape) {
+    private static Stream<String> below(TraefikConfigTree tree, ConfigValueType type) {
+        return switch (type) {
             case ConfigValueType.Mapping mapping ->
                 tree.keys().stream()
                         .flatMap(key -> Optional.ofNullable(mapping.keys().get(key.toLowerCase(Locale.ROOT)))
@@ -45,13 +45,13 @@ final class UnknownConfigKeyFinder {
                                 .orElseGet(() -> Stream.of(key)));
             case ConfigValueType.Named named -> tree.keys().stream().flatMap(key -> below(tree, key, named.each()));
             case ConfigValueType.Many many -> tree.items().stream().flatMap(item -> below(item, many.each()));
-            case ConfigValueType.Since since -> below(tree, since.shape());
+            case ConfigValueType.Since since -> below(tree, since.type());
             case ConfigValueType.Plain plain -> tree.keys().stream();
             case ConfigValueType.Any any -> Stream.empty();
         };
     }
 
-    private static Stream<String> below(TraefikConfigTree tree, String key, ConfigValueType shape) {
-        return below(tree.at(key), shape).map(path -> key + "." + path);
+    private static Stream<String> below(TraefikConfigTree tree, String key, ConfigValueType type) {
+        return below(tree.at(key), type).map(path -> key + "." + path);
     }
 }

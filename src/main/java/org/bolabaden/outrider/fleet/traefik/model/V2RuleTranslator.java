@@ -7,8 +7,9 @@ import org.bolabaden.outrider.fleet.traefik.model.Rule.Matcher;
 import org.bolabaden.outrider.fleet.traefik.model.Rule.Syntax;
 
 /**
- * Translates the matchers of Traefik 2 into those of Traefik 3. A form that only Traefik 2 has, such as a {@code Host} with several
- * names, is always translated. A form that both have with different meanings is translated as the syntax says.
+ * Translates the matchers of Traefik 2 into those of Traefik 3. A form that only Traefik 2 has, such as a {@code Host}
+ * with several names, is always translated. A form that both have with different meanings is translated as the syntax
+ * says.
  */
 record V2RuleTranslator(Syntax syntax) {
     // Matches a placeholder of Traefik 2: {name} or {name:pattern}, where the pattern may have counts in braces. It

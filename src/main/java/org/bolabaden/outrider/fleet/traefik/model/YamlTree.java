@@ -11,7 +11,9 @@ import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.nodes.Tag;
 import org.snakeyaml.engine.v2.schema.CoreSchema;
 
-/** Reads YAML into a key tree, with aliases followed and merge keys merged. Every scalar becomes text, as in Traefik. */
+/**
+ * Reads YAML into a key tree, with aliases followed and merge keys merged. Every scalar becomes text, as in Traefik.
+ */
 final class YamlTree implements BoundedYamlParser.Builder<JsonNode> {
     private static final int MAX_VALUES = 1_000_000;
 

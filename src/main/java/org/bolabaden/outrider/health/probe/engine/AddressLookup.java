@@ -19,56 +19,61 @@ record AddressLookup(
         LongSupplier clock,
         CheckScheduler checks) {
     /** Starts the check by finding its backend's addresses. */
-    void find(ScheduledCheck target, long now) {
-        target.startedNanos = now;
-        target.dnsNanos = 0;
-        switch (proxied.find(target, now).orElse(null)) {
-            case Resolver.Answer.Pending pending -> await(target, pending.lookup(), now, then -> find(target, then));
+    void find(ScheduledCheck scheduled, long now) {
+        scheduled.startedNanos = now;
+        scheduled.dnsNanos = 0;
+        switch (proxied.find(scheduled, now).orElse(null)) {
+            case Resolver.Answer.Pending pending ->
+                await(scheduled, pending.lookup(), now, then -> find(scheduled, then));
             case Resolver.Answer.Failed failed
-            when failed.word().equals(FailureReason.LOOPBACK) -> checks.unresolved(target, failed.word(), now);
-            case null, default -> look(target, now);
+            when failed.word().equals(FailureReason.LOOPBACK) -> checks.unresolved(scheduled, failed.word(), now);
+            case null, default -> look(scheduled, now);
         }
     }
 
-    private void look(ScheduledCheck target, long now) {
-        if (target.plan.literal.isPresent()) {
-            checks.arrived(target, now);
+    private void look(ScheduledCheck scheduled, long now) {
+        if (scheduled.prepared.literal.isPresent()) {
+            checks.arrived(scheduled, now);
             return;
         }
-        String checked = target.plan.address.host();
+        String checked = scheduled.prepared.address.host();
         switch (resolver.find(checked, now)) {
             case Resolver.Answer.Pending pending ->
-                await(target, pending.lookup(), now, then -> answered(target, resolver.find(checked, then), then));
-            case Resolver.Answer known -> answered(target, known, now);
+                await(
+                        scheduled,
+                        pending.lookup(),
+                        now,
+                        then -> answered(scheduled, resolver.find(checked, then), then));
+            case Resolver.Answer known -> answered(scheduled, known, now);
         }
     }
 
-    private void await(ScheduledCheck target, Resolver.Lookup lookup, long now, LongConsumer next) {
+    private void await(ScheduledCheck scheduled, Resolver.Lookup lookup, long now, LongConsumer next) {
         PendingLookup wait = new PendingLookup(
-                target,
+                scheduled,
                 lookup,
                 deadlines,
                 late -> checks.unresolved(late, lookup.begun() ? "timeout" : Resolver.NOT_ASKED, clock.getAsLong()),
                 now);
-        target.underWay = wait;
-        deadlines.schedule(wait, now + target.plan.timeoutNanos);
+        scheduled.underWay = wait;
+        deadlines.schedule(wait, now + scheduled.prepared.timeoutNanos);
         lookup.whenDone(() -> {
-            if (target.underWay != wait) {
+            if (scheduled.underWay != wait) {
                 return;
             }
-            target.underWay = null;
+            scheduled.underWay = null;
             deadlines.remove(wait);
             long then = clock.getAsLong();
-            target.dnsNanos = wait.nanos(then);
+            scheduled.dnsNanos = wait.nanos(then);
             next.accept(then);
         });
     }
 
-    private void answered(ScheduledCheck target, Resolver.Answer answer, long now) {
-        switch (answer) {
-            case Resolver.Answer.Found found -> checks.resolved(target, found.addresses(), now);
-            case Resolver.Answer.Failed failed -> checks.unresolved(target, failed.word(), now);
-            case Resolver.Answer.Pending pending -> checks.unresolved(target, "failed", now);
+    private void answered(ScheduledCheck scheduled, Resolver.Answer response, long now) {
+        switch (response) {
+            case Resolver.Answer.Found found -> checks.resolved(scheduled, found.addresses(), now);
+            case Resolver.Answer.Failed failed -> checks.unresolved(scheduled, failed.word(), now);
+            case Resolver.Answer.Pending pending -> checks.unresolved(scheduled, "failed", now);
         }
     }
 }

@@ -51,14 +51,14 @@ final class CheckConnection extends CheckStepWithDeadline {
     /** A check needs up to four round trips: one to connect, two for a TLS 1.2 handshake, and one for the request. */
     private static final int ROUND_TRIPS = 4;
 
-    final PreparedCheck plan;
+    final PreparedCheck prepared;
     final Optional<InetSocketAddress> address;
     final long openedNanos;
     long connectNanos;
     long tlsNanos;
     long firstByteNanos;
     int status;
-    ProbeResultDetails observed = ProbeResultDetails.NOTHING;
+    ProbeResultDetails details = ProbeResultDetails.NOTHING;
 
     /** Set only for a plain port check, which at times waits to see whether the peer hangs up. */
     private final @Nullable TcpCheckWaitForClosePolicy watch;
@@ -73,16 +73,17 @@ final class CheckConnection extends CheckStepWithDeadline {
     private final Runnable whenReady;
     private long stepNanos;
 
-    CheckConnection(ScheduledCheck target, Optional<InetSocketAddress> address, CheckSocket channel, ProbeLoop host) {
-        super(target);
-        this.plan = target.plan;
-        this.conversations = plan.conversations;
+    CheckConnection(
+            ScheduledCheck scheduled, Optional<InetSocketAddress> address, CheckSocket channel, ProbeLoop host) {
+        super(scheduled);
+        this.prepared = scheduled.prepared;
+        this.conversations = prepared.conversations;
         this.address = address;
         this.channel = channel;
         this.host = host;
         this.whenReady = () -> host.ready(this);
-        this.watch = plan.asksForPortAlone() ? target.hangUpsAt(address.orElseThrow()) : null;
-        this.edge = TraefikHandshakeLatencyTracker.of(target);
+        this.watch = prepared.asksForPortAlone() ? scheduled.hangUpsAt(address.orElseThrow()) : null;
+        this.edge = TraefikHandshakeLatencyTracker.of(scheduled);
         this.openedNanos = host.now();
         this.stepNanos = openedNanos;
     }
@@ -90,7 +91,7 @@ final class CheckConnection extends CheckStepWithDeadline {
     /** Starts to connect. The check may end before this method returns. */
     void start() {
         attempt(() -> {
-            if (!plan.overDatagrams()) {
+            if (!prepared.overDatagrams()) {
                 setOptions();
             }
             // A UDP socket is connected too: it then hears only this peer, and learns when the port is closed.
@@ -117,12 +118,12 @@ final class CheckConnection extends CheckStepWithDeadline {
             // hang-up close normally, since a server that has accepted would log the reset as an error.
             channel.set(CheckSocket.Flag.RESET_ON_CLOSE);
         }
-        if (!toStay && plan.speaksFirst()) {
+        if (!toStay && prepared.speaksFirst()) {
             // The ACK that ends the handshake goes with our first bytes, or with the reset if there are none. This
             // saves a packet, and a server never sees the connection of a plain port check.
             channel.set(CheckSocket.Flag.DELAY_ACKNOWLEDGEMENT);
         }
-        if (plan.tls != null || plan.proxyProtocol != 0) {
+        if (prepared.tls != null || prepared.proxyProtocol != 0) {
             // TLS and the PROXY header send several small packets, for which Nagle's algorithm and a delayed ACK cost
             // 40 ms.
             channel.set(CheckSocket.Flag.NO_DELAY);
@@ -148,14 +149,14 @@ final class CheckConnection extends CheckStepWithDeadline {
     ProbeResult result(@Nullable FailureReason failure) {
         // A port check's duration ends with the connect; the wait for a hang-up says nothing of the server's speed.
         long taken = watch != null && failure == null ? connectNanos : host.now() - openedNanos;
-        long total = target.dnsNanos + taken;
+        long total = scheduled.dnsNanos + taken;
         return new ProbeResult(
-                target.startedAt,
-                new ProbeResult.Timings(target.dnsNanos, connectNanos, tlsNanos, firstByteNanos, total),
+                scheduled.startedAt,
+                new ProbeResult.Timings(scheduled.dnsNanos, connectNanos, tlsNanos, firstByteNanos, total),
                 Optional.ofNullable(failure),
-                target.reported(address),
+                scheduled.reported(address),
                 status,
-                observed);
+                details);
     }
 
     @Override
@@ -167,14 +168,14 @@ final class CheckConnection extends CheckStepWithDeadline {
         }
         if (stage instanceof Handshaking && edge != null) {
             // Giving up on a busy edge would waste its signature, and blame the container.
-            if (now - openedNanos < plan.patienceNanos && edge.isQueued(plan.timeoutNanos)) {
-                host.running().prolong(this, now + plan.timeoutNanos);
+            if (now - openedNanos < prepared.maxWaitNanos && edge.isQueued(prepared.timeoutNanos)) {
+                host.running().prolong(this, now + prepared.timeoutNanos);
                 return;
             }
             edge.timedOut(now);
         }
-        if (plan.overDatagrams() && firstByteNanos == 0) {
-            observed = ProbeResultDetails.SILENCE;
+        if (prepared.overDatagrams() && firstByteNanos == 0) {
+            details = ProbeResultDetails.SILENCE;
         }
         end(
                 switch (stage) {
@@ -235,16 +236,16 @@ final class CheckConnection extends CheckStepWithDeadline {
         long connect = lap();
         connectNanos += connect;
         if (edge != null) {
-            edge.connected(connect, plan.tls != null);
+            edge.connected(connect, prepared.tls != null);
         }
-        if (plan.isPatient()) {
+        if (prepared.isPatient()) {
             host.running().prolong(this, at() + ROUND_TRIPS * connectNanos);
         }
-        if (plan.proxyProtocol != 0 && !plan.overDatagrams()) {
-            ProxyProtocolHeader.send(plan.proxyProtocol, channel, address.orElseThrow());
+        if (prepared.proxyProtocol != 0 && !prepared.overDatagrams()) {
+            ProxyProtocolHeader.send(prepared.proxyProtocol, channel, address.orElseThrow());
         }
         Prober.Source source = conversations;
-        ExpectedTlsIdentity tls = plan.tls;
+        ExpectedTlsIdentity tls = prepared.tls;
         if (watch != null) {
             stay(watch);
         } else if (source == null) {
@@ -252,7 +253,7 @@ final class CheckConnection extends CheckStepWithDeadline {
         } else if (tls == null) {
             introduce(new Talking(new Connection.Plain(channel), source.begin()));
         } else {
-            TlsConnection wire = new TlsConnection(channel, () -> host.tls.engine(tls, plan.address.port()));
+            TlsConnection wire = new TlsConnection(channel, () -> host.tls.engine(tls, prepared.address.port()));
             handshake(new Handshaking(wire, source.begin()));
         }
     }
@@ -301,7 +302,7 @@ final class CheckConnection extends CheckStepWithDeadline {
                 if (edge != null) {
                     edge.answered();
                 }
-                observed = ProbeResultDetails.certificate(handshaking.wire.certificateExpiry());
+                details = ProbeResultDetails.certificate(handshaking.wire.certificateExpiry());
                 introduce(new Talking(handshaking.wire, handshaking.conversation));
             }
         }
@@ -309,7 +310,7 @@ final class CheckConnection extends CheckStepWithDeadline {
 
     private void introduce(Talking talking) throws IOException {
         stage = talking;
-        NextProberAction turn = talking.conversation.connected(target.startedAt, observed);
+        NextProberAction turn = talking.conversation.connected(scheduled.startedAt, details);
         follow(talking, turn);
         if (turn instanceof NextProberAction.Listen && talking.wire instanceof TlsConnection) {
             // The peer's first bytes may have arrived with the end of the TLS handshake.
@@ -357,22 +358,22 @@ final class CheckConnection extends CheckStepWithDeadline {
     private void listen(Talking talking) throws IOException {
         stage = talking;
         lap();
-        if (plan.isPatient()) {
-            host.running().prolong(this, stepNanos + plan.patienceNanos);
+        if (prepared.isPatient()) {
+            host.running().prolong(this, stepNanos + prepared.maxWaitNanos);
         }
         await(Readiness.READABLE);
     }
 
     private void read(Talking talking) throws IOException {
-        ByteBuffer answer = host.scratch.clear();
-        int read = talking.wire.read(answer);
+        ByteBuffer response = host.scratch.clear();
+        int read = talking.wire.read(response);
         if (read == 0) {
             return;
         }
         if (read > 0 && firstByteNanos == 0) {
             firstByteNanos = lap();
         }
-        follow(talking, read < 0 ? talking.conversation.endOfStream() : talking.conversation.received(answer.flip()));
+        follow(talking, read < 0 ? talking.conversation.endOfStream() : talking.conversation.received(response.flip()));
     }
 
     private void await(Readiness readiness) throws IOException {

@@ -59,52 +59,54 @@ final class CheckSchedule {
     void replace(List<PreparedCheck> plans, long now) {
         Set<BackendId> kept = HashSet.newHashSet(plans.size());
         List<ScheduledCheck> added = new ArrayList<>();
-        for (PreparedCheck plan : plans) {
-            kept.add(plan.backend.id());
-            ScheduledCheck known = targets.get(plan.backend.id());
+        for (PreparedCheck prepared : plans) {
+            kept.add(prepared.backend.id());
+            ScheduledCheck known = targets.get(prepared.backend.id());
             if (known == null) {
-                ScheduledCheck target = new ScheduledCheck(plan, true);
-                targets.put(plan.backend.id(), target);
-                added.add(target);
+                ScheduledCheck scheduled = new ScheduledCheck(prepared, true);
+                targets.put(prepared.backend.id(), scheduled);
+                added.add(scheduled);
             } else {
                 known.regular = true;
-                update(known, plan, now);
+                update(known, prepared, now);
             }
         }
-        for (ScheduledCheck target : List.copyOf(targets.values())) {
-            if (!kept.contains(target.plan.backend.id())) {
-                retire(target);
+        for (ScheduledCheck scheduled : List.copyOf(targets.values())) {
+            if (!kept.contains(scheduled.prepared.backend.id())) {
+                retire(scheduled);
             }
         }
         for (int i = 0; i < added.size(); i++) {
-            ScheduledCheck target = added.get(i);
-            schedule(target, now + StartStagger.firstDelay(i, added.size(), target.plan.intervalNanos, random));
+            ScheduledCheck scheduled = added.get(i);
+            schedule(
+                    scheduled,
+                    now + StartStagger.firstDelay(i, added.size(), scheduled.prepared.intervalNanos, random));
         }
     }
 
     /** Checks the backend now, unless a check of it is running already. */
     void soon(BackendId id, long now) {
-        ScheduledCheck target = targets.get(id);
-        if (target != null && target.scheduled()) {
-            target.doubted = true;
-            schedule(target, now);
+        ScheduledCheck scheduled = targets.get(id);
+        if (scheduled != null && scheduled.scheduled()) {
+            scheduled.doubted = true;
+            schedule(scheduled, now);
         }
     }
 
     void doubt(BackendId id) {
-        ScheduledCheck target = targets.get(id);
-        if (target != null) {
-            target.doubted = true;
+        ScheduledCheck scheduled = targets.get(id);
+        if (scheduled != null) {
+            scheduled.doubted = true;
         }
     }
 
     /** Checks each backend at a random moment within the given time, unless it is due sooner. */
     void within(Collection<BackendId> ids, long nanos, long now) {
         for (BackendId id : ids) {
-            ScheduledCheck target = targets.get(id);
+            ScheduledCheck scheduled = targets.get(id);
             long at = now + (long) (nanos * random.nextDouble());
-            if (target != null && target.scheduled() && at - target.at() < 0) {
-                schedule(target, at);
+            if (scheduled != null && scheduled.scheduled() && at - scheduled.at() < 0) {
+                schedule(scheduled, at);
             }
         }
     }
@@ -117,41 +119,41 @@ final class CheckSchedule {
      * @param spacing the nanoseconds from one start to the next
      */
     void suspect(BackendId id, int checks, long spacing, long now) {
-        ScheduledCheck target = targets.get(id);
-        if (target == null || !target.regular || !target.echoes.isEmpty()) {
+        ScheduledCheck scheduled = targets.get(id);
+        if (scheduled == null || !scheduled.regular || !scheduled.echoes.isEmpty()) {
             return;
         }
-        int first = target.scheduled() ? 1 : 0;
+        int first = scheduled.scheduled() ? 1 : 0;
         soon(id, now);
         for (int i = first; i < checks; i++) {
-            schedule(target.echo(), now + i * spacing);
+            schedule(scheduled.echo(), now + i * spacing);
         }
     }
 
     /** Completes the future with the result of the backend's running check, or else of one that starts now. */
-    void once(PreparedCheck plan, CompletableFuture<ProbeResult> future, long now) {
-        ScheduledCheck known = targets.get(plan.backend.id());
+    void once(PreparedCheck prepared, CompletableFuture<ProbeResult> future, long now) {
+        ScheduledCheck known = targets.get(prepared.backend.id());
         if (known == null) {
-            ScheduledCheck target = new ScheduledCheck(plan, false);
-            target.askers.add(future);
-            targets.put(plan.backend.id(), target);
-            schedule(target, now);
-        } else if (known.plan.asksTheSame(plan)) {
+            ScheduledCheck scheduled = new ScheduledCheck(prepared, false);
+            scheduled.askers.add(future);
+            targets.put(prepared.backend.id(), scheduled);
+            schedule(scheduled, now);
+        } else if (known.prepared.asksTheSame(prepared)) {
             known.askers.add(future);
-            soon(plan.backend.id(), now);
+            soon(prepared.backend.id(), now);
         } else {
             // The backend is scheduled with a different check. Its result would not answer this request, and the two
             // checks must not run at once.
-            future.completeExceptionally(new IllegalArgumentException(plan.backend.id()
+            future.completeExceptionally(new IllegalArgumentException(prepared.backend.id()
                     + " is already scheduled with a different health check;" + " request the scheduled check instead"));
         }
     }
 
     /** Completes the future with the result of a check that starts now, whether or not another of that backend runs. */
-    void beside(PreparedCheck plan, CompletableFuture<ProbeResult> future, long now) {
-        ScheduledCheck target = new ScheduledCheck(plan, false);
-        target.askers.add(future);
-        schedule(target, now);
+    void beside(PreparedCheck prepared, CompletableFuture<ProbeResult> future, long now) {
+        ScheduledCheck scheduled = new ScheduledCheck(prepared, false);
+        scheduled.askers.add(future);
+        schedule(scheduled, now);
     }
 
     /**
@@ -167,38 +169,38 @@ final class CheckSchedule {
         return (time + WIDEST_STEP - 1) & -WIDEST_STEP;
     }
 
-    void schedule(ScheduledCheck target, long at) {
-        target.dueNanos = at;
-        due.schedule(target, at);
+    void schedule(ScheduledCheck scheduled, long at) {
+        scheduled.dueNanos = at;
+        due.schedule(scheduled, at);
     }
 
     /** Takes a check off the schedule whose turn at its edge has come. It counts as due from now. */
-    void take(ScheduledCheck target, long now) {
-        target.dueNanos = now;
-        due.remove(target);
+    void take(ScheduledCheck scheduled, long now) {
+        scheduled.dueNanos = now;
+        due.remove(scheduled);
     }
 
     /** Removes a finished check that is not repeated. */
-    void forget(ScheduledCheck target) {
-        ScheduledCheck regular = target.echoOf;
+    void forget(ScheduledCheck scheduled) {
+        ScheduledCheck regular = scheduled.echoOf;
         if (regular != null) {
-            regular.echoes.remove(target);
+            regular.echoes.remove(scheduled);
         } else {
-            targets.remove(target.plan.backend.id(), target);
+            targets.remove(scheduled.prepared.backend.id(), scheduled);
         }
     }
 
     /** Ends a backend's extra checks without a result; its regular check goes on. */
-    void dropEchoes(ScheduledCheck target) {
-        for (ScheduledCheck echo : target.echoes) {
+    void dropEchoes(ScheduledCheck scheduled) {
+        for (ScheduledCheck echo : scheduled.echoes) {
             due.remove(echo);
             abort.accept(echo);
         }
-        target.echoes.clear();
+        scheduled.echoes.clear();
     }
 
-    private void update(ScheduledCheck known, PreparedCheck plan, long now) {
-        boolean otherCheck = !known.plan.equals(plan) && !known.plan.asksTheSame(plan);
+    private void update(ScheduledCheck known, PreparedCheck prepared, long now) {
+        boolean otherCheck = !known.prepared.equals(prepared) && !known.prepared.asksTheSame(prepared);
         boolean idle = known.scheduled();
         if (otherCheck) {
             known.doubted = true;
@@ -207,20 +209,20 @@ final class CheckSchedule {
         if (otherCheck && !idle) {
             abort.accept(known);
         }
-        known.change(plan);
+        known.change(prepared);
         if (otherCheck) {
-            long next = idle ? now + plan.intervalNanos : now;
+            long next = idle ? now + prepared.intervalNanos : now;
             schedule(known, idle && known.at() - next < 0 ? known.at() : next);
         }
     }
 
-    private void retire(ScheduledCheck target) {
-        target.regular = false;
-        dropEchoes(target);
-        if (target.askers.isEmpty()) {
-            due.remove(target);
-            abort.accept(target);
-            targets.remove(target.plan.backend.id());
+    private void retire(ScheduledCheck scheduled) {
+        scheduled.regular = false;
+        dropEchoes(scheduled);
+        if (scheduled.askers.isEmpty()) {
+            due.remove(scheduled);
+            abort.accept(scheduled);
+            targets.remove(scheduled.prepared.backend.id());
         }
     }
 }

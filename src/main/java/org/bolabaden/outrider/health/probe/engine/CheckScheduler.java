@@ -15,14 +15,18 @@ import org.bolabaden.outrider.health.probe.ProbeResult.Timings;
 import org.bolabaden.outrider.support.process.ProcessRunner;
 
 /**
- * Takes each check through its steps: it becomes due, it waits for its edge's budget, its name is resolved, it waits for a free connection, it runs, its result
- * is reported, and it is scheduled again. Only the probe loop's thread may use this class.
+ * Takes each check through its steps: it becomes due, it waits for its edge's budget, its name is resolved, it waits
+ * for a free connection, it runs, its result is reported, and it is scheduled again. Only the probe loop's thread may
+ * use this class.
  */
 final class CheckScheduler {
     /** The most checks that start in one turn of the loop, so that running checks get their bytes read in between. */
     private static final int BURST = 64;
 
-    /** A check that waits for its edge stays on the schedule, and is due again after this time. Its result may be known by then. */
+    /**
+     * A check that waits for its edge stays on the schedule, and is due again after this time. Its result may be known
+     * by then.
+     */
     private static final long RECONSIDERED_AFTER = Duration.ofSeconds(1).toNanos();
 
     private final ThrottledCheckQueues edges = new ThrottledCheckQueues();
@@ -44,14 +48,14 @@ final class CheckScheduler {
             ProbeLoop loop,
             Resolver resolver,
             ForbiddenBackendAddressDetector proxied,
-            ProcessRunner commands,
+            ProcessRunner runner,
             ResultDispatcher reports,
             ResourceLimitReporter limits) {
         this.loop = loop;
         this.names = new AddressLookup(resolver, proxied, deadlines, loop::now, this);
         this.reports = reports;
         this.limits = limits;
-        this.running = new RunningChecks(maxConcurrent, loop, deadlines, commands, reports, limits, this);
+        this.running = new RunningChecks(maxConcurrent, loop, deadlines, runner, reports, limits, this);
         this.roster = new CheckSchedule(this::abort, RandomGenerator.getDefault());
     }
 
@@ -63,9 +67,9 @@ final class CheckScheduler {
         return running;
     }
 
-    /** Returns how many nanoseconds the loop may sleep unless a socket gets ready; at most {@code longest}. */
-    long idle(long now, long longest) {
-        long idle = longest;
+    /** Returns how many nanoseconds the loop may sleep unless a socket gets ready; at most {@code max}. */
+    long idle(long now, long max) {
+        long idle = max;
         ScheduledCheck due = roster.first();
         if (due != null) {
             idle = Math.min(idle, due.at() - now);
@@ -88,77 +92,81 @@ final class CheckScheduler {
             late.onTimeout(now);
         }
         for (int begun = 0; begun < BURST; begun++) {
-            ScheduledCheck target = roster.poll(now);
-            if (target == null) {
+            ScheduledCheck scheduled = roster.poll(now);
+            if (scheduled == null) {
                 break;
             }
-            if (!skipped(target, now)) {
-                due(target, now);
+            if (!skipped(scheduled, now)) {
+                due(scheduled, now);
             }
         }
-        edges.admit(now, target -> {
-            roster.take(target, now);
-            begin(target, now);
+        edges.admit(now, scheduled -> {
+            roster.take(scheduled, now);
+            begin(scheduled, now);
         });
         running.start(BURST, now);
         limits.look(now);
     }
 
-    private void due(ScheduledCheck target, long now) {
-        Optional<CheckThrottlePolicy> charge = reports.charge(target);
+    private void due(ScheduledCheck scheduled, long now) {
+        Optional<CheckThrottlePolicy> charge = reports.charge(scheduled);
         if (charge.isPresent()) {
-            edges.add(target, charge.get(), now);
-            roster.schedule(target, now + RECONSIDERED_AFTER);
+            edges.add(scheduled, charge.get(), now);
+            roster.schedule(scheduled, now + RECONSIDERED_AFTER);
         } else {
-            edges.remove(target);
-            begin(target, now);
+            edges.remove(scheduled);
+            begin(scheduled, now);
         }
     }
 
-    private void begin(ScheduledCheck target, long now) {
-        target.doubted = false;
-        names.find(target, now);
+    private void begin(ScheduledCheck scheduled, long now) {
+        scheduled.doubted = false;
+        names.find(scheduled, now);
     }
 
     /** Skips a due check that Outrider chose itself, and returns true, if the listener already knows its outcome. */
-    private boolean skipped(ScheduledCheck target, long now) {
-        if (!target.plan.isPatient() && target.plan.backend.followed().isEmpty()) {
+    private boolean skipped(ScheduledCheck scheduled, long now) {
+        if (!scheduled.prepared.isPatient()
+                && scheduled.prepared.backend.followed().isEmpty()) {
             return false;
         }
-        Optional<Duration> delay = reports.skip(target);
+        Optional<Duration> delay = reports.skip(scheduled);
         if (delay.isEmpty()) {
             return false;
         }
-        target.doubted = false;
-        edges.remove(target);
-        if (target.regular) {
+        scheduled.doubted = false;
+        edges.remove(scheduled);
+        if (scheduled.regular) {
             long nanos = delay.get().toNanos();
-            roster.schedule(target, CheckSchedule.withOthers(now + nanos, nanos));
+            roster.schedule(scheduled, CheckSchedule.withOthers(now + nanos, nanos));
         } else {
-            roster.forget(target);
+            roster.forget(scheduled);
         }
         return true;
     }
 
-    /** Drops a check, and the combined check that it is part of, without a result. It is due again after an interval. */
+    /**
+     * Drops a check, and the combined check that it is part of, without a result. It is due again after an interval.
+     */
     void drop(ScheduledCheck someTarget, long now) {
-        ScheduledCheck target = someTarget.whole();
-        abort(target);
-        roster.schedule(target, now + target.plan.intervalNanos);
+        ScheduledCheck scheduled = someTarget.whole();
+        abort(scheduled);
+        roster.schedule(scheduled, now + scheduled.prepared.intervalNanos);
     }
 
     /**
-     * Checks a backend at once if its name no longer resolves to the address that was checked. Another container may have that
-     * address now, pass the checks and get the visitors. A check that is running at the old address is aborted.
+     * Checks a backend at once if its name no longer resolves to the address that was checked. Another container may
+     * have that address now, pass the checks and get the clients. A check that is running at the old address is
+     * aborted.
      *
      * @param addresses the present addresses of the name
      */
     void moved(String name, List<InetAddress> addresses) {
         long now = loop.now();
-        for (ScheduledCheck target : List.copyOf(roster.targets())) {
-            if (target.hasLostItsAddress(name, addresses)) {
-                abort(target);
-                roster.schedule(target, now);
+        for (ScheduledCheck scheduled : List.copyOf(roster.targets())) {
+            if (scheduled.hasLostItsAddress(name, addresses)) {
+                abort(scheduled);
+                roster.schedule(scheduled, now);
             }
         }
     }
@@ -166,10 +174,10 @@ final class CheckScheduler {
     /** Drops all running checks without a result. They are due again after an interval. */
     void restart(long now) {
         running.clearWaiting();
-        for (ScheduledCheck target : List.copyOf(roster.targets())) {
-            roster.dropEchoes(target);
-            if (!target.scheduled()) {
-                drop(target, now);
+        for (ScheduledCheck scheduled : List.copyOf(roster.targets())) {
+            roster.dropEchoes(scheduled);
+            if (!scheduled.scheduled()) {
+                drop(scheduled, now);
             }
         }
     }
@@ -181,106 +189,106 @@ final class CheckScheduler {
     }
 
     /** Continues a check whose name was resolved to these addresses. */
-    void resolved(ScheduledCheck target, List<InetAddress> addresses, long now) {
+    void resolved(ScheduledCheck scheduled, List<InetAddress> addresses, long now) {
         if (addresses.size() > 1) {
-            start(CombinedCheck.ofAddresses(target, addresses), now);
+            start(CombinedCheck.ofAddresses(scheduled, addresses), now);
         } else {
-            target.resolved(addresses.getFirst());
-            arrived(target, now);
+            scheduled.resolved(addresses.getFirst());
+            arrived(scheduled, now);
         }
     }
 
     private void start(CombinedCheck round, long now) {
-        ScheduledCheck whole = round.target;
+        ScheduledCheck whole = round.scheduled;
         whole.underWay = round;
         whole.startedAt = Instant.now();
-        for (ScheduledCheck member : round.open()) {
+        for (ScheduledCheck scheduled : round.open()) {
             if (whole.underWay != round) {
                 // A member failed at once, which decided the combined check.
                 return;
             }
-            member.dueNanos = whole.dueNanos;
-            member.startedNanos = whole.startedNanos;
-            member.dnsNanos = whole.dnsNanos;
-            if (member.address().isPresent()) {
-                arrived(member, now);
+            scheduled.dueNanos = whole.dueNanos;
+            scheduled.startedNanos = whole.startedNanos;
+            scheduled.dnsNanos = whole.dnsNanos;
+            if (scheduled.address().isPresent()) {
+                arrived(scheduled, now);
             } else {
-                names.find(member, now);
+                names.find(scheduled, now);
             }
         }
     }
 
     /** Queues a check whose address is known. */
-    void arrived(ScheduledCheck target, long now) {
-        if (!target.plan.parts.isEmpty()) {
-            start(CombinedCheck.ofParts(target), now);
+    void arrived(ScheduledCheck scheduled, long now) {
+        if (!scheduled.prepared.parts.isEmpty()) {
+            start(CombinedCheck.ofParts(scheduled), now);
         } else {
-            running.add(target, now);
+            running.add(scheduled, now);
         }
     }
 
     /** Fails a check whose name has no address. {@code word} is the reason that the {@link Resolver} gave. */
-    void unresolved(ScheduledCheck target, String word, long now) {
-        target.underWay = null;
+    void unresolved(ScheduledCheck scheduled, String word, long now) {
+        scheduled.underWay = null;
         if (word.equals(Resolver.NOT_ASKED)) {
-            putOff(target, "cannot look up " + target.plan.address.host());
+            putOff(scheduled, "cannot look up " + scheduled.prepared.address.host());
             return;
         }
-        fail(target, now - target.startedNanos, FailureReasonMapper.dns(word), Optional.empty());
+        fail(scheduled, now - scheduled.startedNanos, FailureReasonMapper.dns(word), Optional.empty());
     }
 
     /** Reports a check that failed before it had a connection. */
-    void fail(ScheduledCheck target, long nanos, FailureReason why, Optional<InetSocketAddress> address) {
-        target.startedAt = Instant.now();
+    void fail(ScheduledCheck scheduled, long nanos, FailureReason reason, Optional<InetSocketAddress> address) {
+        scheduled.startedAt = Instant.now();
         Timings timings = new Timings(nanos, 0, 0, 0, nanos);
-        report(target, new ProbeResult(target.startedAt, timings, Optional.of(why), address, 0));
+        report(scheduled, new ProbeResult(scheduled.startedAt, timings, Optional.of(reason), address, 0));
     }
 
     /** Repeats the check after an interval, because Outrider met a limit of its own. The backend gets no result. */
-    void putOff(ScheduledCheck target, String why) {
+    void putOff(ScheduledCheck scheduled, String why) {
         long now = loop.now();
-        target.underWay = null;
+        scheduled.underWay = null;
         limits.met(why, now);
-        drop(target, now);
+        drop(scheduled, now);
     }
 
-    void report(ScheduledCheck target, ProbeResult result) {
-        target.underWay = null;
-        edges.remove(target);
+    void report(ScheduledCheck scheduled, ProbeResult result) {
+        scheduled.underWay = null;
+        edges.remove(scheduled);
         if (!result.passed()) {
-            names.resolver().refreshSoon(target.plan.address.host());
+            names.resolver().refreshSoon(scheduled.prepared.address.host());
         }
-        CombinedCheck round = target.partOf;
+        CombinedCheck round = scheduled.partOf;
         if (round != null) {
-            ProbeResult whole = round.ended(target, result);
+            ProbeResult whole = round.ended(scheduled, result);
             if (whole != null) {
                 round.open().forEach(this::abort);
-                report(round.target, whole);
+                report(round.scheduled, whole);
             }
             return;
         }
-        long delay = reports.finished(target, result);
-        if (target.regular) {
-            long due = target.startedNanos + delay;
-            roster.schedule(target, result.passed() ? CheckSchedule.withOthers(due, delay) : due);
-            reports.oneMore(target, result)
-                    .ifPresent(after -> roster.schedule(target.echo(), Math.max(due, loop.now()) + after.toNanos()));
+        long delay = reports.finished(scheduled, result);
+        if (scheduled.regular) {
+            long due = scheduled.startedNanos + delay;
+            roster.schedule(scheduled, result.passed() ? CheckSchedule.withOthers(due, delay) : due);
+            reports.oneMore(scheduled, result)
+                    .ifPresent(after -> roster.schedule(scheduled.echo(), Math.max(due, loop.now()) + after.toNanos()));
         } else {
-            roster.forget(target);
+            roster.forget(scheduled);
         }
     }
 
-    void abort(ScheduledCheck target) {
-        edges.remove(target);
-        CheckStepWithDeadline underWay = target.underWay;
+    void abort(ScheduledCheck scheduled) {
+        edges.remove(scheduled);
+        CheckStepWithDeadline underWay = scheduled.underWay;
         if (underWay == null) {
-            running.removeWaiting(target);
+            running.removeWaiting(scheduled);
             return;
         }
-        target.underWay = null;
+        scheduled.underWay = null;
         deadlines.remove(underWay);
         if (underWay instanceof CheckConnection) {
-            running.releaseSocket(target);
+            running.releaseSocket(scheduled);
         }
         if (underWay instanceof CombinedCheck round) {
             round.open().forEach(this::abort);

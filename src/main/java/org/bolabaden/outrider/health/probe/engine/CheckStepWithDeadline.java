@@ -2,10 +2,10 @@ package org.bolabaden.outrider.health.probe.engine;
 
 /** A running part of a check, which has a deadline. */
 abstract class CheckStepWithDeadline extends DueTimePriorityQueue.Entry {
-    final ScheduledCheck target;
+    final ScheduledCheck scheduled;
 
-    CheckStepWithDeadline(ScheduledCheck target) {
-        this.target = target;
+    CheckStepWithDeadline(ScheduledCheck scheduled) {
+        this.scheduled = scheduled;
     }
 
     /** Called when the task's deadline has passed. */

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class CombinedCheck extends CheckStepWithDeadline {
     /** The longest line in which the combined result describes its members' results. */
-    private static final int LONGEST_LINE = 240;
+    private static final int MAX_LINE = 240;
 
     /**
      * How the results of several parallel checks of one backend are combined into one, and when that result is final.
@@ -37,42 +37,42 @@ final class CombinedCheck extends CheckStepWithDeadline {
     private final Rule rule;
     private final Map<ScheduledCheck, Optional<ProbeResult>> members = new LinkedHashMap<>();
 
-    private CombinedCheck(ScheduledCheck target, Rule rule) {
-        super(target);
+    private CombinedCheck(ScheduledCheck scheduled, Rule rule) {
+        super(scheduled);
         this.rule = rule;
     }
 
     /** Creates the check of a backend whose name has several addresses. The address in use comes first. */
-    static CombinedCheck ofAddresses(ScheduledCheck target, List<InetAddress> addresses) {
-        CombinedCheck combined = new CombinedCheck(target, Rule.EACH_ADDRESS);
-        Optional<InetSocketAddress> served = target.address();
+    static CombinedCheck ofAddresses(ScheduledCheck scheduled, List<InetAddress> addresses) {
+        CombinedCheck combined = new CombinedCheck(scheduled, Rule.EACH_ADDRESS);
+        Optional<InetSocketAddress> served = scheduled.address();
         List<InetAddress> ordered = new ArrayList<>(addresses);
         ordered.sort(Comparator.comparing(
                 address -> served.filter(at -> at.getAddress().equals(address)).isEmpty()));
         for (InetAddress address : ordered) {
             InetSocketAddress known = served.filter(at -> at.getAddress().equals(address))
-                    .orElseGet(() -> new InetSocketAddress(address, target.plan.address.port()));
-            combined.add(ScheduledCheck.part(combined, target.plan, Optional.of(known)));
+                    .orElseGet(() -> new InetSocketAddress(address, scheduled.prepared.address.port()));
+            combined.add(ScheduledCheck.part(combined, scheduled.prepared, Optional.of(known)));
         }
         return combined;
     }
 
     /** Creates a composite check at the backend's address. Parts that check another host resolve their own address. */
-    static CombinedCheck ofParts(ScheduledCheck target) {
-        HealthCheckDefinition.Several several = (HealthCheckDefinition.Several) target.plan.backend.check();
+    static CombinedCheck ofParts(ScheduledCheck scheduled) {
+        HealthCheckDefinition.Several several = (HealthCheckDefinition.Several) scheduled.prepared.backend.check();
         CombinedCheck combined = new CombinedCheck(
-                target, several.mode() == HealthCheckDefinition.Several.Mode.ALL ? Rule.ALL : Rule.ANY);
-        for (PreparedCheck part : target.plan.parts) {
-            Optional<InetSocketAddress> here = part.address.host().equals(target.plan.address.host())
-                    ? target.address().map(at -> new InetSocketAddress(at.getAddress(), part.address.port()))
+                scheduled, several.mode() == HealthCheckDefinition.Several.Mode.ALL ? Rule.ALL : Rule.ANY);
+        for (PreparedCheck part : scheduled.prepared.parts) {
+            Optional<InetSocketAddress> here = part.address.host().equals(scheduled.prepared.address.host())
+                    ? scheduled.address().map(at -> new InetSocketAddress(at.getAddress(), part.address.port()))
                     : Optional.empty();
             combined.add(ScheduledCheck.part(combined, part, here.or(() -> part.literal)));
         }
         return combined;
     }
 
-    private void add(ScheduledCheck member) {
-        members.put(member, Optional.empty());
+    private void add(ScheduledCheck scheduled) {
+        members.put(scheduled, Optional.empty());
     }
 
     /** Returns the member checks that have no result yet. */
@@ -85,8 +85,8 @@ final class CombinedCheck extends CheckStepWithDeadline {
 
     /** Records a member's result. Returns the combined result once nothing can change it, else null. */
     @Nullable
-    ProbeResult ended(ScheduledCheck member, ProbeResult result) {
-        members.put(member, Optional.of(result));
+    ProbeResult ended(ScheduledCheck scheduled, ProbeResult result) {
+        members.put(scheduled, Optional.of(result));
         boolean last = open().isEmpty();
         boolean decided =
                 switch (rule) {
@@ -105,18 +105,18 @@ final class CombinedCheck extends CheckStepWithDeadline {
                     case ALL -> first(false).orElseGet(this::slowest);
                 };
         if (rule == Rule.EACH_ADDRESS) {
-            decisive.address().ifPresent(at -> target.resolved(at.getAddress()));
+            decisive.address().ifPresent(at -> scheduled.resolved(at.getAddress()));
         }
         Optional<InetSocketAddress> address =
-                rule == Rule.EACH_ADDRESS ? decisive.address() : target.reported(target.address());
-        ProbeResultDetails observed = new ProbeResultDetails(
+                rule == Rule.EACH_ADDRESS ? decisive.address() : scheduled.reported(scheduled.address());
+        ProbeResultDetails details = new ProbeResultDetails(
                 results()
-                        .flatMap(result -> result.observed().certificateExpiry().stream())
+                        .flatMap(result -> result.details().certificateExpiry().stream())
                         .min(Comparator.naturalOrder()),
                 Optional.of(line()),
                 results().noneMatch(ProbeResult::answered));
         return new ProbeResult(
-                target.startedAt, decisive.timings(), decisive.failure(), address, decisive.status(), observed);
+                scheduled.startedAt, decisive.timings(), decisive.failure(), address, decisive.status(), details);
     }
 
     private Stream<ProbeResult> results() {
@@ -135,20 +135,23 @@ final class CombinedCheck extends CheckStepWithDeadline {
 
     private String line() {
         StringBuilder line = new StringBuilder();
-        members.forEach((member, result) -> result.ifPresent(known -> line.append(line.isEmpty() ? "" : ", ")
-                .append(label(member))
+        members.forEach((scheduled, result) -> result.ifPresent(known -> line.append(line.isEmpty() ? "" : ", ")
+                .append(label(scheduled))
                 .append(' ')
                 .append(known.failure().map(FailureReason::toString).orElse("passed"))
-                .append(known.observed().said().map(said -> " (" + said + ")").orElse(""))));
-        return line.length() <= LONGEST_LINE
+                .append(known.details().said().map(said -> " (" + said + ")").orElse(""))));
+        return line.length() <= MAX_LINE
                 ? line.toString()
-                : PrintableText.beginning(line.toString(), LONGEST_LINE - 1) + "…";
+                : PrintableText.beginning(line.toString(), MAX_LINE - 1) + "…";
     }
 
-    private String label(ScheduledCheck member) {
+    private String label(ScheduledCheck scheduled) {
         return rule == Rule.EACH_ADDRESS
-                ? member.address().map(at -> at.getAddress().getHostAddress()).orElse("")
-                : member.plan.label();
+                ? scheduled
+                        .address()
+                        .map(at -> at.getAddress().getHostAddress())
+                        .orElse("")
+                : scheduled.prepared.label();
     }
 
     @Override

@@ -28,19 +28,19 @@ final class CommandCheck extends CheckStepWithDeadline {
      * @param ended is called on the loop once the command and all its child processes have ended
      */
     CommandCheck(
-            ScheduledCheck target,
+            ScheduledCheck scheduled,
             long now,
-            ProcessRunner commands,
+            ProcessRunner runner,
             Executor loop,
             BiConsumer<CommandCheck, Result> ended) {
-        super(target);
-        ExternalCommand command = target.plan.command();
-        InetSocketAddress address = target.address().orElseThrow();
+        super(scheduled);
+        ExternalCommand command = scheduled.prepared.command();
+        InetSocketAddress address = scheduled.address().orElseThrow();
         this.openedNanos = now;
         this.thread = Thread.ofPlatform().daemon().name("probe-command").unstarted(() -> {
             Result result = FAULT;
             try {
-                result = command.run(commands, address);
+                result = command.run(runner, address);
             } finally {
                 Result end = result;
                 loop.execute(() -> ended.accept(this, end));
@@ -54,15 +54,15 @@ final class CommandCheck extends CheckStepWithDeadline {
 
     /** Returns the check's result for a command that has ended at {@code now}. */
     ProbeResult result(Result end, long now) {
-        long total = target.dnsNanos + now - openedNanos;
+        long total = scheduled.dnsNanos + now - openedNanos;
         return new ProbeResult(
-                target.startedAt,
-                new Timings(target.dnsNanos, 0, 0, 0, total),
+                scheduled.startedAt,
+                new Timings(scheduled.dnsNanos, 0, 0, 0, total),
                 ExternalCommand.judge(end),
-                target.reported(target.address()),
+                scheduled.reported(scheduled.address()),
                 0,
                 ProbeResultDetails.said(
-                        ExternalCommand.said(target.plan.command().words(), end)));
+                        ExternalCommand.said(scheduled.prepared.command().words(), end)));
     }
 
     /** Stops the command. Its result comes only when it has ended, so two commands for one backend never overlap. */

@@ -41,14 +41,15 @@ final class ConcurrencyLimit {
         return first() == null && !(answering.isEmpty() && silent.isEmpty());
     }
 
-    void add(ScheduledCheck target) {
-        target.arrival = arrivals++;
-        target.amongSilent = !target.plan.runsCommand() && target.whole().isSilent();
-        line(target).add(target);
+    void add(ScheduledCheck scheduled) {
+        scheduled.arrival = arrivals++;
+        scheduled.amongSilent =
+                !scheduled.prepared.runsCommand() && scheduled.whole().isSilent();
+        line(scheduled).add(scheduled);
     }
 
-    void remove(ScheduledCheck target) {
-        line(target).remove(target);
+    void remove(ScheduledCheck scheduled) {
+        line(scheduled).remove(scheduled);
     }
 
     void clear() {
@@ -56,8 +57,8 @@ final class ConcurrencyLimit {
         silent.clear();
     }
 
-    private Deque<ScheduledCheck> line(ScheduledCheck target) {
-        return target.amongSilent ? silent : answering;
+    private Deque<ScheduledCheck> line(ScheduledCheck scheduled) {
+        return scheduled.amongSilent ? silent : answering;
     }
 
     /** Returns the longest-waiting check that the limit on concurrent checks allows to start; null if there is none. */
@@ -74,33 +75,33 @@ final class ConcurrencyLimit {
     @Nullable
     ScheduledCheck next(long now) {
         paused = paused && pausedUntil - now > 0;
-        ScheduledCheck target = paused ? null : first();
-        if (target != null) {
-            line(target).remove();
+        ScheduledCheck scheduled = paused ? null : first();
+        if (scheduled != null) {
+            line(scheduled).remove();
             taken++;
-            takenBySilent += target.amongSilent ? 1 : 0;
+            takenBySilent += scheduled.amongSilent ? 1 : 0;
         }
-        return target;
+        return scheduled;
     }
 
     /** Stops counting the check against the limit on concurrent checks. */
-    void release(ScheduledCheck target) {
+    void release(ScheduledCheck scheduled) {
         taken--;
-        takenBySilent -= target.amongSilent ? 1 : 0;
+        takenBySilent -= scheduled.amongSilent ? 1 : 0;
     }
 
     /** Requeues a check whose socket or process the system refused. It is the first to start after a pause. */
-    void refused(ScheduledCheck target, long now) {
-        line(target).addFirst(target);
+    void refused(ScheduledCheck scheduled, long now) {
+        line(scheduled).addFirst(scheduled);
         paused = true;
         pausedUntil = now + PAUSE;
     }
 
-    /** Returns the nanoseconds until a waiting check may start; at most {@code longest}. */
-    long idle(long now, long longest) {
+    /** Returns the nanoseconds until a waiting check may start; at most {@code max}. */
+    long idle(long now, long max) {
         if (first() == null) {
-            return longest;
+            return max;
         }
-        return paused ? Math.min(longest, pausedUntil - now) : 0;
+        return paused ? Math.min(max, pausedUntil - now) : 0;
     }
 }

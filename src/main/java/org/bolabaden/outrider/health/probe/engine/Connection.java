@@ -9,7 +9,7 @@ sealed interface Connection permits Connection.Plain, TlsConnection {
     /**
      * Reads the bytes that have arrived.
      *
-     * @param into must have {@link TlsConnection#LARGEST_READ} bytes of space
+     * @param into must have {@link TlsConnection#MAX_READ} bytes of space
      * @return 0: nothing yet; -1: the peer closed its side
      */
     int read(ByteBuffer into) throws IOException;

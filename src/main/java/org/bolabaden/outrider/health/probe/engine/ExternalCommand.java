@@ -31,7 +31,7 @@ record ExternalCommand(List<String> words, Map<String, String> told, int port) {
     /** A check's command gets half a second to tidy up after its timeout, and one pipe read of its output is kept. */
     static final ProcessRunner.Manner MANNER = new ProcessRunner.Manner(false, Duration.ofMillis(500), 4096);
 
-    private static final int LONGEST_LINE = 200;
+    private static final int MAX_LINE = 200;
     private static final String STANDARD_PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
     // A fallback time limit for a check's command, in case the probe loop has died. Normally the loop ends the command
@@ -53,10 +53,10 @@ record ExternalCommand(List<String> words, Map<String, String> told, int port) {
     }
 
     /** Runs the command until it ends or the thread is interrupted. */
-    Result run(ProcessRunner commands, InetSocketAddress address) {
+    Result run(ProcessRunner runner, InetSocketAddress address) {
         Map<String, String> environment = new HashMap<>(told);
         environment.put("OUTRIDER_BACKEND_ADDRESS", address.getAddress().getHostAddress());
-        return commands.run(words, environment, LAST_RESORT);
+        return runner.run(words, environment, LAST_RESORT);
     }
 
     /** Returns why the command's result is a failure, or empty if the check passed. */
@@ -98,7 +98,7 @@ record ExternalCommand(List<String> words, Map<String, String> told, int port) {
             return "";
         }
         String shown = ProgramOutputRedactor.about(String.join(" ", words)).shown(first);
-        return PrintableText.escaped(shown, LONGEST_LINE);
+        return PrintableText.escaped(shown, MAX_LINE);
     }
 
     private static Optional<FailureReason> failed(String how) {

@@ -16,9 +16,9 @@ record ForbiddenBackendAddressDetector(Resolver resolver, OutboundAddressPolicy 
      * Resolves the host name by which the proxy reaches the checked backend, to detect a forbidden address. It is empty
      * if there is no such separate name, or all addresses are allowed.
      */
-    Optional<Resolver.Answer> find(ScheduledCheck target, long now) {
-        return rule.isLimited() && target.partOf == null
-                ? target.plan.proxied().map(name -> resolver.find(name, now))
+    Optional<Resolver.Answer> find(ScheduledCheck scheduled, long now) {
+        return rule.isLimited() && scheduled.partOf == null
+                ? scheduled.prepared.proxied().map(name -> resolver.find(name, now))
                 : Optional.empty();
     }
 

@@ -6,7 +6,7 @@ import java.util.function.Consumer;
 /** A check that waits for the address of its backend. */
 final class PendingLookup extends CheckStepWithDeadline {
     /** How much longer a check waits when all look-up threads are busy, which is not its backend's fault. */
-    private static final long PATIENCE = Duration.ofSeconds(5).toNanos();
+    private static final long TIMEOUT = Duration.ofSeconds(5).toNanos();
 
     private final Resolver.Lookup lookup;
     private final DueTimePriorityQueue<CheckStepWithDeadline> deadlines;
@@ -14,12 +14,12 @@ final class PendingLookup extends CheckStepWithDeadline {
     private final long since;
 
     PendingLookup(
-            ScheduledCheck target,
+            ScheduledCheck scheduled,
             Resolver.Lookup lookup,
             DueTimePriorityQueue<CheckStepWithDeadline> deadlines,
             Consumer<ScheduledCheck> timedOut,
             long now) {
-        super(target);
+        super(scheduled);
         this.lookup = lookup;
         this.deadlines = deadlines;
         this.timedOut = timedOut;
@@ -33,13 +33,13 @@ final class PendingLookup extends CheckStepWithDeadline {
 
     @Override
     void onTimeout(long now) {
-        long timeout = target.plan.timeoutNanos;
+        long timeout = scheduled.prepared.timeoutNanos;
         long begun = lookup.begun() ? Math.max(lookup.begunAt(), since) : now;
-        boolean overdue = now - begun >= timeout || now - since >= timeout + PATIENCE;
+        boolean overdue = now - begun >= timeout || now - since >= timeout + TIMEOUT;
         if (overdue) {
-            timedOut.accept(target);
+            timedOut.accept(scheduled);
         } else {
-            deadlines.schedule(this, Math.min(begun + timeout, since + timeout + PATIENCE));
+            deadlines.schedule(this, Math.min(begun + timeout, since + timeout + TIMEOUT));
         }
     }
 

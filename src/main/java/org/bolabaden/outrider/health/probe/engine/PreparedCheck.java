@@ -33,9 +33,9 @@ final class PreparedCheck {
     final long timeoutNanos;
     /**
      * How many nanoseconds the response may take after the request, in a check that Outrider chose itself
-     * ({@link HealthCheckDefinition.Schedule#patience}); negative for other checks.
+     * ({@link HealthCheckDefinition.Schedule#maxWait}); negative for other checks.
      */
-    final long patienceNanos;
+    final long maxWaitNanos;
     /** The address to connect to if it is an IP address; empty if a host name must be resolved. */
     final Optional<InetSocketAddress> literal;
     /** Where the check connects: to the backend's own address, unless the check names another. */
@@ -83,8 +83,8 @@ final class PreparedCheck {
         this.backend = backend;
         this.intervalNanos = backend.check().schedule().interval().toNanos();
         this.timeoutNanos = timeout.toNanos();
-        this.patienceNanos =
-                backend.check().schedule().patience().map(Duration::toNanos).orElse(-1L);
+        this.maxWaitNanos =
+                backend.check().schedule().maxWait().map(Duration::toNanos).orElse(-1L);
         this.address = backend.check().common().of(backend.address());
         this.asksAnotherHost = backend.check().common().address().isPresent();
         this.literal = literal(address);
@@ -92,7 +92,8 @@ final class PreparedCheck {
         this.tls = tls;
         this.command = command;
         this.parts = parts;
-        this.proxyProtocol = address.equals(backend.address()) ? backend.wire().proxyProtocol() : 0;
+        this.proxyProtocol =
+                address.equals(backend.address()) ? backend.protocol().proxyProtocol() : 0;
     }
 
     static PreparedCheck of(Backend backend, ProbeSettings settings) {
@@ -132,7 +133,7 @@ final class PreparedCheck {
             case HealthCheckDefinition.Http check -> {
                 String host = hostHeader(backend, check.request().host(), settings);
                 boolean http2 = check.speaksHttp2()
-                        || (backend.wire().http2() && !check.common().elsewhere());
+                        || (backend.protocol().http2() && !check.common().elsewhere());
                 ExpectedTlsIdentity tls =
                         tlsPeer(backend, isTls(backend), check.request().host(), http2);
                 String scheme = tls == null ? "http" : "https";
@@ -156,7 +157,7 @@ final class PreparedCheck {
 
     /** Whether Outrider chose this check itself, and no file describes it. */
     boolean isPatient() {
-        return patienceNanos >= 0;
+        return maxWaitNanos >= 0;
     }
 
     /** Returns true if an external command makes the check. */
@@ -191,7 +192,7 @@ final class PreparedCheck {
     boolean asksTheSame(PreparedCheck other) {
         return backend.check().equals(other.backend.check())
                 && address.equals(other.address)
-                && backend.wire().equals(other.backend.wire())
+                && backend.protocol().equals(other.backend.protocol())
                 && Objects.equals(tls, other.tls)
                 && (conversations == null
                         || (other.conversations != null && conversations.saysTheSame(other.conversations)))
@@ -240,14 +241,14 @@ final class PreparedCheck {
             return bracketed(urlHost(backend, url)) + (port < 0 ? "" : ":" + port);
         }
         return settings.namesHost().test(backend.id().service())
-                ? backend.wire().host().orElse(backend.id().service().value())
+                ? backend.protocol().host().orElse(backend.id().service().value())
                 : common.of(backend.id().endpoint()).toString();
     }
 
     private static @Nullable ExpectedTlsIdentity tlsPeer(
             Backend backend, boolean standard, Optional<String> host, boolean http2) {
         Optional<HealthCheckTlsSettings> own = backend.check().tls();
-        if (!own.map(HealthCheckTlsSettings::wanted).orElse(standard)) {
+        if (!own.map(HealthCheckTlsSettings::desired).orElse(standard)) {
             return null;
         }
         String name = own.flatMap(HealthCheckTlsSettings::serverName)
@@ -261,7 +262,7 @@ final class PreparedCheck {
                 own.flatMap(HealthCheckTlsSettings::ca).or(backend.upstreamTls()::ca),
                 own.flatMap(HealthCheckTlsSettings::credentials),
                 http2,
-                backend.wire().verified()
+                backend.protocol().verified()
                         || own.flatMap(HealthCheckTlsSettings::ca).isPresent());
     }
 

@@ -37,7 +37,7 @@ import org.bolabaden.outrider.support.observe.KeyedMemoizer;
  */
 public final class ProbeEngine implements Stage {
     private static final int MAX_SINGLE_CHECKS = 1024;
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     private final ProbeSettings settings;
     private final ProbeThreadPools workers;
@@ -174,7 +174,7 @@ public final class ProbeEngine implements Stage {
 
     /**
      * Checks a backend once, on the schedule or not. A scheduled backend is not checked twice at once: the result of
-     * the check under way is the answer.
+     * the check under way is the response.
      *
      * @return the result, also when it is a failure; exceptional only when the engine closes (cancelled), when 1,024
      *     are waiting already, or when the schedule has the backend with another check
@@ -182,22 +182,25 @@ public final class ProbeEngine implements Stage {
     public CompletionStage<ProbeResult> probeOnce(Backend backend) {
         return single(
                 PreparedCheck.of(backend, settings),
-                (plan, future) -> loop.roster().once(plan, future, loop.now()));
+                (prepared, future) -> loop.roster().once(prepared, future, loop.now()));
     }
 
-    /** Checks a backend once beside its regular checks, and waits that long for its answer. It fails as {@link #probeOnce} does. */
-    public CompletionStage<ProbeResult> probePatiently(Backend backend, Duration patience) {
+    /**
+     * Checks a backend once beside its regular checks, and waits that long for its response. It fails as
+     * {@link #probeOnce} does.
+     */
+    public CompletionStage<ProbeResult> probePatiently(Backend backend, Duration timeout) {
         if (singleChecks.size() >= settings.maxConcurrent() / 8) {
             return CompletableFuture.failedFuture(new RejectedExecutionException(
                     "a probe with a long timeout was skipped," + " because it would delay the regular health checks"));
         }
         return single(
-                PreparedCheck.of(backend, settings).within(patience),
-                (plan, future) -> loop.roster().beside(plan, future, loop.now()));
+                PreparedCheck.of(backend, settings).within(timeout),
+                (prepared, future) -> loop.roster().beside(prepared, future, loop.now()));
     }
 
     private CompletionStage<ProbeResult> single(
-            PreparedCheck plan, BiConsumer<PreparedCheck, CompletableFuture<ProbeResult>> start) {
+            PreparedCheck prepared, BiConsumer<PreparedCheck, CompletableFuture<ProbeResult>> start) {
         if (singleChecks.size() >= MAX_SINGLE_CHECKS) {
             return CompletableFuture.failedFuture(
                     new RejectedExecutionException("already " + MAX_SINGLE_CHECKS + " single checks under way"));
@@ -205,12 +208,12 @@ public final class ProbeEngine implements Stage {
         CompletableFuture<ProbeResult> future = new CompletableFuture<>();
         long number = asked.incrementAndGet();
         singleChecks.put(number, future);
-        CompletableFuture<ProbeResult> answer = future.whenComplete((result, failure) -> singleChecks.remove(number));
-        loop.post(() -> start.accept(plan, future));
+        CompletableFuture<ProbeResult> response = future.whenComplete((result, failure) -> singleChecks.remove(number));
+        loop.post(() -> start.accept(prepared, future));
         if (!thread.isAlive()) {
             future.cancel(false);
         }
-        return answer;
+        return response;
     }
 
     /** Returns a snapshot of the engine's counters. */
@@ -224,7 +227,7 @@ public final class ProbeEngine implements Stage {
         loop.close();
         workers.close();
         try {
-            thread.join(PATIENCE);
+            thread.join(TIMEOUT);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

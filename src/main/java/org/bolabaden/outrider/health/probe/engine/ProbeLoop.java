@@ -20,15 +20,15 @@ import org.bolabaden.outrider.support.observe.EventSink;
 
 /**
  * The one thread that runs all checks. Each turn waits for sockets, reads what has arrived, handles deadlines, and
- * starts the checks that are due. In this order, an answer that came while the process was paused (garbage collection,
+ * starts the checks that are due. In this order, a response that came while the process was paused (garbage collection,
  * a suspended machine) counts although its deadline has passed. Running checks also get the lost time back.
  */
 final class ProbeLoop implements Runnable {
     /** An idle loop still turns this often, as a sign of life. */
-    private static final long LONGEST_SLEEP = TimeUnit.SECONDS.toNanos(1);
+    private static final long MAX_SLEEP = TimeUnit.SECONDS.toNanos(1);
 
     /** While checks are running the loop turns this often, so that lost time is noticed while it is small. */
-    private static final long LONGEST_WAIT = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long MAX_WAIT = TimeUnit.MILLISECONDS.toNanos(100);
 
     /** If a turn loses less time than this, the checks' deadlines are not extended. */
     private static final long NEGLIGIBLE = TimeUnit.MILLISECONDS.toNanos(5);
@@ -36,7 +36,7 @@ final class ProbeLoop implements Runnable {
     /**
      * A large direct buffer that any check may use during one call; one is enough, since one thread runs all checks.
      */
-    final ByteBuffer scratch = ByteBuffer.allocateDirect(TlsConnection.LARGEST_READ);
+    final ByteBuffer scratch = ByteBuffer.allocateDirect(TlsConnection.MAX_READ);
 
     // Work that other threads hand to the probe loop. The queue needs no limit: schedules come one at a time, and each
     // check has at most one lookup or handshake pending.
@@ -85,7 +85,7 @@ final class ProbeLoop implements Runnable {
                 this,
                 resolver,
                 proxied,
-                workers.commands(),
+                workers.runner(),
                 dispatcher,
                 new ResourceLimitReporter(events, counters, shortage));
     }
@@ -115,7 +115,7 @@ final class ProbeLoop implements Runnable {
                 // restart come after a pause, inside the try, as both may fail for the same reason (no memory, no
                 // descriptor).
                 broken = bug;
-                LockSupport.parkNanos(LONGEST_SLEEP);
+                LockSupport.parkNanos(MAX_SLEEP);
             }
         }
         checks.close();
@@ -156,20 +156,20 @@ final class ProbeLoop implements Runnable {
     }
 
     /** Runs the work off the loop and then {@link CheckConnection#ready}; the deadline stands still meanwhile. */
-    void offLoop(CheckConnection exchange, Runnable work) {
-        long left = running().suspend(exchange);
+    void offLoop(CheckConnection connection, Runnable work) {
+        long left = running().suspend(connection);
         workers.execute(() -> {
             try {
                 work.run();
             } finally {
-                post(() -> running().resume(exchange, left));
+                post(() -> running().resume(connection, left));
             }
         });
     }
 
     private void turn() throws IOException {
-        long longest = running().open() > 0 ? LONGEST_WAIT : LONGEST_SLEEP;
-        long millis = (checks.idle(now(), longest) + 999_999) / 1_000_000;
+        long max = running().open() > 0 ? MAX_WAIT : MAX_SLEEP;
+        long millis = (checks.idle(now(), max) + 999_999) / 1_000_000;
         sockets.select(millis);
         long now = now();
         long lost = now - lastAwake - TimeUnit.MILLISECONDS.toNanos(millis);
@@ -188,19 +188,19 @@ final class ProbeLoop implements Runnable {
     void schedule(List<PreparedCheck> plans) {
         checks.roster().replace(plans, now());
         Set<String> names = HashSet.newHashSet(plans.size());
-        plans.forEach(plan -> plan.hosts().forEach(names::add));
-        plans.forEach(plan -> plan.proxied().ifPresent(names::add));
+        plans.forEach(prepared -> prepared.hosts().forEach(names::add));
+        plans.forEach(prepared -> prepared.proxied().ifPresent(names::add));
         resolver.retain(names);
         proxied.retain(names);
     }
 
     /** Continues a check whose socket is ready. */
-    void ready(CheckConnection exchange) {
+    void ready(CheckConnection connection) {
         try {
-            exchange.ready();
+            connection.ready();
         } catch (RuntimeException bug) {
             reportFailure(bug);
-            checks.drop(exchange.target, now());
+            checks.drop(connection.scheduled, now());
         }
     }
 

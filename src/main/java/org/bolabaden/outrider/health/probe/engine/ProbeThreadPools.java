@@ -11,17 +11,17 @@ import org.bolabaden.outrider.support.process.ProcessRunner;
  * are addresses without TLS has none.
  *
  * @param lookups resolve host names
- * @param patient resolve the names that got no answer last time; they are few, since a name server that is down holds
+ * @param patient resolve the names that got no response last time; they are few, since a name server that is down holds
  *     each for many seconds
  * @param tls compute handshakes, with one thread for each processor
- * @param commands run the commands of {@code exec} checks, each on its own thread
+ * @param runner run the commands of {@code exec} checks, each on its own thread
  */
 record ProbeThreadPools(
         BlockingHostNameResolver names,
         ExecutorService lookups,
         ExecutorService patient,
         ExecutorService tls,
-        ProcessRunner commands)
+        ProcessRunner runner)
         implements AutoCloseable {
     // The number of lookup threads. If the name server is down at the start, each lookup holds a thread for ten
     // seconds, and even names from the hosts file have to wait for a free one.
@@ -46,7 +46,7 @@ record ProbeThreadPools(
         lookups.shutdownNow();
         patient.shutdownNow();
         tls.shutdownNow();
-        commands.close();
+        runner.close();
     }
 
     private static ExecutorService pool(String name, int threads) {

@@ -27,10 +27,10 @@ import org.jspecify.annotations.Nullable;
  * lookup runs, for up to 5 minutes, so that a name server that is down or slow takes no backend out. A failed lookup is
  * remembered for 1 s.
  *
- * <p>After the answer "no such name" the address is used for 30 s more, as by HAProxy's own resolvers: a zone may have
- * lost a record while the server still answers. A private address is used for only 3 s, enough for a hosts file to be
- * rewritten, since it may have belonged to a container that is gone. The address is dropped at once when a check of it
- * fails or another name has it, because it may then be another container's.
+ * <p>After the response "no such name" the address is used for 30 s more, as by HAProxy's own resolvers: a zone may
+ * have lost a record while the server still answers. A private address is used for only 3 s, enough for a hosts file to
+ * be rewritten, since it may have belonged to a container that is gone. The address is dropped at once when a check of
+ * it fails or another name has it, because it may then be another container's.
  *
  * <p>A second after a container is recreated, its private address may belong to another container. The old backend's
  * checks then go on passing, and its clients see another site. So private addresses are looked up again each second, or
@@ -77,8 +77,8 @@ final class Resolver {
      * @param shortage tells whether descriptors ran out, so that a lookup could not be made. On a JVM, loading a class
      *     takes a descriptor too.
      * @param workers run lookups, a bounded number at once
-     * @param patient run the lookups of names that got no answer last time; these may take many seconds again, and must
-     *     not delay the others
+     * @param patient run the lookups of names that got no response last time; these may take many seconds again, and
+     *     must not delay the others
      * @param loop hands work back to the loop's thread
      * @param moves is told, on the loop, of names that have lost an address
      */
@@ -145,7 +145,7 @@ final class Resolver {
             return nanos;
         }
 
-        /** Calls back on the loop when the answer is there. */
+        /** Calls back on the loop when the response is there. */
         void whenDone(Runnable action) {
             waiting.add(action);
         }

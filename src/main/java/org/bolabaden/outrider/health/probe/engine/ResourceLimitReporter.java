@@ -50,8 +50,8 @@ final class ResourceLimitReporter {
     }
 
     /** Returns true if the check failed on an unreadable file, and a lack of descriptors may be the cause. */
-    boolean mayHaveCaused(CheckConnection exchange, FailureReason failure) {
-        return failure.isOfOwnFile() && shortage.mayHaveCaused(exchange.openedNanos);
+    boolean mayHaveCaused(CheckConnection connection, FailureReason failure) {
+        return failure.isOfOwnFile() && shortage.mayHaveCaused(connection.openedNanos);
     }
 
     /** Reports the end of the limit once no check has hit it for a while. */

@@ -27,10 +27,10 @@ final class ResultDispatcher {
         this.broken = new FaultLogThrottle(events);
     }
 
-    void started(ScheduledCheck target, long lateNanos) {
-        if (target.regular) {
+    void started(ScheduledCheck scheduled, long lateNanos) {
+        if (scheduled.regular) {
             try {
-                listener.onStart(target.plan.backend, lateNanos);
+                listener.onStart(scheduled.prepared.backend, lateNanos);
             } catch (RuntimeException e) {
                 reportFailure(e);
             }
@@ -38,47 +38,47 @@ final class ResultDispatcher {
     }
 
     /** Reports the result; returns the delay from the start of this check to the next in nanoseconds. */
-    long finished(ScheduledCheck target, ProbeResult result) {
-        answer(target, result);
-        if (!target.regular && target.echoOf == null) {
+    long finished(ScheduledCheck scheduled, ProbeResult result) {
+        answer(scheduled, result);
+        if (!scheduled.regular && scheduled.echoOf == null) {
             return MIN_DELAY;
         }
         try {
-            Duration delay = listener.onResult(target.plan.backend, result);
+            Duration delay = listener.onResult(scheduled.prepared.backend, result);
             return Math.max(MIN_DELAY, delay.toNanos());
         } catch (RuntimeException e) {
             reportFailure(e);
-            return target.plan.intervalNanos;
+            return scheduled.prepared.intervalNanos;
         }
     }
 
-    Optional<Duration> skip(ScheduledCheck target) {
-        if (!target.askers.isEmpty()) {
+    Optional<Duration> skip(ScheduledCheck scheduled) {
+        if (!scheduled.askers.isEmpty()) {
             return Optional.empty();
         }
         try {
-            return listener.skip(target.plan.backend, target.doubted || target.echoOf != null);
+            return listener.skip(scheduled.prepared.backend, scheduled.doubted || scheduled.echoOf != null);
         } catch (RuntimeException e) {
             reportFailure(e);
             return Optional.empty();
         }
     }
 
-    Optional<CheckThrottlePolicy> charge(ScheduledCheck target) {
+    Optional<CheckThrottlePolicy> charge(ScheduledCheck scheduled) {
         try {
-            return listener.charge(target.plan.backend, target.doubted || target.echoOf != null);
+            return listener.charge(scheduled.prepared.backend, scheduled.doubted || scheduled.echoOf != null);
         } catch (RuntimeException e) {
             reportFailure(e);
             return Optional.empty();
         }
     }
 
-    Optional<Duration> oneMore(ScheduledCheck target, ProbeResult result) {
-        if (result.passed() || !target.echoes.isEmpty() || runsCommand(target.plan)) {
+    Optional<Duration> oneMore(ScheduledCheck scheduled, ProbeResult result) {
+        if (result.passed() || !scheduled.echoes.isEmpty() || runsCommand(scheduled.prepared)) {
             return Optional.empty();
         }
         try {
-            return listener.oneMore(target.plan.backend, result);
+            return listener.oneMore(scheduled.prepared.backend, result);
         } catch (RuntimeException e) {
             reportFailure(e);
             return Optional.empty();
@@ -86,16 +86,16 @@ final class ResultDispatcher {
     }
 
     /** Returns true if the check runs a command. Such checks never overlap, since a user's script may hold a lock. */
-    private static boolean runsCommand(PreparedCheck plan) {
-        return plan.runsCommand() || plan.parts.stream().anyMatch(ResultDispatcher::runsCommand);
+    private static boolean runsCommand(PreparedCheck prepared) {
+        return prepared.runsCommand() || prepared.parts.stream().anyMatch(ResultDispatcher::runsCommand);
     }
 
-    private static void answer(ScheduledCheck target, ProbeResult result) {
-        if (target.askers.isEmpty()) {
+    private static void answer(ScheduledCheck scheduled, ProbeResult result) {
+        if (scheduled.askers.isEmpty()) {
             return;
         }
-        List<CompletableFuture<ProbeResult>> askers = List.copyOf(target.askers);
-        target.askers.clear();
+        List<CompletableFuture<ProbeResult>> askers = List.copyOf(scheduled.askers);
+        scheduled.askers.clear();
         // The futures are completed on another thread, so that their callbacks do not run on the loop.
         Thread.startVirtualThread(() -> askers.forEach(asker -> asker.complete(result)));
     }

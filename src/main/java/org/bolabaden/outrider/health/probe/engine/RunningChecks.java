@@ -11,8 +11,8 @@ import org.bolabaden.outrider.support.process.ProcessRunner;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives each check whose address is known a socket or a process, keeps its deadline, and hands its result back to the scheduler.
- * Confined to the loop's thread.
+ * Gives each check whose address is known a socket or a process, keeps its deadline, and hands its result back to the
+ * scheduler. Confined to the loop's thread.
  */
 final class RunningChecks {
     private final ConcurrencyLimit sockets;
@@ -22,7 +22,7 @@ final class RunningChecks {
 
     private final ProbeLoop loop;
     private final DueTimePriorityQueue<CheckStepWithDeadline> deadlines;
-    private final ProcessRunner commands;
+    private final ProcessRunner runner;
     private final ResultDispatcher reports;
     private final ResourceLimitReporter limits;
     private final CheckScheduler checks;
@@ -31,7 +31,7 @@ final class RunningChecks {
             int maxConcurrent,
             ProbeLoop loop,
             DueTimePriorityQueue<CheckStepWithDeadline> deadlines,
-            ProcessRunner commands,
+            ProcessRunner runner,
             ResultDispatcher reports,
             ResourceLimitReporter limits,
             CheckScheduler checks) {
@@ -43,7 +43,7 @@ final class RunningChecks {
                 : Optional.empty();
         this.loop = loop;
         this.deadlines = deadlines;
-        this.commands = commands;
+        this.runner = runner;
         this.reports = reports;
         this.limits = limits;
         this.checks = checks;
@@ -53,26 +53,26 @@ final class RunningChecks {
         return sockets.taken() + processes.taken();
     }
 
-    /** Returns the nanoseconds until a waiting check may start; at most {@code longest}. */
-    long idle(long now, long longest) {
-        return processes.idle(now, sockets.idle(now, longest));
+    /** Returns the nanoseconds until a waiting check may start; at most {@code max}. */
+    long idle(long now, long max) {
+        return processes.idle(now, sockets.idle(now, max));
     }
 
     /** Lets a check wait for its socket or process. */
-    void add(ScheduledCheck target, long now) {
-        if (target.plan.runsCommand()) {
-            processes.add(target);
+    void add(ScheduledCheck scheduled, long now) {
+        if (scheduled.prepared.runsCommand()) {
+            processes.add(scheduled);
         } else {
-            sockets.add(target);
+            sockets.add(scheduled);
             if (fewDescriptors.isPresent() && sockets.isCrowded()) {
                 limits.met(fewDescriptors.get(), now);
             }
         }
     }
 
-    void removeWaiting(ScheduledCheck target) {
-        sockets.remove(target);
-        processes.remove(target);
+    void removeWaiting(ScheduledCheck scheduled) {
+        sockets.remove(scheduled);
+        processes.remove(scheduled);
     }
 
     void clearWaiting() {
@@ -81,133 +81,133 @@ final class RunningChecks {
     }
 
     /** Frees the place of an aborted connection. A process keeps its place until it has ended. */
-    void releaseSocket(ScheduledCheck target) {
-        sockets.release(target);
+    void releaseSocket(ScheduledCheck scheduled) {
+        sockets.release(scheduled);
     }
 
-    /** Starts the waiting checks for which there is room, and opens at most {@code most} sockets. */
-    void start(int most, long now) {
-        for (int opened = 0; opened < most; opened++) {
-            ScheduledCheck target = sockets.next(now);
-            if (target == null) {
+    /** Starts the waiting checks for which there is room, and opens at most {@code max} sockets. */
+    void start(int max, long now) {
+        for (int opened = 0; opened < max; opened++) {
+            ScheduledCheck scheduled = sockets.next(now);
+            if (scheduled == null) {
                 break;
             }
-            connect(target);
+            connect(scheduled);
         }
         for (ScheduledCheck next = processes.next(now); next != null; next = processes.next(now)) {
-            CommandCheck execution = new CommandCheck(next, now, commands, loop::post, this::ended);
+            CommandCheck execution = new CommandCheck(next, now, runner, loop::post, this::ended);
             begun(execution, now);
             execution.start();
         }
     }
 
     /** Reports the end of an exchange. {@code failure} is null if the check passed. */
-    void ended(CheckConnection exchange, @Nullable FailureReason failure) {
-        deadlines.remove(exchange);
-        ScheduledCheck target = exchange.target;
-        sockets.release(target);
-        target.whole().ended(failure != null && failure.isTimeout());
-        if (failure != null && limits.mayHaveCaused(exchange, failure)) {
-            checks.putOff(target, "cannot read a file: " + failure);
+    void ended(CheckConnection connection, @Nullable FailureReason failure) {
+        deadlines.remove(connection);
+        ScheduledCheck scheduled = connection.scheduled;
+        sockets.release(scheduled);
+        scheduled.whole().ended(failure != null && failure.isTimeout());
+        if (failure != null && limits.mayHaveCaused(connection, failure)) {
+            checks.putOff(scheduled, "cannot read a file: " + failure);
             return;
         }
-        checks.report(target, exchange.result(failure));
+        checks.report(scheduled, connection.result(failure));
     }
 
     private void ended(CommandCheck execution, ProcessRunner.Result result) {
-        ScheduledCheck target = execution.target;
-        processes.release(target);
+        ScheduledCheck scheduled = execution.scheduled;
+        processes.release(scheduled);
         // A command that Outrider's own stop has ended says nothing about its backend.
-        if (target.underWay != execution || result instanceof ProcessRunner.Result.Stopped) {
+        if (scheduled.underWay != execution || result instanceof ProcessRunner.Result.Stopped) {
             return;
         }
         deadlines.remove(execution);
-        target.underWay = null;
+        scheduled.underWay = null;
         long now = loop.now();
         if (ExternalCommand.overburdened(result)) {
-            processes.refused(target, now);
+            processes.refused(scheduled, now);
             limits.met("health checks are delayed, because Outrider cannot start a process", now);
             return;
         }
-        checks.report(target, execution.result(result, now));
+        checks.report(scheduled, execution.result(result, now));
     }
 
     /** Suspends the deadline while Outrider itself computes. Returns the nanoseconds that were left. */
-    long suspend(CheckConnection exchange) {
-        deadlines.remove(exchange);
-        return exchange.at() - loop.now();
+    long suspend(CheckConnection connection) {
+        deadlines.remove(connection);
+        return connection.at() - loop.now();
     }
 
-    void resume(CheckConnection exchange, long left) {
-        if (exchange.target.underWay == exchange) {
-            deadlines.schedule(exchange, loop.now() + left);
-            exchange.ready();
+    void resume(CheckConnection connection, long left) {
+        if (connection.scheduled.underWay == connection) {
+            deadlines.schedule(connection, loop.now() + left);
+            connection.ready();
         }
     }
 
     /** Moves the deadline to {@code at}, unless it is earlier already. */
-    void hasten(CheckConnection exchange, long at) {
-        if (at - exchange.at() < 0) {
-            deadlines.schedule(exchange, at);
+    void hasten(CheckConnection connection, long at) {
+        if (at - connection.at() < 0) {
+            deadlines.schedule(connection, at);
         }
     }
 
     /** Moves the deadline to {@code at}, unless it is later already. */
-    void prolong(CheckConnection exchange, long at) {
-        if (at - exchange.at() > 0) {
-            deadlines.schedule(exchange, at);
+    void prolong(CheckConnection connection, long at) {
+        if (at - connection.at() > 0) {
+            deadlines.schedule(connection, at);
         }
     }
 
     /** Continues the check on a new connection. If no socket can be opened, the whole check starts again later. */
-    void reconnect(CheckConnection exchange, Prober.Source next) {
+    void reconnect(CheckConnection connection, Prober.Source next) {
         CheckSocket channel;
         try {
-            channel = loop.sockets().socket(exchange.address.orElseThrow(), false);
+            channel = loop.sockets().socket(connection.address.orElseThrow(), false);
         } catch (IOException e) {
-            checks.abort(exchange.target);
-            refused(exchange.target, e);
+            checks.abort(connection.scheduled);
+            refused(connection.scheduled, e);
             return;
         }
-        exchange.restart(channel, next);
+        connection.restart(channel, next);
     }
 
-    private void connect(ScheduledCheck target) {
+    private void connect(ScheduledCheck scheduled) {
         CheckSocket channel;
         try {
-            channel = loop.sockets().socket(target.address().orElseThrow(), target.plan.overDatagrams());
+            channel = loop.sockets().socket(scheduled.address().orElseThrow(), scheduled.prepared.overDatagrams());
         } catch (IOException e) {
-            sockets.release(target);
-            refused(target, e);
+            sockets.release(scheduled);
+            refused(scheduled, e);
             return;
         } catch (UnsupportedOperationException e) {
-            sockets.release(target);
+            sockets.release(scheduled);
             // An IPv6 address on a machine without IPv6.
-            checks.fail(target, 0, new FailureReason(Kind.UNREACHABLE), target.reported(target.address()));
+            checks.fail(scheduled, 0, new FailureReason(Kind.UNREACHABLE), scheduled.reported(scheduled.address()));
             return;
         }
-        CheckConnection exchange = new CheckConnection(target, target.address(), channel, loop);
-        begun(exchange, exchange.openedNanos);
-        exchange.start();
+        CheckConnection connection = new CheckConnection(scheduled, scheduled.address(), channel, loop);
+        begun(connection, connection.openedNanos);
+        connection.start();
     }
 
     /** Opening a socket fails only at a limit of this process or machine: EMFILE, ENFILE, ENOBUFS. */
-    private void refused(ScheduledCheck target, IOException e) {
+    private void refused(ScheduledCheck scheduled, IOException e) {
         long now = loop.now();
-        sockets.refused(target, now);
+        sockets.refused(scheduled, now);
         limits.outOfDescriptors(
                 "health checks are delayed, because Outrider cannot open a" + " socket: " + e.getMessage(), now);
     }
 
     private void begun(CheckStepWithDeadline underWay, long opened) {
-        ScheduledCheck target = underWay.target;
-        target.underWay = underWay;
-        target.startedAt = Instant.now();
-        long late = opened - target.dueNanos - target.dnsNanos;
+        ScheduledCheck scheduled = underWay.scheduled;
+        scheduled.underWay = underWay;
+        scheduled.startedAt = Instant.now();
+        long late = opened - scheduled.dueNanos - scheduled.dnsNanos;
         // Waiting for a free connection is no part of the check, so the next interval counts from now.
-        target.startedNanos = opened - target.dnsNanos;
-        target.whole().startedNanos = target.startedNanos;
-        deadlines.schedule(underWay, target.startedNanos + target.plan.timeoutNanos);
-        reports.started(target, Math.max(0, late));
+        scheduled.startedNanos = opened - scheduled.dnsNanos;
+        scheduled.whole().startedNanos = scheduled.startedNanos;
+        deadlines.schedule(underWay, scheduled.startedNanos + scheduled.prepared.timeoutNanos);
+        reports.started(scheduled, Math.max(0, late));
     }
 }

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A scheduled check of a backend, or a check that was requested once. It is in exactly one of four states: waiting to
- * be due or for its turn at an edge, waiting for a lookup, waiting for a free connection, or running. So it never overlaps itself; a suspected
- * backend's extra checks are separate instances.
+ * be due or for its turn at an edge, waiting for a lookup, waiting for a free connection, or running. So it never
+ * overlaps itself; a suspected backend's extra checks are separate instances.
  *
  * <p>Confined to the loop's thread.
  */
@@ -27,7 +27,7 @@ final class ScheduledCheck extends DueTimePriorityQueue.Entry {
     // equals the default number of failures that take a backend out, so the deciding checks are not held up.
     private static final int SILENT_AFTER = 3;
 
-    PreparedCheck plan;
+    PreparedCheck prepared;
     /** True if the check repeats; false if it was requested once. */
     boolean regular;
     /** True if the next check was requested outside the schedule. */
@@ -74,17 +74,17 @@ final class ScheduledCheck extends DueTimePriorityQueue.Entry {
     /** The same record for a check of one IP address, which needs no map. */
     private @Nullable TcpCheckWaitForClosePolicy hangUpsAtLiteral;
 
-    ScheduledCheck(PreparedCheck plan, boolean regular) {
-        this(plan, regular, null, null, plan.literal);
+    ScheduledCheck(PreparedCheck prepared, boolean regular) {
+        this(prepared, regular, null, null, prepared.literal);
     }
 
     private ScheduledCheck(
-            PreparedCheck plan,
+            PreparedCheck prepared,
             boolean regular,
             @Nullable ScheduledCheck echoOf,
             @Nullable CombinedCheck partOf,
             Optional<InetSocketAddress> address) {
-        this.plan = plan;
+        this.prepared = prepared;
         this.regular = regular;
         this.echoOf = echoOf;
         this.partOf = partOf;
@@ -96,14 +96,14 @@ final class ScheduledCheck extends DueTimePriorityQueue.Entry {
 
     /** Creates an extra check of the same backend at the same address. */
     ScheduledCheck echo() {
-        ScheduledCheck echo = new ScheduledCheck(plan, false, this, null, address);
+        ScheduledCheck echo = new ScheduledCheck(prepared, false, this, null, address);
         echoes.add(echo);
         return echo;
     }
 
     /** Creates a member of a combined check. */
-    static ScheduledCheck part(CombinedCheck round, PreparedCheck plan, Optional<InetSocketAddress> address) {
-        return new ScheduledCheck(plan, false, null, round, address);
+    static ScheduledCheck part(CombinedCheck round, PreparedCheck prepared, Optional<InetSocketAddress> address) {
+        return new ScheduledCheck(prepared, false, null, round, address);
     }
 
     /** Records whether the last check ran into its timeout. */
@@ -118,12 +118,12 @@ final class ScheduledCheck extends DueTimePriorityQueue.Entry {
 
     /** Returns the outermost check that this one is part of, or this check itself. */
     ScheduledCheck whole() {
-        return partOf == null ? this : partOf.target.whole();
+        return partOf == null ? this : partOf.scheduled.whole();
     }
 
     /** Returns the record of whether the peer at that address hangs up after accepting. */
     TcpCheckWaitForClosePolicy hangUpsAt(InetSocketAddress peer) {
-        if (partOf == null && plan.literal.isPresent()) {
+        if (partOf == null && prepared.literal.isPresent()) {
             if (hangUpsAtLiteral == null) {
                 hangUpsAtLiteral = new TcpCheckWaitForClosePolicy();
             }
@@ -145,8 +145,8 @@ final class ScheduledCheck extends DueTimePriorityQueue.Entry {
 
     /** Returns true if this check uses an address that the given host name no longer resolves to. */
     boolean hasLostItsAddress(String name, List<InetAddress> present) {
-        return plan.literal.isEmpty()
-                && plan.address.host().equals(name)
+        return prepared.literal.isEmpty()
+                && prepared.address.host().equals(name)
                 && address.filter(at -> !present.contains(at.getAddress())).isPresent();
     }
 
@@ -154,13 +154,13 @@ final class ScheduledCheck extends DueTimePriorityQueue.Entry {
      * Returns the address for the check's result. Sessions are sent there, so it is empty if another host was checked.
      */
     Optional<InetSocketAddress> reported(Optional<InetSocketAddress> asked) {
-        return plan.asksAnotherHost ? Optional.empty() : asked;
+        return prepared.asksAnotherHost ? Optional.empty() : asked;
     }
 
     /** Sets the resolved address. An unchanged address keeps its object, since it goes into every result. */
     void resolved(InetAddress resolved) {
         if (address.isEmpty() || !address.get().getAddress().equals(resolved)) {
-            address = Optional.of(new InetSocketAddress(resolved, plan.address.port()));
+            address = Optional.of(new InetSocketAddress(resolved, prepared.address.port()));
         }
     }
 
@@ -168,16 +168,16 @@ final class ScheduledCheck extends DueTimePriorityQueue.Entry {
      * Replaces the definition of this check. The address in use stays preferred if the host name and port are the same.
      */
     void change(PreparedCheck other) {
-        boolean stays = other.literal.isEmpty() && other.address.equals(plan.address);
-        if (!other.literal.equals(plan.literal)) {
+        boolean stays = other.literal.isEmpty() && other.address.equals(prepared.address);
+        if (!other.literal.equals(prepared.literal)) {
             hangUpsAtLiteral = null;
         }
-        plan = other;
+        prepared = other;
         address = stays ? address : other.literal;
     }
 
     @Override
     public String toString() {
-        return plan.backend.toString();
+        return prepared.backend.toString();
     }
 }

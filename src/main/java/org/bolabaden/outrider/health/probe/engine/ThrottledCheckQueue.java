@@ -24,7 +24,7 @@ final class ThrottledCheckQueue {
     // A connect that takes this much longer than two round trips suggests a dead node, which no check can burden.
     private static final long OVERDUE_CONNECT = Duration.ofMillis(20).toNanos();
 
-    final TraefikProbeRateLimiter budget;
+    final TraefikProbeRateLimiter rateLimiter;
     private final Map<Urgency, SequencedSet<ScheduledCheck>> waiting = new EnumMap<>(Urgency.class);
     private final Set<ScheduledCheck> underWay = new HashSet<>();
     /** When each check under way began that has not connected yet. */
@@ -32,32 +32,32 @@ final class ThrottledCheckQueue {
 
     private long nextTurn;
 
-    ThrottledCheckQueue(TraefikProbeRateLimiter budget, long now) {
-        this.budget = budget;
+    ThrottledCheckQueue(TraefikProbeRateLimiter rateLimiter, long now) {
+        this.rateLimiter = rateLimiter;
         this.nextTurn = now;
     }
 
     /** Queues a due check. One that waits already with this urgency keeps its position. */
-    void add(ScheduledCheck target, Urgency urgency) {
-        if (waiting.computeIfAbsent(urgency, _ -> new LinkedHashSet<>()).add(target)) {
+    void add(ScheduledCheck scheduled, Urgency urgency) {
+        if (waiting.computeIfAbsent(urgency, _ -> new LinkedHashSet<>()).add(scheduled)) {
             waiting.forEach((other, checks) -> {
                 if (other != urgency) {
-                    checks.remove(target);
+                    checks.remove(scheduled);
                 }
             });
         }
     }
 
     /** Takes a check out of the queue, and frees its place. */
-    void remove(ScheduledCheck target) {
-        underWay.remove(target);
-        connecting.remove(target);
-        waiting.values().forEach(checks -> checks.remove(target));
+    void remove(ScheduledCheck scheduled) {
+        underWay.remove(scheduled);
+        connecting.remove(scheduled);
+        waiting.values().forEach(checks -> checks.remove(scheduled));
     }
 
     /** Records that the edge has taken the connection of a check under way. */
-    void connected(ScheduledCheck target) {
-        connecting.remove(target);
+    void connected(ScheduledCheck scheduled) {
+        connecting.remove(scheduled);
     }
 
     /** Returns the next check that may start, and gives it a place; null if there is none. */
@@ -65,21 +65,22 @@ final class ThrottledCheckQueue {
     ScheduledCheck next(long now) {
         for (Map.Entry<Urgency, SequencedSet<ScheduledCheck>> lane : waiting.entrySet()) {
             if (!lane.getValue().isEmpty() && wait(lane.getKey(), now) == 0) {
-                ScheduledCheck target = lane.getValue().removeFirst();
-                underWay.add(target);
-                connecting.put(target, now);
-                long pause =
-                        budget.spend(TraefikProbeRateLimiter.Cost.HANDSHAKE).toNanos();
+                ScheduledCheck scheduled = lane.getValue().removeFirst();
+                underWay.add(scheduled);
+                connecting.put(scheduled, now);
+                long pause = rateLimiter
+                        .spend(TraefikProbeRateLimiter.Cost.HANDSHAKE)
+                        .toNanos();
                 nextTurn = nextTurn - now > 0 ? nextTurn : now + pause;
-                return target;
+                return scheduled;
             }
         }
         return null;
     }
 
-    /** Returns the nanoseconds until a waiting check may start without a place being freed; at most {@code longest}. */
-    long idle(long now, long longest) {
-        long idle = longest;
+    /** Returns the nanoseconds until a waiting check may start without a place being freed; at most {@code max}. */
+    long idle(long now, long max) {
+        long idle = max;
         for (Map.Entry<Urgency, SequencedSet<ScheduledCheck>> lane : waiting.entrySet()) {
             if (!lane.getValue().isEmpty()) {
                 idle = Math.min(idle, wait(lane.getKey(), now));
@@ -89,26 +90,26 @@ final class ThrottledCheckQueue {
     }
 
     private long wait(Urgency urgency, long now) {
-        if (budget.isUnreachable()) {
+        if (rateLimiter.isUnreachable()) {
             return 0;
         }
         return switch (urgency) {
             case AT_ONCE -> 0;
-            case URGENT -> underWay.size() < budget.window() + URGENT_PLACES ? 0 : untilOverdue(now);
+            case URGENT -> underWay.size() < rateLimiter.window() + URGENT_PLACES ? 0 : untilOverdue(now);
             case FIRST -> underWay.isEmpty() ? 0 : untilTurn(now);
             case ROUTINE -> untilTurn(now);
         };
     }
 
     private long untilTurn(long now) {
-        return underWay.size() < budget.window() ? Math.max(0, nextTurn - now) : Long.MAX_VALUE;
+        return underWay.size() < rateLimiter.window() ? Math.max(0, nextTurn - now) : Long.MAX_VALUE;
     }
 
     private long untilOverdue(long now) {
         Map.Entry<ScheduledCheck, Long> oldest = connecting.firstEntry();
         return oldest == null
                 ? Long.MAX_VALUE
-                : Math.max(0, oldest.getValue() + 2 * budget.roundTrip() + OVERDUE_CONNECT - now);
+                : Math.max(0, oldest.getValue() + 2 * rateLimiter.roundTrip() + OVERDUE_CONNECT - now);
     }
 
     /** Returns true if no check waits or holds a place, and the next one could start at once. */

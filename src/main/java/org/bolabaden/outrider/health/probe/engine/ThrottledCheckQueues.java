@@ -6,27 +6,30 @@ import java.util.function.Consumer;
 import org.bolabaden.outrider.health.probe.CheckThrottlePolicy;
 import org.bolabaden.outrider.health.ratelimit.TraefikProbeRateLimiter;
 
-/** Keeps a {@link ThrottledCheckQueue} for each edge that has checks waiting or under way. Confined to the loop's thread. */
+/**
+ * Keeps a {@link ThrottledCheckQueue} for each edge that has checks waiting or under way. Confined to the loop's
+ * thread.
+ */
 final class ThrottledCheckQueues {
     private final Map<TraefikProbeRateLimiter, ThrottledCheckQueue> queues = new HashMap<>();
 
     /** Queues a due check at its edge. */
-    void add(ScheduledCheck target, CheckThrottlePolicy charge, long now) {
+    void add(ScheduledCheck scheduled, CheckThrottlePolicy charge, long now) {
         ThrottledCheckQueue queue =
-                queues.computeIfAbsent(charge.budget(), budget -> new ThrottledCheckQueue(budget, now));
-        if (!queue.equals(target.edge)) {
-            remove(target);
+                queues.computeIfAbsent(charge.rateLimiter(), rateLimiter -> new ThrottledCheckQueue(rateLimiter, now));
+        if (!queue.equals(scheduled.edge)) {
+            remove(scheduled);
         }
-        target.edge = queue;
-        queue.add(target, charge.urgency());
+        scheduled.edge = queue;
+        queue.add(scheduled, charge.urgency());
     }
 
     /** Takes a check out of its edge's queue, and frees its place there. */
-    void remove(ScheduledCheck target) {
-        ThrottledCheckQueue queue = target.edge;
-        target.edge = null;
+    void remove(ScheduledCheck scheduled) {
+        ThrottledCheckQueue queue = scheduled.edge;
+        scheduled.edge = null;
         if (queue != null) {
-            queue.remove(target);
+            queue.remove(scheduled);
         }
     }
 
@@ -43,9 +46,9 @@ final class ThrottledCheckQueues {
         queues.values().removeIf(queue -> queue.isUnused(now));
     }
 
-    /** Returns the nanoseconds until a check's turn comes; at most {@code longest}. */
-    long idle(long now, long longest) {
-        long idle = longest;
+    /** Returns the nanoseconds until a check's turn comes; at most {@code max}. */
+    long idle(long now, long max) {
+        long idle = max;
         for (ThrottledCheckQueue queue : queues.values()) {
             idle = queue.idle(now, idle);
         }

@@ -25,7 +25,7 @@ final class TlsConnection implements Connection {
     /**
      * The buffer size that a read needs: more than a TLS record's plain text, and than the encrypted bytes held back.
      */
-    static final int LARGEST_READ = 40 * 1024;
+    static final int MAX_READ = 40 * 1024;
 
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
 
@@ -158,8 +158,8 @@ final class TlsConnection implements Connection {
 
     private ByteBuffer makeRoom() {
         if (!encrypted.hasRemaining()) {
-            int most = engine().getSession().getPacketBufferSize();
-            ByteBuffer larger = ByteBuffer.allocate(Math.max(most, encrypted.capacity() + 1));
+            int max = engine().getSession().getPacketBufferSize();
+            ByteBuffer larger = ByteBuffer.allocate(Math.max(max, encrypted.capacity() + 1));
             encrypted = larger.put(encrypted.flip());
         }
         return encrypted;

@@ -10,40 +10,43 @@ import org.jspecify.annotations.Nullable;
 final class TraefikHandshakeLatencyTracker {
     private static final int MAX_ROUND_TRIPS = 2;
 
-    private final ScheduledCheck target;
+    private final ScheduledCheck scheduled;
     private final ThrottledCheckQueue queue;
-    private final TraefikProbeRateLimiter budget;
+    private final TraefikProbeRateLimiter rateLimiter;
     private long waited;
     private long waitingSince;
     private boolean waiting;
 
-    private TraefikHandshakeLatencyTracker(ScheduledCheck target, ThrottledCheckQueue queue) {
-        this.target = target;
+    private TraefikHandshakeLatencyTracker(ScheduledCheck scheduled, ThrottledCheckQueue queue) {
+        this.scheduled = scheduled;
         this.queue = queue;
-        this.budget = queue.budget;
+        this.rateLimiter = queue.rateLimiter;
     }
 
-    /** Returns the observer for a check's connection; null unless the check holds a place at the edge that it connects to. */
-    static @Nullable TraefikHandshakeLatencyTracker of(ScheduledCheck target) {
-        ScheduledCheck whole = target.whole();
+    /**
+     * Returns the observer for a check's connection; null unless the check holds a place at the edge that it connects
+     * to.
+     */
+    static @Nullable TraefikHandshakeLatencyTracker of(ScheduledCheck scheduled) {
+        ScheduledCheck whole = scheduled.whole();
         ThrottledCheckQueue queue = whole.edge;
-        return queue == null || target.plan.backend.check().common().elsewhere()
+        return queue == null || scheduled.prepared.backend.check().common().elsewhere()
                 ? null
                 : new TraefikHandshakeLatencyTracker(whole, queue);
     }
 
     /** Records the connect. A connection without TLS needs its place no longer. */
     void connected(long nanos, boolean tls) {
-        budget.connected(nanos);
-        queue.connected(target);
+        rateLimiter.connected(nanos);
+        queue.connected(scheduled);
         waited = -MAX_ROUND_TRIPS * nanos;
         if (!tls) {
-            queue.remove(target);
+            queue.remove(scheduled);
         }
     }
 
     void missed() {
-        budget.missed();
+        rateLimiter.missed();
     }
 
     void waits(long now) {
@@ -57,17 +60,17 @@ final class TraefikHandshakeLatencyTracker {
     }
 
     void answered() {
-        budget.answered(waited);
-        queue.remove(target);
+        rateLimiter.answered(waited);
+        queue.remove(scheduled);
     }
 
     void timedOut(long now) {
         goesOn(now);
-        budget.timedOut(waited);
+        rateLimiter.timedOut(waited);
     }
 
     /** Returns true if the edge is at work, so that it will answer this handshake too. */
     boolean isQueued(long timeout) {
-        return budget.hasAnsweredWithin(timeout) || budget.answersLate();
+        return rateLimiter.hasAnsweredWithin(timeout) || rateLimiter.answersLate();
     }
 }

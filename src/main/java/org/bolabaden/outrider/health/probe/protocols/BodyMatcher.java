@@ -47,11 +47,11 @@ sealed interface BodyMatcher {
                         StreamReadConstraints.builder().maxNestingDepth(DEEPEST).build())
                 .build());
 
-        private final HttpMatcher wanted;
+        private final HttpMatcher matcher;
         private final ByteArrayOutputStream seen = new ByteArrayOutputStream();
 
-        Whole(HttpMatcher wanted) {
-            this.wanted = wanted;
+        Whole(HttpMatcher matcher) {
+            this.matcher = matcher;
         }
 
         @Override
@@ -63,16 +63,17 @@ sealed interface BodyMatcher {
         @Override
         public boolean atEnd() {
             String text = seen.toString(StandardCharsets.UTF_8);
-            Pattern regex = wanted.regex;
-            return wanted.expectation.body().map(text::contains).orElse(true)
+            Pattern regex = matcher.regex;
+            return matcher.expectation.body().map(text::contains).orElse(true)
                     && (regex == null || regex.matcher(text).find())
-                    && (wanted.expectation.json().isEmpty() || hasValues());
+                    && (matcher.expectation.json().isEmpty() || hasValues());
         }
 
         private boolean hasValues() {
             try {
                 JsonNode document = JSON.readTree(seen.toByteArray());
-                for (Map.Entry<String, String> value : wanted.expectation.json().entrySet()) {
+                for (Map.Entry<String, String> value :
+                        matcher.expectation.json().entrySet()) {
                     JsonNode found = document.at(value.getKey());
                     if (!found.isValueNode() || !found.asText().equals(value.getValue())) {
                         return false;

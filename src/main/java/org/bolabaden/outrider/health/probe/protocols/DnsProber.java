@@ -36,7 +36,7 @@ import org.bolabaden.outrider.health.probe.ProbeResultDetails;
  * same message without the length in front.
  */
 public final class DnsProber implements Prober {
-    /** The failure of a DNS server that gives a wrong answer; the detail says what is wrong. */
+    /** The failure of a DNS server that gives a wrong response; the detail says what is wrong. */
     private static final Kind ANSWER = new Kind("dns_answer");
 
     private static final int LENGTH_BYTES = 2;
@@ -54,7 +54,7 @@ public final class DnsProber implements Prober {
     }
 
     @Override
-    public NextProberAction connected(Instant now, ProbeResultDetails observed) {
+    public NextProberAction connected(Instant now, ProbeResultDetails details) {
         return new NextProberAction.Say(source.query(id));
     }
 
@@ -75,7 +75,7 @@ public final class DnsProber implements Prober {
         }
         try {
             if (answer.id() != id) {
-                // Over UDP this may be a late answer to an earlier user of our port, so the check keeps listening.
+                // Over UDP this may be a late response to an earlier user of our port, so the check keeps listening.
                 return source.datagrams ? NextProberAction.LISTEN : new NextProberAction.Failed(Kind.PROTOCOL);
             }
             return source.judge(answer);
@@ -95,7 +95,7 @@ public final class DnsProber implements Prober {
             this.datagrams = check.transport() == HealthCheckDefinition.Dns.Transport.UDP;
             this.type = DnsRecordType.valueOf(check.record().name());
             this.query = encoded(new DefaultDnsQuestion(check.query(), type), datagrams);
-            this.expected = check.answer();
+            this.expected = check.response();
         }
 
         private static byte[] encoded(DefaultDnsQuestion question, boolean datagram) {
@@ -153,32 +153,32 @@ public final class DnsProber implements Prober {
             return new NextProberAction.Failed(ANSWER, word);
         }
 
-        private static boolean is(String wanted, DnsRecord record) {
+        private static boolean is(String desired, DnsRecord record) {
             if (record instanceof DnsPtrRecord pointer) {
-                return sameName(wanted, pointer.hostname());
+                return sameName(desired, pointer.hostname());
             }
             if (!(record instanceof DnsRawRecord raw)) {
                 return false;
             }
             ByteBuf content = raw.content().slice();
             if (record.type().equals(DnsRecordType.A) || record.type().equals(DnsRecordType.AAAA)) {
-                return sameAddress(wanted, ByteBufUtil.getBytes(content));
+                return sameAddress(desired, ByteBufUtil.getBytes(content));
             }
             return record.type().equals(DnsRecordType.TXT)
-                    ? wanted.equals(text(content))
-                    : sameName(wanted, DefaultDnsRecordDecoder.decodeName(content));
+                    ? desired.equals(text(content))
+                    : sameName(desired, DefaultDnsRecordDecoder.decodeName(content));
         }
 
-        private static boolean sameAddress(String wanted, byte[] address) {
+        private static boolean sameAddress(String desired, byte[] address) {
             try {
-                return InetAddress.ofLiteral(wanted).equals(InetAddress.getByAddress(address));
+                return InetAddress.ofLiteral(desired).equals(InetAddress.getByAddress(address));
             } catch (UnknownHostException anotherLength) {
                 return false;
             }
         }
 
-        private static boolean sameName(String wanted, String name) {
-            return rooted(wanted).equalsIgnoreCase(rooted(name));
+        private static boolean sameName(String desired, String name) {
+            return rooted(desired).equalsIgnoreCase(rooted(name));
         }
 
         private static String rooted(String name) {

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.health.probe.FailureReason.Kind;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks a gRPC server for its health by a call of {@code grpc.health.v1.Health/Check}. The answer is one message,
+ * Asks a gRPC server for its health by a call of {@code grpc.health.v1.Health/Check}. The response is one message,
  * followed by the call's status.
  *
  * <p>The two messages of that protocol are written and read here in protobuf's wire format: {@code HealthCheckRequest

@@ -13,7 +13,7 @@ import java.util.Set;
  * for checks that need either; most checks need no headers.
  */
 final class HeaderScanner {
-    private static final int LONGEST_NUMBER = 18;
+    private static final int MAX_NUMBER = 18;
 
     static final String LOCATION = "location";
 
@@ -57,7 +57,7 @@ final class HeaderScanner {
         length++;
     }
 
-    /** Takes note of a header; false when it makes the answer unreadable. */
+    /** Takes note of a header; false when it makes the response unreadable. */
     boolean endOfLine() {
         int kept = Math.min(length, line.length);
         boolean cut = length > line.length;
@@ -106,9 +106,9 @@ final class HeaderScanner {
         return !contradiction;
     }
 
-    // Tests for digits by hand, because a regex would be compiled for every answer.
+    // Tests for digits by hand, because a regex would be compiled for every response.
     private static boolean isNumber(String value) {
-        boolean digits = !value.isEmpty() && value.length() <= LONGEST_NUMBER;
+        boolean digits = !value.isEmpty() && value.length() <= MAX_NUMBER;
         for (int i = 0; digits && i < value.length(); i++) {
             digits = value.charAt(i) >= '0' && value.charAt(i) <= '9';
         }

@@ -48,13 +48,13 @@ public record Http1ToHttp2Adapter(Prober.Source http1, String scheme) implements
         }
 
         @Override
-        public NextProberAction connected(Instant now, ProbeResultDetails observed) {
-            NextProberAction step = http1.connected(now, observed);
+        public NextProberAction connected(Instant now, ProbeResultDetails details) {
+            NextProberAction step = http1.connected(now, details);
             if (!(step instanceof NextProberAction.Say said)) {
                 return step;
             }
             http2 = new Http2Prober(request(said, scheme), new Answer(http1));
-            return http2.connected(now, observed);
+            return http2.connected(now, details);
         }
 
         @Override

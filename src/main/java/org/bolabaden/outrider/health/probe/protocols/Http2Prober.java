@@ -21,7 +21,7 @@ import org.bolabaden.outrider.health.probe.FailureReason.Kind;
 import org.bolabaden.outrider.health.probe.ProbeResultDetails;
 
 /**
- * One request over HTTP/2 and its answer. Netty's codec converts between bytes and frames in an embedded channel; an
+ * One request over HTTP/2 and its response. Netty's codec converts between bytes and frames in an embedded channel; an
  * {@link Answer} judges the response. The peer's settings and pings are answered as they come.
  *
  * <p>A peer can make it hold one block of headers (16 KiB) and one frame (16 KiB), and have it read 256 KiB in all.
@@ -32,7 +32,7 @@ final class Http2Prober implements Prober {
     private static final int MAX_HEADER_BYTES = 16 * 1024;
 
     private final Request request;
-    private final Answer answer;
+    private final Answer response;
     private final EmbeddedChannel channel = new EmbeddedChannel(false, false);
     private final Http2ConnectionHandler frames = frames();
     private int stream;
@@ -56,8 +56,8 @@ final class Http2Prober implements Prober {
     }
 
     /**
-     * Judges an HTTP/2 response as it arrives; {@link NextProberAction#LISTEN} means undecided. It must not be called after the
-     * last frame.
+     * Judges an HTTP/2 response as it arrives; {@link NextProberAction#LISTEN} means undecided. It must not be called
+     * after the last frame.
      */
     interface Answer {
         /** Takes a block of headers: those of an interim response, of the final response, or the trailers. */
@@ -70,13 +70,13 @@ final class Http2Prober implements Prober {
         int status();
     }
 
-    Http2Prober(Request request, Answer answer) {
+    Http2Prober(Request request, Answer response) {
         this.request = request;
-        this.answer = answer;
+        this.response = response;
     }
 
     @Override
-    public NextProberAction connected(Instant now, ProbeResultDetails observed) {
+    public NextProberAction connected(Instant now, ProbeResultDetails details) {
         // Buffers come from the heap and are never released, because an abandoned check has no chance to release them.
         channel.config().setAllocator(new UnpooledByteBufAllocator(false, true));
         channel.pipeline().addLast(frames);
@@ -120,7 +120,7 @@ final class Http2Prober implements Prober {
 
     @Override
     public int status() {
-        return answer.status();
+        return response.status();
     }
 
     private Http2ConnectionHandler frames() {
@@ -165,7 +165,7 @@ final class Http2Prober implements Prober {
         public void onHeadersRead(
                 ChannelHandlerContext context, int id, Http2Headers headers, int padding, boolean last) {
             if (outcome == NextProberAction.LISTEN) {
-                decide(answer.headers(headers, last));
+                decide(response.headers(headers, last));
             }
         }
 
@@ -185,7 +185,7 @@ final class Http2Prober implements Prober {
         @Override
         public int onDataRead(ChannelHandlerContext context, int id, ByteBuf data, int padding, boolean last) {
             if (outcome == NextProberAction.LISTEN) {
-                decide(answer.data(data.nioBuffer(), last));
+                decide(response.data(data.nioBuffer(), last));
             }
             // Reporting all bytes as consumed lets the peer send as many again.
             return data.readableBytes() + padding;

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Checks a backend with one HTTP/1.x request, and follows redirects if asked to. It reads the response in pieces of any
  * size, and stops as soon as the verdict is certain: after the headers, or when the expected text is found in the body.
  *
- * <p>A status line alone is not enough, since a dying backend gives half an answer. Interim responses (1xx) are
+ * <p>A status line alone is not enough, since a dying backend gives half a response. Interim responses (1xx) are
  * skipped. A peer cannot make it use unbounded memory: it gives up after 64 KiB of headers, interim ones included.
  */
 public final class HttpProber implements Prober {
@@ -31,7 +31,7 @@ public final class HttpProber implements Prober {
     private static final int MAX_REDIRECTS = 5;
 
     private final Source source;
-    private final HttpMatcher wanted;
+    private final HttpMatcher matcher;
 
     private int headerBytes;
     private int lineBytes;
@@ -44,11 +44,11 @@ public final class HttpProber implements Prober {
 
     private HttpProber(Source source) {
         this.source = source;
-        this.wanted = source.wanted;
+        this.matcher = source.matcher;
     }
 
     @Override
-    public NextProberAction connected(Instant now, ProbeResultDetails observed) {
+    public NextProberAction connected(Instant now, ProbeResultDetails details) {
         return source.said;
     }
 
@@ -126,7 +126,7 @@ public final class HttpProber implements Prober {
         lineBytes = 0;
         if (inStatusLine) {
             inStatusLine = false;
-            headers = wanted.wantsHeaders() ? new HeaderScanner(wanted.headerNames) : null;
+            headers = matcher.wantsHeaders() ? new HeaderScanner(matcher.headerNames) : null;
             return length < 12 || status < 100 ? MALFORMED : NextProberAction.LISTEN;
         }
         if (length == 0) {
@@ -145,7 +145,7 @@ public final class HttpProber implements Prober {
             return NextProberAction.LISTEN;
         }
         HeaderScanner seen = headers;
-        if (seen != null && wanted.follow && isRedirect(status)) {
+        if (seen != null && matcher.follow && isRedirect(status)) {
             Optional<String> location =
                     seen.values(HeaderScanner.LOCATION).stream().findFirst().filter(there -> !there.isEmpty());
             if (location.isPresent()) {
@@ -153,21 +153,21 @@ public final class HttpProber implements Prober {
             }
         }
         NextProberAction other =
-                seen == null ? NextProberAction.PASSED : judge(Kind.WRONG_SERVICE, wanted.identity, seen);
+                seen == null ? NextProberAction.PASSED : judge(Kind.WRONG_SERVICE, matcher.identity, seen);
         if (other != NextProberAction.PASSED) {
             return other;
         }
         if (source.request.countsHops() && status == HopHeaders.ABSENT) {
             return new NextProberAction.Failed(Kind.ABSENT);
         }
-        if (!wanted.expectation.status().contains(status)) {
+        if (!matcher.expectation.status().contains(status)) {
             return new NextProberAction.Failed(Kind.STATUS, Integer.toString(status));
         }
         if (seen == null) {
             return NextProberAction.PASSED;
         }
-        NextProberAction headerResult = judge(Kind.HEADER_MISMATCH, wanted.headers, seen);
-        return headerResult == NextProberAction.PASSED && wanted.wantsBody() ? beginBody(seen) : headerResult;
+        NextProberAction headerResult = judge(Kind.HEADER_MISMATCH, matcher.headers, seen);
+        return headerResult == NextProberAction.PASSED && matcher.wantsBody() ? beginBody(seen) : headerResult;
     }
 
     private static boolean isRedirect(int status) {
@@ -183,7 +183,7 @@ public final class HttpProber implements Prober {
         }
         return switch (source.request.redirected(status, location)) {
             case HttpRequest.Redirection.Here here ->
-                new NextProberAction.Reconnect(new Source(here.request(), wanted, source.redirects + 1));
+                new NextProberAction.Reconnect(new Source(here.request(), matcher, source.redirects + 1));
             case HttpRequest.Redirection.Elsewhere elsewhere -> new NextProberAction.Failed(Kind.REDIRECT, "elsewhere");
             case HttpRequest.Redirection.Nowhere nowhere -> new NextProberAction.Failed(Kind.REDIRECT, "bad_location");
         };
@@ -205,8 +205,8 @@ public final class HttpProber implements Prober {
         if (seen.compressed()) {
             return COMPRESSED;
         }
-        boolean bodiless = wanted.head || status == 204 || status == 304 || status == 101;
-        body = new BodyReader(wanted.judge(), bodiless ? BodyFraming.ofLength(0) : seen.framing());
+        boolean bodiless = matcher.head || status == 204 || status == 304 || status == 101;
+        body = new BodyReader(matcher.judge(), bodiless ? BodyFraming.ofLength(0) : seen.framing());
         return body.begin();
     }
 
@@ -214,7 +214,7 @@ public final class HttpProber implements Prober {
     public static final class Source implements Prober.Source {
         private final HttpRequest request;
         private final NextProberAction.Say said;
-        private final HttpMatcher wanted;
+        private final HttpMatcher matcher;
         private final int redirects;
 
         /**
@@ -229,14 +229,14 @@ public final class HttpProber implements Prober {
                 String scheme,
                 String host,
                 String userAgent) {
-            HttpMatcher wanted = new HttpMatcher(expected, asked);
-            return new Source(HttpRequest.of(asked, scheme, host, userAgent, wanted.wantsBody()), wanted, 0);
+            HttpMatcher matcher = new HttpMatcher(expected, asked);
+            return new Source(HttpRequest.of(asked, scheme, host, userAgent, matcher.wantsBody()), matcher, 0);
         }
 
-        private Source(HttpRequest request, HttpMatcher wanted, int redirects) {
+        private Source(HttpRequest request, HttpMatcher matcher, int redirects) {
             this.request = request;
             this.said = new NextProberAction.Say(request.bytes());
-            this.wanted = wanted;
+            this.matcher = matcher;
             this.redirects = redirects;
         }
 

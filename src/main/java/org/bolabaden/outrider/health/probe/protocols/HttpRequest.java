@@ -18,7 +18,7 @@ import org.bolabaden.outrider.config.registry.routes.HopHeaders;
 public record HttpRequest(
         String method, String path, String version, String scheme, String host, Map<String, String> headers) {
     /** A redirect's path may be as long as the path that a user may configure. */
-    private static final int LONGEST_PATH = 1024;
+    private static final int MAX_PATH = 1024;
 
     static HttpRequest of(
             HealthCheckDefinition.Http.Request asked,
@@ -81,9 +81,9 @@ public record HttpRequest(
     }
 
     /**
-     * Where an answer to this request leads (RFC 9110 §15.4).
+     * Where a response to this request leads (RFC 9110 §15.4).
      *
-     * @param status of the answer, one of the redirects
+     * @param status of the response, one of the redirects
      * @param location the header's value
      */
     public Redirection redirected(int status, String location) {
@@ -106,7 +106,7 @@ public record HttpRequest(
         String rooted = ascii.getRawPath().replaceFirst("^(/\\.\\.)+(?=/|$)", "");
         String target =
                 (rooted.isEmpty() ? "/" : rooted) + (ascii.getRawQuery() == null ? "" : "?" + ascii.getRawQuery());
-        if (target.length() > LONGEST_PATH || !target.startsWith("/")) {
+        if (target.length() > MAX_PATH || !target.startsWith("/")) {
             return new Redirection.Nowhere();
         }
         boolean see = (status == 303 && !method.equals("HEAD")) || (status < 303 && method.equals("POST"));

@@ -15,9 +15,9 @@ public interface Prober {
      * Called when the connection is established, including TLS if it is used.
      *
      * @param now when the check started
-     * @param observed what is known of the peer so far
+     * @param details what is known of the peer so far
      */
-    NextProberAction connected(Instant now, ProbeResultDetails observed);
+    NextProberAction connected(Instant now, ProbeResultDetails details);
 
     /** Takes the next bytes from the peer, at least one. Bytes that the prober leaves in the buffer are lost. */
     NextProberAction received(ByteBuffer bytes);

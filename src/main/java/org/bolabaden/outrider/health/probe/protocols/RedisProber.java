@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * replication} in one write.
  */
 public final class RedisProber implements Prober {
-    /** The failure of a Redis server that gives a wrong answer; the detail says what is wrong. */
+    /** The failure of a Redis server that gives a wrong response; the detail says what is wrong. */
     private static final Kind REDIS = new Kind("redis");
 
     /**
@@ -37,10 +37,10 @@ public final class RedisProber implements Prober {
      */
     private static final String NO_PASSWORD = "err";
     /** The largest answer that is accepted; {@code INFO replication} has a line for each replica. */
-    public static final int LARGEST_ANSWER = 64 * 1024;
+    public static final int MAX_RESPONSE = 64 * 1024;
 
     private final Source source;
-    private final RedisReplyReader replies = new RedisReplyReader(LARGEST_ANSWER);
+    private final RedisReplyReader replies = new RedisReplyReader(MAX_RESPONSE);
     private final Queue<SentCommand> asked = new ArrayDeque<>();
     private Optional<String> refusedLogin = Optional.empty();
 
@@ -48,7 +48,7 @@ public final class RedisProber implements Prober {
         this.source = source;
     }
 
-    /** The commands of a Redis check, queued to match each answer to its command. */
+    /** The commands of a Redis check, queued to match each response to its command. */
     private enum SentCommand {
         AUTH,
         PING,
@@ -57,7 +57,7 @@ public final class RedisProber implements Prober {
     }
 
     @Override
-    public NextProberAction connected(Instant now, ProbeResultDetails observed) {
+    public NextProberAction connected(Instant now, ProbeResultDetails details) {
         return source.introduction(now, asked);
     }
 
@@ -66,11 +66,11 @@ public final class RedisProber implements Prober {
         try {
             replies.feed(bytes);
             for (Optional<Reply> reply = replies.next(); reply.isPresent(); reply = replies.next()) {
-                SentCommand question = asked.poll();
-                if (question == null) {
+                SentCommand request = asked.poll();
+                if (request == null) {
                     return new NextProberAction.Failed(Kind.PROTOCOL);
                 }
-                Optional<String> wrong = judge(question, reply.get());
+                Optional<String> wrong = judge(request, reply.get());
                 if (wrong.isPresent()) {
                     return new NextProberAction.Failed(
                             isPrimaryInReadPool(wrong.get()) ? Kind.ABSENT : REDIS, wrong.get());
@@ -90,19 +90,19 @@ public final class RedisProber implements Prober {
                 && source.check.role().equals(Optional.of(HealthCheckDefinition.Redis.Role.READ_POOL));
     }
 
-    /** What is wrong with the answer; empty: nothing. */
-    private Optional<String> judge(SentCommand question, Reply reply) {
+    /** What is wrong with the response; empty: nothing. */
+    private Optional<String> judge(SentCommand request, Reply reply) {
         if (reply instanceof Reply.Refusal refusal) {
-            if (question == SentCommand.AUTH && refusal.code().equals(NO_PASSWORD)) {
+            if (request == SentCommand.AUTH && refusal.code().equals(NO_PASSWORD)) {
                 // A Redis without a password refuses AUTH but answers other commands. So the check fails only if a
                 // later command is refused too.
                 refusedLogin = Optional.of(refusal.code());
                 return Optional.empty();
             }
-            source.refused(refusedLogin.isPresent() ? SentCommand.AUTH : question);
+            source.refused(refusedLogin.isPresent() ? SentCommand.AUTH : request);
             return refusedLogin.or(() -> Optional.of(refusal.code()));
         }
-        return switch (question) {
+        return switch (request) {
             case AUTH -> Optional.empty();
             case PING ->
                 reply instanceof Reply.Text text && text.value().equals("PONG")
@@ -113,7 +113,7 @@ public final class RedisProber implements Prober {
         };
     }
 
-    /** Judges the answer to ROLE: {@code master, offset, [replicas]} or {@code slave, host, port, state, offset}. */
+    /** Judges the response to ROLE: {@code master, offset, [replicas]} or {@code slave, host, port, state, offset}. */
     private Optional<String> role(Reply reply) {
         List<String> words = reply instanceof Reply.Several ? reply.words() : List.of();
         String said = words.isEmpty() ? "" : words.getFirst();
@@ -151,11 +151,11 @@ public final class RedisProber implements Prober {
      */
     public static final class Source implements Prober.Source {
         private static final Duration MEMORY = Duration.ofSeconds(10);
-        private static final int LONGEST_PASSWORD = 4096;
+        private static final int MAX_PASSWORD = 4096;
         private static final Pattern HEARD = Pattern.compile("master_last_io_seconds_ago:([0-9]{1,9})");
 
         private final HealthCheckDefinition.Redis check;
-        private final List<SentCommand> questions;
+        private final List<SentCommand> requests;
         private volatile @Nullable Introduction prepared;
 
         /** The encoded commands of a check, and when their password was read. */
@@ -168,7 +168,7 @@ public final class RedisProber implements Prober {
             all.add(SentCommand.PING);
             check.role().ifPresent(role -> all.add(SentCommand.ROLE));
             check.maxLag().ifPresent(lag -> all.add(SentCommand.INFO));
-            this.questions = List.copyOf(all);
+            this.requests = List.copyOf(all);
             if (check.login().isEmpty()) {
                 prepared = new Introduction(Instant.MAX, commands(Optional.empty()));
             }
@@ -184,12 +184,12 @@ public final class RedisProber implements Prober {
             if (known == null || now.minus(MEMORY).isAfter(known.at())) {
                 return new NextProberAction.Prepare(() -> prepared = new Introduction(now, withPassword()));
             }
-            asked.addAll(questions);
+            asked.addAll(requests);
             return known.words();
         }
 
-        private void refused(SentCommand question) {
-            if (question == SentCommand.AUTH) {
+        private void refused(SentCommand request) {
+            if (request == SentCommand.AUTH) {
                 prepared = null;
             }
         }
@@ -197,7 +197,7 @@ public final class RedisProber implements Prober {
         private NextProberAction withPassword() {
             Path file = check.login().orElseThrow().passwordFile();
             try {
-                return commands(Optional.of(SecretFile.line(file, LONGEST_PASSWORD)));
+                return commands(Optional.of(SecretFile.line(file, MAX_PASSWORD)));
             } catch (IOException e) {
                 // The error becomes the check's failure reason, and so is reported like any failed check.
                 return unreadable();
@@ -210,8 +210,8 @@ public final class RedisProber implements Prober {
 
         private NextProberAction commands(Optional<String> password) {
             ByteArrayOutputStream all = new ByteArrayOutputStream();
-            for (SentCommand question : questions) {
-                switch (question) {
+            for (SentCommand request : requests) {
+                switch (request) {
                     case AUTH -> {
                         List<String> command = new ArrayList<>(List.of("AUTH"));
                         check.login().orElseThrow().user().ifPresent(command::add);

@@ -13,17 +13,17 @@ import org.bolabaden.outrider.support.redis.Reply;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses the answers (RESP2) to a Redis check in pieces of any size. Memory is never allocated by a size that an answer
- * claims: a list grows as its values arrive, and an answer beyond the limits is a protocol error.
+ * Parses the responses (RESP2) to a Redis check in pieces of any size. Memory is never allocated by a size that a
+ * response claims: a list grows as its values arrive, and a response beyond the limits is a protocol error.
  */
 final class RedisReplyReader {
-    private static final int LONGEST_LINE = 64 * 1024;
+    private static final int MAX_LINE = 64 * 1024;
     // The limit is ample: fifty Sentinels with thirty fields of two words each make 3,000 values.
     private static final int MAX_VALUES = 20_000;
     private static final int DEEPEST = 4;
     private static final String TYPES = "+-:$*";
 
-    private final int most;
+    private final int max;
     private final Deque<Open> lists = new ArrayDeque<>();
     private byte[] bytes = new byte[512];
     private int filled;
@@ -35,15 +35,15 @@ final class RedisReplyReader {
     private @Nullable Reply whole;
 
     /** A list whose values are still coming. */
-    private record Open(int wanted, List<Reply> values) {}
+    private record Open(int desired, List<Reply> values) {}
 
     /**
      * Creates a reader for a new connection.
      *
-     * @param most the most bytes that one answer may have
+     * @param max the most bytes that one answer may have
      */
-    RedisReplyReader(int most) {
-        this.most = most;
+    RedisReplyReader(int max) {
+        this.max = max;
     }
 
     /** Appends bytes received from Redis to the parser's buffer. */
@@ -55,18 +55,18 @@ final class RedisReplyReader {
             read = 0;
         }
         int needed = filled + more.remaining();
-        if (needed > most + LONGEST_LINE) {
+        if (needed > max + MAX_LINE) {
             throw tooLong();
         }
         if (needed > bytes.length) {
-            bytes = Arrays.copyOf(bytes, Math.max(needed, Math.min(bytes.length * 2, most)));
+            bytes = Arrays.copyOf(bytes, Math.max(needed, Math.min(bytes.length * 2, max)));
         }
         int length = more.remaining();
         more.get(bytes, filled, length);
         filled += length;
     }
 
-    /** The next whole answer; empty: it is not there yet. */
+    /** The next whole response; empty: it is not there yet. */
     Optional<Reply> next() throws RedisProtocolException {
         whole = null;
         boolean more = true;
@@ -111,7 +111,7 @@ final class RedisReplyReader {
             }
         }
         searched = Math.max(read, filled - 1);
-        if (filled - read > Math.min(LONGEST_LINE, most)) {
+        if (filled - read > Math.min(MAX_LINE, max)) {
             throw tooLong();
         }
         return -1;
@@ -126,7 +126,7 @@ final class RedisReplyReader {
     }
 
     private boolean text(long length, int from) throws RedisProtocolException {
-        if (length > most) {
+        if (length > max) {
             throw tooLong();
         }
         if (length < 0) {
@@ -151,7 +151,7 @@ final class RedisReplyReader {
         taken += next - read;
         values++;
         read = next;
-        if (taken > most || values > MAX_VALUES) {
+        if (taken > max || values > MAX_VALUES) {
             throw tooLong();
         }
     }
@@ -172,7 +172,7 @@ final class RedisReplyReader {
         while (!lists.isEmpty()) {
             Open list = lists.peek();
             list.values().add(complete);
-            if (list.values().size() < list.wanted()) {
+            if (list.values().size() < list.desired()) {
                 return;
             }
             lists.pop();

@@ -27,7 +27,7 @@ public final class TcpProber implements Prober {
     }
 
     @Override
-    public NextProberAction connected(Instant now, ProbeResultDetails observed) {
+    public NextProberAction connected(Instant now, ProbeResultDetails details) {
         return source.send == null ? NextProberAction.LISTEN : source.send;
     }
 
@@ -134,7 +134,7 @@ public final class TcpProber implements Prober {
         }
     }
 
-    /** The bytes that a backend's TCP check sends, and the answer that it expects. */
+    /** The bytes that a backend's TCP check sends, and the response that it expects. */
     public static final class Source implements Prober.Source {
         private static final Listener ANYTHING = new AnythingGoes();
 

@@ -11,8 +11,8 @@ import org.bolabaden.outrider.health.probe.ProbeResultDetails;
  */
 public record TlsProber(Duration minValidity) implements Prober {
     @Override
-    public NextProberAction connected(Instant now, ProbeResultDetails observed) {
-        boolean soon = observed.certificateExpiry()
+    public NextProberAction connected(Instant now, ProbeResultDetails details) {
+        boolean soon = details.certificateExpiry()
                 .filter(expiry -> expiry.isBefore(now.plus(minValidity)))
                 .isPresent();
         return soon ? new NextProberAction.Failed(FailureReasonMapper.tls("expires_soon")) : NextProberAction.PASSED;

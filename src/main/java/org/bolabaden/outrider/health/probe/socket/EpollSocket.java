@@ -12,7 +12,10 @@ import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import org.jspecify.annotations.Nullable;
 
-/** A socket of {@link EpollSocketSelector}. It counts as ready from an epoll event until a call says that it would block. */
+/**
+ * A socket of {@link EpollSocketSelector}. It counts as ready from an epoll event until a call says that it would
+ * block.
+ */
 final class EpollSocket implements CheckSocket {
 
     private static final int SYS_SOCKET = 41;

@@ -2,7 +2,10 @@ package org.bolabaden.outrider.health.probe.socket;
 
 import java.util.Optional;
 
-/** The numbers of the system calls that {@link TcpInfoReader} makes. Its flags and layouts are the same on both processors. */
+/**
+ * The numbers of the system calls that {@link TcpInfoReader} makes. Its flags and layouts are the same on both
+ * processors.
+ */
 record SystemCallNumbers(int read, int write, int socket, int close) {
     static final SystemCallNumbers X86_64 = new SystemCallNumbers(0, 1, 41, 3);
     private static final SystemCallNumbers ARM64 = new SystemCallNumbers(63, 64, 198, 57);

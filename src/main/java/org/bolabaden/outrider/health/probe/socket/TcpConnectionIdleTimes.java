@@ -7,14 +7,14 @@ import java.util.Optional;
 /**
  * What the kernel knows of the last traffic on a client's TCP connection. Pure.
  *
- * <p>A proxy keeps idle connections to a backend for a minute or more, so an open connection is not yet a request. But a
- * request that waits for its answer leaves the client as the last sender, and an answer that is still arriving leaves
- * fresh data.
+ * <p>A proxy keeps idle connections to a backend for a minute or more, so an open connection is not yet a request. But
+ * a request that waits for its response leaves the client as the last sender, and a response that is still arriving
+ * leaves fresh data.
  *
  * @param sinceSent the time since the client last sent data; empty if it has sent none
  * @param sinceReceived the time since it last received data; empty if it has received none
  * @param sinceAcknowledged the time since it last received an acknowledgement, with or without data
- * @param unread whether received data waits for the client, as when a visitor downloads slowly
+ * @param unread whether received data waits for the client, as when a client downloads slowly
  */
 public record TcpConnectionIdleTimes(
         InetSocketAddress server,
@@ -22,8 +22,8 @@ public record TcpConnectionIdleTimes(
         Optional<Duration> sinceReceived,
         Duration sinceAcknowledged,
         boolean unread) {
-    // An answer counts as ended after a pause as long as it has taken so far, and at the latest after this time.
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(5);
+    // A response counts as ended after a pause as long as it has taken so far, and at the latest after this time.
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(5);
     // An HTTP/2 client confirms data and settings at once. What it sends this soon after receiving is no request.
     private static final Duration CONFIRMATION = Duration.ofMillis(100);
     // TCP delays an acknowledgement for at most half a second. A later one answers a keep-alive probe.
@@ -45,7 +45,10 @@ public record TcpConnectionIdleTimes(
                 || isArriving(sinceSent.get(), sinceReceived.get());
     }
 
-    /** Returns true if this connection's last data, in either direction, passed that client's connection to the proxy at the same time. */
+    /**
+     * Returns true if this connection's last data, in either direction, passed that client's connection to the proxy at
+     * the same time.
+     */
     public boolean mayBeTunnelOf(TcpConnectionIdleTimes client) {
         return coincide(sinceSent, client.sinceReceived) || coincide(sinceReceived, client.sinceSent);
     }
@@ -63,13 +66,13 @@ public record TcpConnectionIdleTimes(
         if (!sent.equals(received)) {
             return sent.compareTo(received) < 0;
         }
-        // Both happened in one tick of the kernel's clock. An answer acknowledges its request, so an acknowledgement
-        // that came later by itself belongs to a request that has no answer yet.
+        // Both happened in one tick of the kernel's clock. A response acknowledges its request, so an acknowledgement
+        // that came later by itself belongs to a request that has no response yet.
         Duration delay = sent.minus(sinceAcknowledged);
         return delay.isPositive() && delay.compareTo(DELAYED_ACKNOWLEDGEMENT) < 0;
     }
 
     private static boolean isArriving(Duration sent, Duration received) {
-        return received.compareTo(LONGEST_PAUSE) < 0 && received.compareTo(sent.minus(received)) < 0;
+        return received.compareTo(MAX_PAUSE) < 0 && received.compareTo(sent.minus(received)) < 0;
     }
 }

@@ -54,18 +54,19 @@ public final class TcpInfoReader {
 
     private final SystemCalls calls;
     private final SystemCallNumbers numbers = SystemCallNumbers.ofThisMachine().orElseThrow();
-    private final BiPredicate<Integer, InetSocketAddress> wanted;
+    private final BiPredicate<Integer, InetSocketAddress> desired;
     private final Set<Long> leftOut;
     private final List<TcpConnectionIdleTimes> found = new ArrayList<>();
 
-    private TcpInfoReader(SystemCalls calls, BiPredicate<Integer, InetSocketAddress> wanted, Set<Long> leftOut) {
+    private TcpInfoReader(SystemCalls calls, BiPredicate<Integer, InetSocketAddress> desired, Set<Long> leftOut) {
         this.leftOut = leftOut;
         this.calls = calls;
-        this.wanted = wanted;
+        this.desired = desired;
     }
 
     /**
-     * Returns the established connections to these servers, but for the sockets with those inodes. Takes some milliseconds.
+     * Returns the established connections to these servers, but for the sockets with those inodes. Takes some
+     * milliseconds.
      *
      * @throws IOException if the kernel does not tell, or this program makes no system calls on this processor
      */
@@ -79,12 +80,12 @@ public final class TcpInfoReader {
     }
 
     private static List<TcpConnectionIdleTimes> matching(
-            BiPredicate<Integer, InetSocketAddress> wanted, Set<Long> leftOut) throws IOException {
+            BiPredicate<Integer, InetSocketAddress> desired, Set<Long> leftOut) throws IOException {
         SystemCalls calls = SystemCalls.ofThisMachine()
                 .orElseThrow(() ->
                         new IOException("TCP connection statistics are available only on Linux for x86-64 and arm64"));
         try {
-            return new TcpInfoReader(calls, wanted, leftOut).read();
+            return new TcpInfoReader(calls, desired, leftOut).read();
         } finally {
             calls.free();
         }
@@ -130,7 +131,7 @@ public final class TcpInfoReader {
         }
     }
 
-    // The kernel makes each part of its answer during the call that reads it, so no read has to wait.
+    // The kernel makes each part of its response during the call that reads it, so no read has to wait.
     private void dump(int socket, int family) throws IOException {
         calls.memory().put(0, request(family));
         Errno.checked(calls.await(numbers.write(), socket, calls.address(), HEADER + REQUEST, 0));
@@ -156,7 +157,7 @@ public final class TcpInfoReader {
                 .array();
     }
 
-    /** Takes the messages of one part of the answer, and returns true if more parts follow. */
+    /** Takes the messages of one part of the response, and returns true if more parts follow. */
     private boolean take(int length) throws IOException {
         ByteBuffer memory = calls.memory();
         for (int at = 0; at < length; at += aligned(memory.getInt(at))) {
@@ -175,7 +176,7 @@ public final class TcpInfoReader {
         socket.get(REMOTE_ADDRESS, address);
 
         InetSocketAddress server = new InetSocketAddress(InetAddress.getByAddress(address), port(socket, REMOTE_PORT));
-        if (!wanted.test(port(socket, LOCAL_PORT), server)
+        if (!desired.test(port(socket, LOCAL_PORT), server)
                 || leftOut.contains(Integer.toUnsignedLong(socket.getInt(INODE)))) {
             return;
         }

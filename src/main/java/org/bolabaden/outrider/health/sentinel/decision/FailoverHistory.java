@@ -51,12 +51,12 @@ public record FailoverHistory(List<Failover> past, Optional<Failover> current) {
                 .isPresent();
     }
 
-    FailoverHistory after(SentinelObservation signal, TrackedService followed, LastPrimaryDecision primary) {
-        return switch (signal) {
+    FailoverHistory after(SentinelObservation observation, TrackedService tracked, LastPrimaryDecision primary) {
+        return switch (observation) {
             case SentinelObservation.Heard heard ->
                 heard.event() instanceof SentinelEvent.OfMaster event
-                                && event.master().equals(followed.master())
-                        ? heard(heard, event, followed, primary)
+                                && event.master().equals(tracked.master())
+                        ? heard(heard, event, tracked, primary)
                         : this;
             case SentinelObservation.Answered answered ->
                 answered.role() instanceof RedisRole.Master ? promoted(answered) : this;
@@ -68,19 +68,19 @@ public record FailoverHistory(List<Failover> past, Optional<Failover> current) {
     private FailoverHistory heard(
             SentinelObservation.Heard heard,
             SentinelEvent.OfMaster event,
-            TrackedService followed,
+            TrackedService tracked,
             LastPrimaryDecision primary) {
         String by = heard.sentinel().toString();
         Instant at = heard.at();
         return switch (event) {
             case SentinelEvent.SubjectivelyDown down ->
-                down.down() ? begun(at, followed, primary).step(Kind.SDOWN, at, by) : recovered();
+                down.down() ? begun(at, tracked, primary).step(Kind.SDOWN, at, by) : recovered();
             case SentinelEvent.ObjectivelyDown down ->
-                down.down() ? begun(at, followed, primary).step(Kind.ODOWN, at, by) : this;
+                down.down() ? begun(at, tracked, primary).step(Kind.ODOWN, at, by) : this;
             case SentinelEvent.ElectedLeader elected ->
-                begun(at, followed, primary).step(Kind.ELECTED, at, by);
+                begun(at, tracked, primary).step(Kind.ELECTED, at, by);
             case SentinelEvent.SelectedReplica chosen ->
-                begun(at, followed, primary, chosen.replica())
+                begun(at, tracked, primary, chosen.replica())
                         .choosing(chosen.replica())
                         .step(Kind.SELECTED, at, chosen.replica() + " by " + by);
             case SentinelEvent.FailoverAborted given -> awaits() ? step(Kind.ABANDONED, at, given.why()) : this;
@@ -115,11 +115,10 @@ public record FailoverHistory(List<Failover> past, Optional<Failover> current) {
                 || one.steps().getLast().at().plus(FailoverInput.OUTLIER).isBefore(now);
     }
 
-    FailoverHistory ruled(
-            FailoverDecision decision, LastPrimaryDecision before, TrackedService followed, Instant now) {
+    FailoverHistory ruled(FailoverDecision decision, LastPrimaryDecision before, TrackedService tracked, Instant now) {
         return switch (decision) {
             case FailoverDecision.Offer offer ->
-                begun(now, followed, before, offer.primary())
+                begun(now, tracked, before, offer.primary())
                         .choosing(offer.primary())
                         .at(offer.epoch())
                         .step(Kind.OFFERED, now, offer.reason());
@@ -139,23 +138,22 @@ public record FailoverHistory(List<Failover> past, Optional<Failover> current) {
      * Starts a new failover if the current one has already offered another server: two failovers followed each other at
      * once.
      */
-    private FailoverHistory begun(
-            Instant now, TrackedService followed, LastPrimaryDecision primary, Endpoint to) {
+    private FailoverHistory begun(Instant now, TrackedService tracked, LastPrimaryDecision primary, Endpoint to) {
         boolean another = current.filter(one -> one.at(Kind.OFFERED).isPresent()
                         && one.to().filter(to::equals).isEmpty())
                 .isPresent();
-        return another ? beginning(followed, primary) : begun(now, followed, primary);
+        return another ? beginning(tracked, primary) : begun(now, tracked, primary);
     }
 
-    private FailoverHistory begun(Instant now, TrackedService followed, LastPrimaryDecision primary) {
-        return current.isPresent() && !over(current.get(), now) ? this : beginning(followed, primary);
+    private FailoverHistory begun(Instant now, TrackedService tracked, LastPrimaryDecision primary) {
+        return current.isPresent() && !over(current.get(), now) ? this : beginning(tracked, primary);
     }
 
-    private FailoverHistory beginning(TrackedService followed, LastPrimaryDecision primary) {
+    private FailoverHistory beginning(TrackedService tracked, LastPrimaryDecision primary) {
         return new FailoverHistory(
                 recent(),
                 Optional.of(new Failover(
-                        followed.service(), primary.primary(), Optional.empty(), Optional.empty(), List.of())));
+                        tracked.service(), primary.primary(), Optional.empty(), Optional.empty(), List.of())));
     }
 
     private static boolean over(Failover one, Instant now) {

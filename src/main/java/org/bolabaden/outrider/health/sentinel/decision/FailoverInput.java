@@ -17,18 +17,18 @@ import org.bolabaden.outrider.support.names.Endpoint;
 /**
  * Everything that the decision about a primary depends on, as one value.
  *
- * @param roster the Sentinels that count towards the majority
+ * @param quorum the Sentinels that count towards the majority
  * @param heard the Sentinels that are connected
- * @param roles each backend's last answer to ROLE
- * @param standing the previous decision
+ * @param roles each backend's last response to ROLE
+ * @param lastDecision the previous decision
  * @param now the time of the decision
  * @param voices the counted Sentinels that are not in TILT mode
  */
 record FailoverInput(
-        SentinelQuorum roster,
+        SentinelQuorum quorum,
         Map<SentinelId, Sentinel> heard,
         LastRoleReplies roles,
-        LastPrimaryDecision standing,
+        LastPrimaryDecision lastDecision,
         Instant now,
         List<Sentinel> voices) {
     // Sentinels exchange their configuration every 2 s. A configuration that has not spread after five such rounds is
@@ -42,19 +42,19 @@ record FailoverInput(
     record Voted(SentinelId leader, Epoch epoch, Optional<Endpoint> replica, int by) {}
 
     FailoverInput(
-            SentinelQuorum roster,
+            SentinelQuorum quorum,
             Map<SentinelId, Sentinel> heard,
             LastRoleReplies roles,
-            LastPrimaryDecision standing,
+            LastPrimaryDecision lastDecision,
             Instant now) {
-        this(roster, heard, roles, standing, now, voicesAmong(heard, roster, now));
+        this(quorum, heard, roles, lastDecision, now, voicesAmong(heard, quorum, now));
     }
 
     /** This runs dozens of times a second, so it uses no stream. */
-    private static List<Sentinel> voicesAmong(Map<SentinelId, Sentinel> heard, SentinelQuorum roster, Instant now) {
+    private static List<Sentinel> voicesAmong(Map<SentinelId, Sentinel> heard, SentinelQuorum quorum, Instant now) {
         List<Sentinel> voices = new ArrayList<>(heard.size());
         heard.forEach((id, sentinel) -> {
-            if (roster.members().contains(id) && !sentinel.tilted(now)) {
+            if (quorum.members().contains(id) && !sentinel.tilted(now)) {
                 voices.add(sentinel);
             }
         });
@@ -71,7 +71,7 @@ record FailoverInput(
 
     /** Returns true if a majority of the counted Sentinels is connected and not in TILT mode. */
     boolean quorate() {
-        return voices().size() >= roster.majority();
+        return voices().size() >= quorum.majority();
     }
 
     /**
@@ -80,15 +80,16 @@ record FailoverInput(
      */
     Optional<Named> named() {
         List<Sentinel> witnesses = new ArrayList<>(voices);
-        witnesses.removeIf(sentinel -> sentinel.view().flags().contains(SentinelMasterReply.Flag.FAILOVER_IN_PROGRESS));
+        witnesses.removeIf(
+                sentinel -> sentinel.reply().flags().contains(SentinelMasterReply.Flag.FAILOVER_IN_PROGRESS));
         for (Sentinel witness : witnesses) {
-            SentinelMasterReply view = witness.view();
+            SentinelMasterReply reply = witness.reply();
             int by = count(
                     witnesses,
-                    other -> other.view().address().equals(view.address())
-                            && other.view().epoch().equals(view.epoch()));
-            if (by >= roster.majority()) {
-                return Optional.of(new Named(view.address(), view.epoch(), by));
+                    other -> other.reply().address().equals(reply.address())
+                            && other.reply().epoch().equals(reply.epoch()));
+            if (by >= quorum.majority()) {
+                return Optional.of(new Named(reply.address(), reply.epoch(), by));
             }
         }
         return Optional.empty();
@@ -96,7 +97,7 @@ record FailoverInput(
 
     /** Returns true if all counted Sentinels are connected and have agreed with the majority for a while. */
     boolean unanimous(Named named) {
-        return named.by() == roster.size()
+        return named.by() == quorum.size()
                 && voices().stream().allMatch(sentinel -> sentinel.since().isBefore(now.minus(OUTLIER)));
     }
 
@@ -110,7 +111,7 @@ record FailoverInput(
             if (sentinel.ahead()
                     .filter(begun -> begun.isBefore(now.minus(OUTLIER)))
                     .isEmpty()) {
-                latest = latest.max(sentinel.view().epoch());
+                latest = latest.max(sentinel.reply().epoch());
             }
         }
         return latest;
@@ -118,12 +119,12 @@ record FailoverInput(
 
     /** The failover of the latest epoch that a majority has voted for and that its leader has not given up. */
     Optional<Voted> voted() {
-        if (count(voices, sentinel -> !sentinel.votes().isEmpty()) < roster.majority()) {
+        if (count(voices, sentinel -> !sentinel.votes().isEmpty()) < quorum.majority()) {
             return Optional.empty();
         }
         Map<Sentinel.Vote, Integer> counts = new HashMap<>();
         voices().forEach(sentinel -> sentinel.votes().forEach(vote -> counts.merge(vote, 1, Integer::sum)));
-        counts.values().removeIf(count -> count < roster.majority());
+        counts.values().removeIf(count -> count < quorum.majority());
         return counts.entrySet().stream()
                 .flatMap(entry -> led(entry.getKey(), entry.getValue()).stream())
                 .max(java.util.Comparator.comparing(Voted::epoch));
@@ -134,7 +135,7 @@ record FailoverInput(
      * failover of our master in that epoch.
      */
     private Optional<Voted> led(Sentinel.Vote vote, int by) {
-        if (!roster.members().contains(vote.leader())) {
+        if (!quorum.members().contains(vote.leader())) {
             return Optional.empty();
         }
         return Optional.ofNullable(heard.get(vote.leader()))
@@ -165,12 +166,12 @@ record FailoverInput(
 
     /** Returns true if any Sentinel shows a sign of a coming failover, so that the servers must be asked more often. */
     boolean troubled() {
-        return count(voices(), sentinel -> !sentinel.view().calm()) > 0 || failingOver();
+        return count(voices(), sentinel -> !sentinel.reply().calm()) > 0 || failingOver();
     }
 
     /** Returns true if a majority of the Sentinels reports a coming failover. */
     boolean failing() {
-        return count(voices(), sentinel -> !sentinel.view().calm()) >= roster.majority()
+        return count(voices(), sentinel -> !sentinel.reply().calm()) >= quorum.majority()
                 || (failingOver() && !settled());
     }
 
@@ -189,17 +190,17 @@ record FailoverInput(
     /** Returns true if a majority of the Sentinels has named the same server at the same epoch for the given time. */
     boolean namedFor(Duration time) {
         return named().filter(named -> voices().stream()
-                                .filter(sentinel -> sentinel.view().names(named.address())
-                                        && sentinel.view().epoch().equals(named.epoch())
+                                .filter(sentinel -> sentinel.reply().names(named.address())
+                                        && sentinel.reply().epoch().equals(named.epoch())
                                         && sentinel.since().isBefore(now.minus(time)))
                                 .count()
-                        >= roster.majority())
+                        >= quorum.majority())
                 .isPresent();
     }
 
     private boolean failingOver() {
         return voted().filter(voted -> voted.epoch()
-                        .after(named().map(Named::epoch).orElse(Epoch.ZERO).max(standing.epoch())))
+                        .after(named().map(Named::epoch).orElse(Epoch.ZERO).max(lastDecision.epoch())))
                 .isPresent();
     }
 }

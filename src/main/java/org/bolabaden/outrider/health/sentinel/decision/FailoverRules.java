@@ -25,22 +25,23 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * enough that the present primary does not say master. If the present primary died before it could say that it follows,
  * it is enough that a majority has named another server for ten seconds.
  *
- * <p>An operator who promotes a server by hand starts the epochs again: {@link ManualPromotionCheck} has the rule for that.
+ * <p>An operator who promotes a server by hand starts the epochs again: {@link ManualPromotionCheck} has the rule for
+ * that.
  */
-record FailoverRules(FailoverInput situation, LastPrimaryDecision standing, Set<Endpoint> listed) {
+record FailoverRules(FailoverInput situation, LastPrimaryDecision lastDecision, Set<Endpoint> listed) {
     /**
      * Decides whether to keep, confirm, replace or depose the primary.
      *
      * @param listed the addresses of the service's backends
      */
     static FailoverDecision decide(FailoverInput situation, Set<Endpoint> listed) {
-        return new FailoverRules(situation, situation.standing(), listed).decide();
+        return new FailoverRules(situation, situation.lastDecision(), listed).decide();
     }
 
     private FailoverDecision decide() {
         if (!situation.quorate()) {
             return new FailoverDecision.Keep("no majority of the sentinels is reachable: "
-                    + situation.voices().size() + " of " + situation.roster().size());
+                    + situation.voices().size() + " of " + situation.quorum().size());
         }
         return byVotes()
                 .or(() -> situation.named().map(this::byNames))
@@ -50,8 +51,8 @@ record FailoverRules(FailoverInput situation, LastPrimaryDecision standing, Set<
     private Optional<FailoverDecision> byVotes() {
         return situation
                 .voted()
-                .filter(voted ->
-                        voted.epoch().after(standing.epoch()) && voted.epoch().after(situation.latest()))
+                .filter(voted -> voted.epoch().after(lastDecision.epoch())
+                        && voted.epoch().after(situation.latest()))
                 .flatMap(voted -> voted.replica()
                         .filter(replica -> listed.contains(replica) && situation.saysMaster(replica))
                         .map(replica ->
@@ -60,7 +61,7 @@ record FailoverRules(FailoverInput situation, LastPrimaryDecision standing, Set<
 
     private String proof(Voted voted, Endpoint replica) {
         return replica + " says master; " + voted.by() + " of "
-                + situation.roster().size() + " sentinels voted for " + voted.leader() + ", which chose it, in epoch "
+                + situation.quorum().size() + " sentinels voted for " + voted.leader() + ", which chose it, in epoch "
                 + voted.epoch();
     }
 
@@ -69,14 +70,15 @@ record FailoverRules(FailoverInput situation, LastPrimaryDecision standing, Set<
             return new FailoverDecision.Keep("a sentinel names a primary at epoch " + situation.latest()
                     + ", later than the majority's " + named.epoch());
         }
-        if (standing.is(named.address())) {
+        if (lastDecision.is(named.address())) {
             return confirmed(named);
         }
         // A higher epoch does not count as later if this server was already replaced with that epoch. After epochs
         // restart from 0, a Sentinel that was away may still name the old primary with its old, higher epoch.
-        boolean later = named.epoch().after(standing.epoch())
-                && !named.epoch().equals(standing.stale().get(named.address()));
-        boolean vacant = standing.primary().isEmpty() && !standing.epoch().after(named.epoch());
+        boolean later = named.epoch().after(lastDecision.epoch())
+                && !named.epoch().equals(lastDecision.stale().get(named.address()));
+        boolean vacant =
+                lastDecision.primary().isEmpty() && !lastDecision.epoch().after(named.epoch());
         if (later || vacant || succeeds(named) || overruled(named) || givenUp(named)) {
             return next(named, later);
         }
@@ -98,9 +100,9 @@ record FailoverRules(FailoverInput situation, LastPrimaryDecision standing, Set<
     private FailoverDecision confirmed(Named named) {
         // Adopt a lower epoch only if all Sentinels agree on it, as after a reinstall, when they count from 0 again.
         // With the old, higher epoch we would ignore their next failover.
-        if (standing.epoch().after(named.epoch()) && !situation.unanimous(named)) {
+        if (lastDecision.epoch().after(named.epoch()) && !situation.unanimous(named)) {
             return new FailoverDecision.Keep("the sentinels name the primary at epoch " + named.epoch()
-                    + ", but Outrider has already seen the later epoch " + standing.epoch());
+                    + ", but Outrider has already seen the later epoch " + lastDecision.epoch());
         }
         return new FailoverDecision.Confirm(named.epoch(), names(named));
     }
@@ -108,9 +110,10 @@ record FailoverRules(FailoverInput situation, LastPrimaryDecision standing, Set<
     /** Returns true if the present primary has become a replica of the server that the majority names. */
     private boolean succeeds(Named named) {
         boolean mayStepBack =
-                named.epoch().equals(standing.epoch()) || standing.byVotes() || situation.unanimous(named);
+                named.epoch().equals(lastDecision.epoch()) || lastDecision.byVotes() || situation.unanimous(named);
         return mayStepBack
-                && standing.primary()
+                && lastDecision
+                        .primary()
                         .filter(present -> situation.saysReplicaOf(present, named.address()))
                         .isPresent();
     }
@@ -120,9 +123,10 @@ record FailoverRules(FailoverInput situation, LastPrimaryDecision standing, Set<
      * the majority names another server at that epoch, and ours does not report the role master.
      */
     private boolean overruled(Named named) {
-        return standing.byVotes()
-                && named.epoch().equals(standing.epoch())
-                && standing.primary()
+        return lastDecision.byVotes()
+                && named.epoch().equals(lastDecision.epoch())
+                && lastDecision
+                        .primary()
                         .filter(present -> !situation.saysMaster(present))
                         .isPresent();
     }
@@ -131,20 +135,20 @@ record FailoverRules(FailoverInput situation, LastPrimaryDecision standing, Set<
      * Returns true if a failover that was voted for came to nothing, and its primary died before it could step down.
      */
     private boolean givenUp(Named named) {
-        return standing.byVotes()
-                && standing.primary().filter(situation::gone).isPresent()
+        return lastDecision.byVotes()
+                && lastDecision.primary().filter(situation::gone).isPresent()
                 && situation.settled()
                 && !situation.failing()
                 && situation.saysMaster(named.address());
     }
 
     private FailoverDecision next(Named named, boolean later) {
-        Epoch epoch = named.epoch().max(standing.epoch());
+        Epoch epoch = named.epoch().max(lastDecision.epoch());
         if (!listed.contains(named.address())) {
             return new FailoverDecision.Depose(epoch, names(named) + ", which is not a backend of the service");
         }
         if (situation.saysMaster(named.address())) {
-            if (standing.isNew() && situation.failing()) {
+            if (lastDecision.isNew() && situation.failing()) {
                 return new FailoverDecision.Keep("a failover is under way");
             }
             return new FailoverDecision.Offer(
@@ -154,13 +158,13 @@ record FailoverRules(FailoverInput situation, LastPrimaryDecision standing, Set<
                     named.address() + " says master; " + names(named));
         }
         String silent = names(named) + ", which does not have the role master";
-        return later && standing.primary().isPresent()
+        return later && lastDecision.primary().isPresent()
                 ? new FailoverDecision.Depose(epoch, silent)
                 : new FailoverDecision.Keep(silent);
     }
 
     private String names(Named named) {
-        return named.by() + " of " + situation.roster().size() + " sentinels name " + named.address() + " at epoch "
+        return named.by() + " of " + situation.quorum().size() + " sentinels name " + named.address() + " at epoch "
                 + named.epoch();
     }
 }

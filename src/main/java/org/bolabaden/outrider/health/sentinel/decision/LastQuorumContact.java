@@ -10,20 +10,20 @@ import org.bolabaden.outrider.health.sentinel.replies.SentinelId;
  * When this node last heard so many Sentinels that the rest could not elect a primary without them. Of three Sentinels
  * that takes two, of two only one. Pure.
  *
- * @param answers when each counted Sentinel answered last
+ * @param responses when each counted Sentinel answered last
  */
-record LastQuorumContact(Map<SentinelId, Instant> answers, Instant last) {
+record LastQuorumContact(Map<SentinelId, Instant> responses, Instant last) {
     LastQuorumContact {
-        answers = Map.copyOf(answers);
+        responses = Map.copyOf(responses);
     }
 
     static LastQuorumContact at(Instant now) {
         return new LastQuorumContact(Map.of(), now);
     }
 
-    LastQuorumContact after(SentinelObservation.Viewed answer, SentinelQuorum quorum) {
-        Map<SentinelId, Instant> next = new HashMap<>(answers);
-        next.put(answer.sentinel(), answer.at());
+    LastQuorumContact after(SentinelObservation.Viewed response, SentinelQuorum quorum) {
+        Map<SentinelId, Instant> next = new HashMap<>(responses);
+        next.put(response.sentinel(), response.at());
         next.keySet().retainAll(quorum.members());
         Instant enough = next.values().stream()
                 .sorted(Comparator.reverseOrder())

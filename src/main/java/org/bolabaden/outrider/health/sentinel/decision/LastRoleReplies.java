@@ -9,7 +9,7 @@ import org.bolabaden.outrider.health.sentinel.replies.RedisRole;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
- * Each backend's last answer to {@code ROLE}. Immutable and pure.
+ * Each backend's last response to {@code ROLE}. Immutable and pure.
  *
  * <p>The record knows how long it has listened without a break, so that no backend counts as silent for a time in which
  * it was not asked. A clock that is set forward or back is such a break, and so is a pause of this process.
@@ -17,20 +17,20 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * @param listening when the last break ended
  * @param at when the last signal arrived
  */
-public record LastRoleReplies(Map<Endpoint, Answer> answers, Instant listening, Instant at) {
+public record LastRoleReplies(Map<Endpoint, Answer> responses, Instant listening, Instant at) {
     // Several threads take the signals' times, so a step back this small does not mean that the clock was set.
     private static final Duration OUT_OF_ORDER = Duration.ofMillis(10);
     // A longer gap between signals is taken for a clock jump or a pause of this process, since a signal normally
     // arrives at least every second.
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(5);
-    // An answer is fresh for this long, since each backend is asked at least once a second.
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(5);
+    // A response is fresh for this long, since each backend is asked at least once a second.
     private static final Duration FRESH = Duration.ofMillis(1_500);
 
     public LastRoleReplies {
-        answers = Map.copyOf(answers);
+        responses = Map.copyOf(responses);
     }
 
-    /** A Redis server's answer to {@code ROLE}, and when that command was sent. */
+    /** A Redis server's response to {@code ROLE}, and when that command was sent. */
     record Answer(RedisRole role, Instant asked) {
         private Answer shifted(Duration step) {
             return new Answer(role, asked.plus(step));
@@ -47,17 +47,17 @@ public record LastRoleReplies(Map<Endpoint, Answer> answers, Instant listening, 
      *
      * @return zero if the signal's time is plausible
      */
-    Duration step(SentinelObservation signal) {
-        Duration since = Duration.between(at, signal.at());
-        return since.isNegative() || since.compareTo(LONGEST_PAUSE) > 0 ? since : Duration.ZERO;
+    Duration step(SentinelObservation observation) {
+        Duration since = Duration.between(at, observation.at());
+        return since.isNegative() || since.compareTo(MAX_PAUSE) > 0 ? since : Duration.ZERO;
     }
 
     /** Returns the roles after one more signal. */
-    LastRoleReplies after(SentinelObservation signal) {
-        LastRoleReplies inTime = shifted(step(signal));
-        return signal instanceof SentinelObservation.Answered answered
+    LastRoleReplies after(SentinelObservation observation) {
+        LastRoleReplies inTime = shifted(step(observation));
+        return observation instanceof SentinelObservation.Answered answered
                 ? inTime.added(answered)
-                : new LastRoleReplies(inTime.answers, inTime.listening, signal.at());
+                : new LastRoleReplies(inTime.responses, inTime.listening, observation.at());
     }
 
     /**
@@ -72,43 +72,43 @@ public record LastRoleReplies(Map<Endpoint, Answer> answers, Instant listening, 
         if (!step.isNegative() || step.negated().compareTo(OUT_OF_ORDER) >= 0) {
             return none(now);
         }
-        Map<Endpoint, Answer> moved = new HashMap<>(answers);
-        moved.replaceAll((backend, answer) -> answer.shifted(step));
+        Map<Endpoint, Answer> moved = new HashMap<>(responses);
+        moved.replaceAll((backend, response) -> response.shifted(step));
         return new LastRoleReplies(moved, listening.plus(step), now);
     }
 
     /**
-     * Adds an answer unless it is outdated. After a reconnect, a slow answer must not replace a later one; and an
-     * answer to a question from before the clock was set back has an unknown age.
+     * Adds a response unless it is outdated. After a reconnect, a slow answer must not replace a later one; and a
+     * response to a request from before the clock was set back has an unknown age.
      */
     private LastRoleReplies added(SentinelObservation.Answered news) {
         boolean late = news.asked().isAfter(news.at())
-                || Optional.ofNullable(answers.get(news.redis()))
+                || Optional.ofNullable(responses.get(news.redis()))
                         .filter(known -> news.asked().isBefore(known.asked()))
                         .isPresent();
         if (late) {
-            return new LastRoleReplies(answers, listening, news.at());
+            return new LastRoleReplies(responses, listening, news.at());
         }
-        Map<Endpoint, Answer> next = new HashMap<>(answers);
+        Map<Endpoint, Answer> next = new HashMap<>(responses);
         next.put(news.redis(), new Answer(news.role(), news.asked()));
         return new LastRoleReplies(next, listening, news.at());
     }
 
-    /** Returns the backend's last answer to ROLE, however old it is. */
+    /** Returns the backend's last response to ROLE, however old it is. */
     public Optional<RedisRole> last(Endpoint backend) {
-        return Optional.ofNullable(answers.get(backend)).map(Answer::role);
+        return Optional.ofNullable(responses.get(backend)).map(Answer::role);
     }
 
-    /** Returns the backend's last answer to ROLE; empty if there is none from the last 1.5 s. */
+    /** Returns the backend's last response to ROLE; empty if there is none from the last 1.5 s. */
     Optional<RedisRole> fresh(Endpoint backend) {
-        return Optional.ofNullable(answers.get(backend))
-                .filter(answer -> !answer.asked().isBefore(at.minus(FRESH)))
+        return Optional.ofNullable(responses.get(backend))
+                .filter(response -> !response.asked().isBefore(at.minus(FRESH)))
                 .map(Answer::role);
     }
 
     /** Returns true if the backend has been asked for the given time without answering. */
     boolean silent(Endpoint backend, Duration time) {
-        Instant last = Optional.ofNullable(answers.get(backend))
+        Instant last = Optional.ofNullable(responses.get(backend))
                 .map(Answer::asked)
                 .filter(asked -> asked.isAfter(listening))
                 .orElse(listening);

@@ -11,9 +11,9 @@ import org.bolabaden.outrider.support.names.Endpoint;
  *
  * <p>{@code SENTINEL MONITOR} starts the epoch at 0 again, so after a promotion by hand the epoch proves nothing.
  * Sentinels that were restored from old files look the same, but they name a primary that was replaced. So the servers
- * decide: the named one must say master and must not be {@linkplain LastPrimaryDecision#stale() stale}, and the present one
- * must be gone or a replica. A stale one is followed only when the present one replicates from it, because the newer
- * data is lost by then.
+ * decide: the named one must say master and must not be {@linkplain LastPrimaryDecision#stale() stale}, and the present
+ * one must be gone or a replica. A stale one is followed only when the present one replicates from it, because the
+ * newer data is lost by then.
  */
 record ManualPromotionCheck(FailoverInput situation, Named named) {
     // How long all Sentinels must name a manually promoted server before it is accepted. They exchange their
@@ -23,11 +23,11 @@ record ManualPromotionCheck(FailoverInput situation, Named named) {
     /** Returns why the server that the Sentinels name cannot become the primary, or empty if it can. */
     Optional<String> obstacle() {
         Endpoint candidate = named.address();
-        Optional<Endpoint> present = situation.standing().primary();
+        Optional<Endpoint> present = situation.lastDecision().primary();
         if (!situation.saysMaster(candidate)) {
             return Optional.of("it does not have the role master");
         }
-        if (situation.standing().stale().containsKey(candidate)
+        if (situation.lastDecision().stale().containsKey(candidate)
                 && present.filter(old -> situation.saysReplicaOf(old, candidate))
                         .isEmpty()) {
             return Optional.of("it was replaced as the primary and lacks what was written since");

@@ -16,12 +16,12 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * acknowledges, the writes are safe.
  *
  * <p>Sentinels with {@code down-after-milliseconds 2000} promote a replica 2.3 s after a cut at the earliest. When an
- * acknowledgement is overdue, the Sentinels are asked at once and have {@link #ANSWER} to answer. That ends at most 1.4
- * s after the cut. If the Sentinels or the replicas had failed earlier on their own, a short delay of the rest must not
- * look like a cut, so both signs then have to last {@link #PATIENT}.
+ * acknowledgement is overdue, the Sentinels are asked at once and have {@link #RESPONSE} to answer. That ends at most
+ * 1.4 s after the cut. If the Sentinels or the replicas had failed earlier on their own, a short delay of the rest must
+ * not look like a cut, so both signs then have to last {@link #PATIENT}.
  *
- * <p>So they have during a failover and just after it. The questions are then at their fast pace already, so an overdue
- * acknowledgement causes no new one, and the next may come later than {@link #ANSWER}. Besides, the replicas are
+ * <p>So they have during a failover and just after it. The requests are then at their fast pace already, so an overdue
+ * acknowledgement causes no new one, and the next may come later than {@link #RESPONSE}. Besides, the replicas are
  * synchronising, and the Sentinels are writing their files.
  *
  * @param healthy whether the Sentinels answered when a replica last acknowledged, and have been calm since
@@ -30,7 +30,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
 record PartitionState(ReplicaAcks acks, LastQuorumContact sentinels, boolean healthy, Optional<Cut> cut) {
     // The time that the Sentinels have to answer; longer than a round trip within a continent. With 300 ms, a cut still
     // lost at least half as many writes as without Outrider.
-    private static final Duration ANSWER = Duration.ofMillis(150);
+    private static final Duration RESPONSE = Duration.ofMillis(150);
     // How long Sentinels and replicas must both be silent before this node counts as cut off, if one of the two had
     // failed earlier. It allows for the 1.2 s that can pass between two queries to a Sentinel.
     private static final Duration PATIENT = Duration.ofMillis(1_700);
@@ -53,18 +53,15 @@ record PartitionState(ReplicaAcks acks, LastQuorumContact sentinels, boolean hea
      */
     PartitionState resumed(Instant now) {
         return new PartitionState(
-                ReplicaAcks.NONE,
-                LastQuorumContact.at(now),
-                false,
-                cut.map(old -> new Cut(now, old.written())));
+                ReplicaAcks.NONE, LastQuorumContact.at(now), false, cut.map(old -> new Cut(now, old.written())));
     }
 
     /**
-     * Returns false if no cut can leave this node with the primary, and the other side with a majority. That is so if the two are
-     * different hosts with a Sentinel each, and there are at most four Sentinels, which all answer.
+     * Returns false if no cut can leave this node with the primary, and the other side with a majority. That is so if
+     * the two are different hosts with a Sentinel each, and there are at most four Sentinels, which all answer.
      */
     static boolean isPossible(FailoverInput input, Set<String> ownHosts) {
-        String primary = input.standing().primary().map(Endpoint::host).orElse("");
+        String primary = input.lastDecision().primary().map(Endpoint::host).orElse("");
         if (ownHosts.isEmpty() || ownHosts.contains(primary)) {
             return true;
         }
@@ -75,7 +72,7 @@ record PartitionState(ReplicaAcks acks, LastQuorumContact sentinels, boolean hea
             here |= ownHosts.contains(sentinel.address().host());
             there |= primary.equals(sentinel.address().host());
         }
-        SentinelQuorum all = input.roster();
+        SentinelQuorum all = input.quorum();
         return !here || !there || voices.size() < all.size() || all.size() - 2 >= all.majority();
     }
 
@@ -89,12 +86,12 @@ record PartitionState(ReplicaAcks acks, LastQuorumContact sentinels, boolean hea
         return new PartitionState(ReplicaAcks.NONE, sentinels, healthy, cut);
     }
 
-    PartitionState after(SentinelObservation signal, FailoverInput input) {
-        if (signal instanceof SentinelObservation.Viewed answer) {
-            return new PartitionState(acks, sentinels.after(answer, input.roster()), healthy, cut);
+    PartitionState after(SentinelObservation observation, FailoverInput input) {
+        if (observation instanceof SentinelObservation.Viewed response) {
+            return new PartitionState(acks, sentinels.after(response, input.quorum()), healthy, cut);
         }
-        return signal instanceof SentinelObservation.Answered answer
-                        && input.standing().is(answer.redis())
+        return observation instanceof SentinelObservation.Answered answer
+                        && input.lastDecision().is(answer.redis())
                         && answer.role() instanceof RedisRole.Master master
                         && !answer.asked().isAfter(answer.at())
                 ? master.offsets().map(seen -> after(seen, answer.asked())).orElse(this)
@@ -113,10 +110,10 @@ record PartitionState(ReplicaAcks acks, LastQuorumContact sentinels, boolean hea
             return new PartitionState(next, sentinels, false, over ? Optional.empty() : Optional.of(present));
         }
         boolean together = stillHealthy
-                && next.overdueFor(ANSWER)
+                && next.overdueFor(RESPONSE)
                 && next.overdueSince().filter(sentinels.last()::isBefore).isPresent();
         boolean lasting = silent
-                && next.overdueFor(ANSWER)
+                && next.overdueFor(RESPONSE)
                 && next.waitingSince()
                         .filter(since -> !asked.isBefore(since.plus(PATIENT)))
                         .isPresent();

@@ -7,10 +7,9 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /** Finds a service's primary through Sentinels, by {@code ROLE}, or from the registry. Immutable and pure. */
-public sealed interface PrimaryState
-        permits SentinelPrimaryState, RolePrimaryState, StaticPrimaryState {
+public sealed interface PrimaryState permits SentinelPrimaryState, RolePrimaryState, StaticPrimaryState {
     /** Returns the detector's state after one more signal. */
-    default PrimaryState next(SentinelObservation signal) {
+    default PrimaryState next(SentinelObservation observation) {
         return this;
     }
 
@@ -21,7 +20,7 @@ public sealed interface PrimaryState
     default Optional<Endpoint> offeredAt() {
         return primary()
                 .offered()
-                .flatMap(backend -> followed().listed().entrySet().stream()
+                .flatMap(backend -> tracked().listed().entrySet().stream()
                         .filter(entry -> entry.getValue().equals(backend))
                         .map(Map.Entry::getKey)
                         .findFirst());
@@ -38,17 +37,17 @@ public sealed interface PrimaryState
     }
 
     /** Returns the decision that must survive a restart. */
-    default LastPrimaryDecision standing() {
+    default LastPrimaryDecision lastDecision() {
         return LastPrimaryDecision.NONE;
     }
 
     /** Returns the history of the service's failovers. */
-    default FailoverHistory timeline() {
+    default FailoverHistory history() {
         return FailoverHistory.NONE;
     }
 
     /** Returns the service that is tracked, with its listed backends. */
-    TrackedService followed();
+    TrackedService tracked();
 
     /** Returns a copy that knows which backends HAProxy has ready. They matter only until the first decision. */
     default PrimaryState adopting(Set<BackendId> ready) {

@@ -6,24 +6,23 @@ import java.util.Optional;
 import org.bolabaden.outrider.health.sentinel.replies.RedisRole;
 
 /**
- * Tells from a primary's answers to {@code ROLE} for how long no replica has acknowledged its writes. Replicas
- * acknowledge once a second. All times are those of questions that were answered, so a pause of this process counts for
+ * Tells from a primary's responses to {@code ROLE} for how long no replica has acknowledged its writes. Replicas
+ * acknowledge once a second. All times are those of requests that were answered, so a pause of this process counts for
  * nothing. Pure.
  *
  * @param acknowledged the highest offset that a replica has acknowledged; -1: the primary has no replica
  * @param waitingSince since when writes have waited without any acknowledgement; empty: none waits
  * @param overdueSince since when the next acknowledgement has been due; empty: it is not
- * @param overdueAnswers how many further answers have shown that
- * @param asked when the last answer was asked for
+ * @param overdueResponses how many further answers have shown that
+ * @param asked when the last response was asked for
  */
 record ReplicaAcks(
         long acknowledged,
         Optional<Instant> waitingSince,
         Optional<Instant> overdueSince,
-        int overdueAnswers,
+        int overdueResponses,
         Instant asked) {
-    static final ReplicaAcks NONE =
-            new ReplicaAcks(-1, Optional.empty(), Optional.empty(), 0, Instant.EPOCH);
+    static final ReplicaAcks NONE = new ReplicaAcks(-1, Optional.empty(), Optional.empty(), 0, Instant.EPOCH);
 
     // After this wait, the replicas' next acknowledgement counts as overdue. They acknowledge once a second and the
     // primary is polled every 200 ms, so the fifth poll normally shows it.
@@ -32,7 +31,7 @@ record ReplicaAcks(
     // protects a busy machine: fast polling (25 ms) starts only once the Sentinels are queried too, so if that query is
     // late, so is the conclusion that this node is cut off.
     private static final int ENOUGH = 5;
-    // Questions are further apart than this only if this process was paused. The Sentinels were not asked either then,
+    // Requests are further apart than this only if this process was paused. The Sentinels were not asked either then,
     // so the count begins anew.
     private static final Duration PAUSE = Duration.ofMillis(700);
 
@@ -48,13 +47,13 @@ record ReplicaAcks(
                 offsets.acknowledged(),
                 waitingSince,
                 overdueSince.isEmpty() && due ? Optional.of(at) : overdueSince,
-                overdueSince.isPresent() && at.isBefore(asked.plus(PAUSE)) ? Math.min(overdueAnswers + 1, ENOUGH) : 0,
+                overdueSince.isPresent() && at.isBefore(asked.plus(PAUSE)) ? Math.min(overdueResponses + 1, ENOUGH) : 0,
                 at);
     }
 
     /** Returns true if the replicas' acknowledgement has been overdue for at least the given time. */
     boolean overdueFor(Duration time) {
-        return overdueAnswers >= ENOUGH
+        return overdueResponses >= ENOUGH
                 && overdueSince
                         .filter(since -> !asked.isBefore(since.plus(time)))
                         .isPresent();

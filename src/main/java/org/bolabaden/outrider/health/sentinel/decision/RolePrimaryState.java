@@ -16,15 +16,15 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * silent for a moment. Another backend takes over only if it alone says master, and the present primary says that it is
  * a replica or has been silent for 3 s. While two backends say master, nothing changes. Pure.
  *
- * @param roles each backend's last answer
+ * @param roles each backend's last response
  * @param serving the backends that HAProxy had ready when it first answered
  */
 public record RolePrimaryState(
-        TrackedService followed,
-        LastPrimaryDecision standing,
+        TrackedService tracked,
+        LastPrimaryDecision lastDecision,
         LastRoleReplies roles,
         Set<BackendId> serving,
-        FailoverHistory timeline)
+        FailoverHistory history)
         implements PrimaryState {
     // A primary keeps its role through this much silence, three ROLE requests a second apart. A restart of Redis that
     // loads no data is shorter.
@@ -35,42 +35,47 @@ public record RolePrimaryState(
     }
 
     public static RolePrimaryState begin(
-            TrackedService followed, LastPrimaryDecision standing, FailoverHistory timeline, Instant now) {
-        return new RolePrimaryState(followed, standing, LastRoleReplies.none(now), Set.of(), timeline);
+            TrackedService tracked, LastPrimaryDecision lastDecision, FailoverHistory history, Instant now) {
+        return new RolePrimaryState(tracked, lastDecision, LastRoleReplies.none(now), Set.of(), history);
     }
 
     @Override
     public RolePrimaryState adopting(Set<BackendId> ready) {
-        return new RolePrimaryState(followed, standing, roles, ready, timeline);
+        return new RolePrimaryState(tracked, lastDecision, roles, ready, history);
     }
 
     @Override
     public RolePrimaryState forgetting() {
-        Set<BackendId> ready =
-                standing.isNew() ? serving : primary().offered().map(Set::of).orElse(Set.of());
-        return new RolePrimaryState(followed, LastPrimaryDecision.NONE, roles, ready, timeline);
+        Set<BackendId> ready = lastDecision.isNew()
+                ? serving
+                : primary().offered().map(Set::of).orElse(Set.of());
+        return new RolePrimaryState(tracked, LastPrimaryDecision.NONE, roles, ready, history);
     }
 
     public RolePrimaryState following(TrackedService other) {
-        return new RolePrimaryState(other, standing, roles, serving, timeline);
+        return new RolePrimaryState(other, lastDecision, roles, serving, history);
     }
 
     @Override
-    public RolePrimaryState next(SentinelObservation signal) {
+    public RolePrimaryState next(SentinelObservation observation) {
         RolePrimaryState heard = new RolePrimaryState(
-                followed, standing, roles.after(signal), serving, timeline.after(signal, followed, standing));
+                tracked,
+                lastDecision,
+                roles.after(observation),
+                serving,
+                history.after(observation, tracked, lastDecision));
         return heard.candidate().map(heard::offering).orElse(heard);
     }
 
     private Optional<Endpoint> candidate() {
         List<Endpoint> masters = masters();
-        return masters.size() == 1 && !standing.is(masters.getFirst()) && vacant()
+        return masters.size() == 1 && !lastDecision.is(masters.getFirst()) && vacant()
                 ? Optional.of(masters.getFirst())
                 : Optional.empty();
     }
 
     private List<Endpoint> masters() {
-        return followed.listed().keySet().stream()
+        return tracked.listed().keySet().stream()
                 .filter(backend -> role(backend) instanceof RedisRole.Master)
                 .sorted()
                 .toList();
@@ -79,9 +84,9 @@ public record RolePrimaryState(
     /** Returns true if there is no primary, or it has become a replica or fallen silent. */
     private boolean vacant() {
         Optional<Endpoint> present =
-                standing.primary().filter(address -> followed.listed().containsKey(address));
+                lastDecision.primary().filter(address -> tracked.listed().containsKey(address));
         return present.map(address -> role(address) instanceof RedisRole.Replica || roles.silent(address, SILENT))
-                .orElseGet(() -> followed.listed().keySet().stream()
+                .orElseGet(() -> tracked.listed().keySet().stream()
                         .allMatch(backend -> roles.fresh(backend).isPresent() || roles.silent(backend, SILENT)));
     }
 
@@ -91,38 +96,40 @@ public record RolePrimaryState(
 
     private RolePrimaryState offering(Endpoint next) {
         String proof = next + " alone says master; "
-                + standing.primary()
+                + lastDecision
+                        .primary()
                         .map(before ->
                                 before + (role(before) instanceof RedisRole.Replica ? " says replica" : " is silent"))
                         .orElse("there was no primary before");
         FailoverDecision decision = new FailoverDecision.Offer(next, Epoch.ZERO, false, proof);
         return new RolePrimaryState(
-                followed,
+                tracked,
                 LastPrimaryDecision.offering(next, Epoch.ZERO, roles.at(), false, proof),
                 roles,
                 serving,
-                timeline.ruled(decision, standing, followed, roles.at()));
+                history.ruled(decision, lastDecision, tracked, roles.at()));
     }
 
     @Override
     public Primary primary() {
-        Optional<Endpoint> present = standing.primary();
+        Optional<Endpoint> present = lastDecision.primary();
         if (present.isEmpty()) {
             return new Primary.Unknown(
                     serving,
                     contested().orElse("no backend is confirmed yet" + " as the only one with the role master"));
         }
-        BackendId backend = followed.listed().get(present.get());
+        BackendId backend = tracked.listed().get(present.get());
         return backend == null
                 ? new Primary.Withheld(
-                        standing.since(),
+                        lastDecision.since(),
                         present.get() + " was the primary, but is no" + " longer a backend of the service")
-                : new Primary.Offered(backend, standing.since(), Optional.empty(), standing.proof());
+                : new Primary.Offered(backend, lastDecision.since(), Optional.empty(), lastDecision.proof());
     }
 
     @Override
     public boolean urgent() {
-        return standing.primary()
+        return lastDecision
+                .primary()
                 .map(present -> !(role(present) instanceof RedisRole.Master))
                 .orElse(true);
     }

@@ -18,7 +18,10 @@ import org.bolabaden.outrider.support.json.JsonRecord;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 
-/** The format of {@code primaries.json}. An invalid value gives an {@link IllegalArgumentException} when it is converted. */
+/**
+ * The format of {@code primaries.json}. An invalid value gives an {@link IllegalArgumentException} when it is
+ * converted.
+ */
 @RegisterForReflection(ignoreNested = false)
 record SavedPrimariesJson(@JsonSetter(nulls = Nulls.FAIL) Map<String, OfService> services) implements JsonRecord {
     static SavedPrimariesJson of(Map<ServiceName, SavedPrimary> primaries) {
@@ -43,7 +46,7 @@ record SavedPrimariesJson(@JsonSetter(nulls = Nulls.FAIL) Map<String, OfService>
             @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Stale> stale,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) List<PastFailover> failovers) {
         static OfService of(SavedPrimary saved) {
-            LastPrimaryDecision current = saved.standing();
+            LastPrimaryDecision current = saved.lastDecision();
             return new OfService(
                     saved.source(),
                     current.primary().map(Server::of),

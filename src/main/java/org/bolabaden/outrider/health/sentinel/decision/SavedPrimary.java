@@ -11,19 +11,20 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
  *     ignored
  * @param failovers the recent failovers, the newest last
  */
-public record SavedPrimary(ServiceName service, String source, LastPrimaryDecision standing, List<Failover> failovers) {
+public record SavedPrimary(
+        ServiceName service, String source, LastPrimaryDecision lastDecision, List<Failover> failovers) {
     public static final String BY_ROLE = "role";
 
     public SavedPrimary {
         failovers = List.copyOf(failovers);
     }
 
-    public static SavedPrimary of(PrimaryState detector) {
+    public static SavedPrimary of(PrimaryState state) {
         return new SavedPrimary(
-                detector.followed().service(),
-                source(detector),
-                detector.standing(),
-                detector.timeline().all());
+                state.tracked().service(),
+                source(state),
+                state.lastDecision(),
+                state.history().all());
     }
 
     public static String bySentinels(String master) {
@@ -36,8 +37,7 @@ public record SavedPrimary(ServiceName service, String source, LastPrimaryDecisi
 
     static String source(PrimaryState detector) {
         return switch (detector) {
-            case SentinelPrimaryState tracker ->
-                bySentinels(tracker.followed().master());
+            case SentinelPrimaryState state -> bySentinels(state.tracked().master());
             case RolePrimaryState _ -> BY_ROLE;
             case StaticPrimaryState _ -> "by hand";
         };

@@ -16,7 +16,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * The known state of one connected Sentinel.
  *
  * @param others the other Sentinels that it knows
- * @param view its view of the master
+ * @param reply its view of the master
  * @param since since when it has named that address at that epoch
  * @param ahead since when it has named later epochs than the majority; empty if it does not
  * @param clock the epoch that it announced last
@@ -27,7 +27,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
 public record Sentinel(
         Endpoint address,
         Map<SentinelId, Endpoint> others,
-        SentinelMasterReply view,
+        SentinelMasterReply reply,
         Instant since,
         Optional<Instant> ahead,
         Epoch clock,
@@ -36,7 +36,7 @@ public record Sentinel(
         Optional<Instant> tilt) {
     // Sentinel's TILT mode ends 30 s after the last +tilt. This limit keeps a missed -tilt from excluding the Sentinel
     // for good.
-    private static final Duration LONGEST_TILT = Duration.ofSeconds(35);
+    private static final Duration MAX_TILT = Duration.ofSeconds(35);
     // Bounds the votes kept of a faulty Sentinel; this many masters may fail over in one epoch.
     private static final int MAX_VOTES = 64;
 
@@ -69,8 +69,8 @@ public record Sentinel(
             return replica.filter(to::equals).isPresent() ? this : over();
         }
 
-        private Attempt after(SentinelMasterReply view) {
-            return view.epoch().equals(epoch) ? this : over();
+        private Attempt after(SentinelMasterReply reply) {
+            return reply.epoch().equals(epoch) ? this : over();
         }
     }
 
@@ -78,7 +78,7 @@ public record Sentinel(
         return new Sentinel(
                 seen.address(),
                 seen.others(),
-                seen.view(),
+                seen.reply(),
                 seen.at(),
                 Optional.empty(),
                 Epoch.ZERO,
@@ -88,22 +88,23 @@ public record Sentinel(
     }
 
     Sentinel viewed(SentinelObservation.Viewed seen) {
-        boolean same = seen.view().names(view.address()) && seen.view().epoch().equals(view.epoch());
+        boolean same =
+                seen.reply().names(reply.address()) && seen.reply().epoch().equals(reply.epoch());
         return new Sentinel(
                 seen.address(),
                 seen.others(),
-                seen.view(),
+                seen.reply(),
                 same ? since : seen.at(),
                 ahead,
                 clock,
                 votes,
-                attempt.map(now -> same ? now : now.after(seen.view())),
+                attempt.map(now -> same ? now : now.after(seen.reply())),
                 tilt);
     }
 
     /** Returns true if the Sentinel is in TILT mode, in which it distrusts its own clock. */
     boolean tilted(Instant now) {
-        return tilt.filter(begun -> begun.plus(LONGEST_TILT).isAfter(now)).isPresent();
+        return tilt.filter(begun -> begun.plus(MAX_TILT).isAfter(now)).isPresent();
     }
 
     /** Returns a copy with all times shifted by the step. */
@@ -111,7 +112,7 @@ public record Sentinel(
         return new Sentinel(
                 address,
                 others,
-                view,
+                reply,
                 since.plus(step),
                 ahead.map(begun -> begun.plus(step)),
                 clock,
@@ -123,8 +124,8 @@ public record Sentinel(
     /** Returns a copy that records since when this Sentinel's epoch has been ahead of the majority's. */
     Sentinel compared(Epoch agreed, Instant now) {
         Optional<Instant> begun =
-                view.epoch().after(agreed) ? ahead.or(() -> Optional.of(now)) : Optional.<Instant>empty();
-        return new Sentinel(address, others, view, since, begun, clock, votes, attempt, tilt);
+                reply.epoch().after(agreed) ? ahead.or(() -> Optional.of(now)) : Optional.<Instant>empty();
+        return new Sentinel(address, others, reply, since, begun, clock, votes, attempt, tilt);
     }
 
     /**
@@ -167,6 +168,6 @@ public record Sentinel(
     }
 
     private Sentinel with(Epoch newClock, Set<Vote> newVotes, Optional<Attempt> newAttempt, Optional<Instant> newTilt) {
-        return new Sentinel(address, others, view, since, ahead, newClock, newVotes, newAttempt, newTilt);
+        return new Sentinel(address, others, reply, since, ahead, newClock, newVotes, newAttempt, newTilt);
     }
 }

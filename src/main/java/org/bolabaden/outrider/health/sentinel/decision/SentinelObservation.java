@@ -27,7 +27,7 @@ public sealed interface SentinelObservation {
             Instant at,
             SentinelId sentinel,
             Endpoint address,
-            SentinelMasterReply view,
+            SentinelMasterReply reply,
             Map<SentinelId, Endpoint> others)
             implements SentinelObservation {
         public Viewed {
@@ -54,7 +54,7 @@ public sealed interface SentinelObservation {
      * A Redis answered ROLE.
      *
      * @param redis its backend's address in the registry
-     * @param asked when it was asked: an answer is as old as its question
+     * @param asked when it was asked: a response is as old as its request
      */
     record Answered(Instant at, Endpoint redis, RedisRole role, Instant asked) implements SentinelObservation {}
 

@@ -13,26 +13,26 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * Tracks the primary of one service through its Sentinels. It takes one signal after the other in {@link #next}, and
  * always knows which backend to offer. Immutable and pure.
  *
- * @param followed the service and its master's name
- * @param standing the latest decision, which is saved to disk after it has come into force
+ * @param tracked the service and its master's name
+ * @param lastDecision the latest decision, which is saved to disk after it has come into force
  * @param reports what the Sentinels and servers have reported
  * @param ruling the outcome of the last decision
  * @param majorityAt when a majority of the Sentinels was last heard
  * @param isolated true if no majority has been heard for longer than the isolation time
  * @param cutOff tells whether this node is cut off together with the primary
  * @param serving the backends that HAProxy had ready when it first answered
- * @param timeline the history of failovers
+ * @param history the history of failovers
  */
 public record SentinelPrimaryState(
-        TrackedService followed,
-        LastPrimaryDecision standing,
+        TrackedService tracked,
+        LastPrimaryDecision lastDecision,
         SentinelReports reports,
         FailoverDecision ruling,
         Instant majorityAt,
         boolean isolated,
         PartitionState cutOff,
         Set<BackendId> serving,
-        FailoverHistory timeline)
+        FailoverHistory history)
         implements PrimaryState {
     public SentinelPrimaryState {
         serving = Set.copyOf(serving);
@@ -41,26 +41,26 @@ public record SentinelPrimaryState(
     /**
      * Creates a tracker that has heard no Sentinel yet.
      *
-     * @param standing the decision from before a restart, or {@link LastPrimaryDecision#NONE}
+     * @param lastDecision the decision from before a restart, or {@link LastPrimaryDecision#NONE}
      */
     public static SentinelPrimaryState begin(
-            TrackedService followed, LastPrimaryDecision standing, FailoverHistory timeline, Instant now) {
+            TrackedService tracked, LastPrimaryDecision lastDecision, FailoverHistory history, Instant now) {
         return new SentinelPrimaryState(
-                followed,
-                standing,
-                SentinelReports.none(followed, now),
+                tracked,
+                lastDecision,
+                SentinelReports.none(tracked, now),
                 new FailoverDecision.Keep("no Sentinel has responded yet"),
                 now,
                 false,
                 PartitionState.begin(now),
                 Set.of(),
-                timeline);
+                history);
     }
 
     @Override
     public SentinelPrimaryState adopting(Set<BackendId> ready) {
         return new SentinelPrimaryState(
-                followed, standing, reports, ruling, majorityAt, isolated, cutOff, ready, timeline);
+                tracked, lastDecision, reports, ruling, majorityAt, isolated, cutOff, ready, history);
     }
 
     /**
@@ -68,18 +68,17 @@ public record SentinelPrimaryState(
      * that case the offered backend goes on serving until a primary of the new master is proven.
      */
     public SentinelPrimaryState following(TrackedService other) {
-        if (!other.master().equals(followed.master())) {
-            return begin(other, LastPrimaryDecision.NONE, timeline, reports.at())
-                    .adopting(ready());
+        if (!other.master().equals(tracked.master())) {
+            return begin(other, LastPrimaryDecision.NONE, history, reports.at()).adopting(ready());
         }
         return new SentinelPrimaryState(
-                other, standing, reports.counted(other), ruling, majorityAt, isolated, cutOff, serving, timeline);
+                other, lastDecision, reports.counted(other), ruling, majorityAt, isolated, cutOff, serving, history);
     }
 
     @Override
     public SentinelPrimaryState forgetting() {
         return new SentinelPrimaryState(
-                followed,
+                tracked,
                 LastPrimaryDecision.NONE,
                 reports,
                 ruling,
@@ -87,45 +86,46 @@ public record SentinelPrimaryState(
                 false,
                 PartitionState.begin(reports.at()),
                 ready(),
-                timeline);
+                history);
     }
 
     private Set<BackendId> ready() {
-        return standing.isNew() ? serving : primary().offered().map(Set::of).orElse(Set.of());
+        return lastDecision.isNew() ? serving : primary().offered().map(Set::of).orElse(Set.of());
     }
 
     /** Returns true if the majority of the Sentinels names a healthy server that is not offered. */
     public boolean refusesTheNamed() {
         FailoverInput now = input(reports);
         return now.named()
-                .filter(named -> !standing.is(named.address()) && now.saysMaster(named.address()))
+                .filter(named -> !lastDecision.is(named.address()) && now.saysMaster(named.address()))
                 .isPresent();
     }
 
     @Override
     public Primary primary() {
-        if (standing.isNew()) {
+        if (lastDecision.isNew()) {
             return new Primary.Unknown(serving, ruling.reason());
         }
         if (isolated) {
             return new Primary.Withheld(majorityAt, "isolated since " + majorityAt + ": " + ruling.reason());
         }
-        if (standing.primary().isEmpty()) {
-            return new Primary.Withheld(standing.since(), standing.proof());
+        if (lastDecision.primary().isEmpty()) {
+            return new Primary.Withheld(lastDecision.since(), lastDecision.proof());
         }
         if (cutOff.cut().isPresent()) {
             return new Primary.Withheld(
                     cutOff.cut().get().since(),
                     "this node seems isolated together with the primary "
-                            + standing.primary().get()
+                            + lastDecision.primary().get()
                             + ": no replica acknowledges its writes, and no majority of the sentinels answers");
         }
-        BackendId backend = followed.listed().get(standing.primary().get());
+        BackendId backend = tracked.listed().get(lastDecision.primary().get());
         return backend == null
                 ? new Primary.Withheld(
-                        standing.since(),
-                        standing.primary().get() + " is the primary, but not a backend of the service")
-                : new Primary.Offered(backend, standing.since(), Optional.of(standing.epoch()), standing.proof());
+                        lastDecision.since(),
+                        lastDecision.primary().get() + " is the primary, but not a backend of the service")
+                : new Primary.Offered(
+                        backend, lastDecision.since(), Optional.of(lastDecision.epoch()), lastDecision.proof());
     }
 
     @Override
@@ -138,17 +138,17 @@ public record SentinelPrimaryState(
         // can be confirmed then.
         return now.quorate()
                 && (now.troubled()
-                        || standing.primary().isEmpty()
+                        || lastDecision.primary().isEmpty()
                         || isolated
                         || now.named()
-                                .filter(named -> !standing.is(named.address()))
+                                .filter(named -> !lastDecision.is(named.address()))
                                 .isPresent()
-                        || timeline.awaits());
+                        || history.awaits());
     }
 
     @Override
     public boolean needsCloseWatch() {
-        return PartitionState.isPossible(input(reports), followed.ownHosts());
+        return PartitionState.isPossible(input(reports), tracked.ownHosts());
     }
 
     /** Returns the Sentinels that are connected. */
@@ -158,42 +158,47 @@ public record SentinelPrimaryState(
 
     /** Returns the Sentinels that count towards the majority. */
     public SentinelQuorum roster() {
-        return reports.roster();
+        return reports.quorum();
     }
 
     private FailoverInput input(SentinelReports updated) {
-        return new FailoverInput(updated.roster(), updated.sentinels(), updated.roles(), standing, updated.at());
+        return new FailoverInput(updated.quorum(), updated.sentinels(), updated.roles(), lastDecision, updated.at());
     }
 
     @Override
-    public SentinelPrimaryState next(SentinelObservation signal) {
-        return next(signal, FailoverRules::decide);
+    public SentinelPrimaryState next(SentinelObservation observation) {
+        return next(observation, FailoverRules::decide);
     }
 
     /** Returns the tracker after one more signal, decided by the given rules instead of {@link FailoverRules}. */
     SentinelPrimaryState next(
-            SentinelObservation signal, BiFunction<FailoverInput, Set<Endpoint>, FailoverDecision> rules) {
-        SentinelReports updated = reports.after(signal, followed);
+            SentinelObservation observation, BiFunction<FailoverInput, Set<Endpoint>, FailoverDecision> rules) {
+        SentinelReports updated = reports.after(observation, tracked);
         SentinelReports compared = input(updated)
                 .named()
                 .map(named -> updated.compared(named.epoch()))
                 .orElse(updated);
         FailoverInput input = input(compared);
-        FailoverDecision next = rules.apply(input, followed.listed().keySet());
-        return decided(input, compared, next, watched(signal, input, next), timeline.after(signal, followed, standing));
+        FailoverDecision next = rules.apply(input, tracked.listed().keySet());
+        return decided(
+                input,
+                compared,
+                next,
+                watched(observation, input, next),
+                history.after(observation, tracked, lastDecision));
     }
 
-    private PartitionState watched(SentinelObservation signal, FailoverInput input, FailoverDecision next) {
+    private PartitionState watched(SentinelObservation observation, FailoverInput input, FailoverDecision next) {
         Instant now = input.now();
         // Reset the detection of network cuts for a new primary. Keep it off for a service with one backend, which has
         // no replica that could be promoted during a cut.
-        if (next instanceof FailoverDecision.Offer || followed.listed().size() < 2) {
+        if (next instanceof FailoverDecision.Offer || tracked.listed().size() < 2) {
             return PartitionState.begin(now);
         }
         boolean resumed = input.roles().listening().equals(now);
         PartitionState before = resumed ? cutOff.resumed(now) : cutOff;
-        PartitionState watch = (expectsChange(input) ? before.patient() : before).after(signal, input);
-        if (watch.cut().isEmpty() && !PartitionState.isPossible(input, followed.ownHosts())) {
+        PartitionState watch = (expectsChange(input) ? before.patient() : before).after(observation, input);
+        if (watch.cut().isEmpty() && !PartitionState.isPossible(input, tracked.ownHosts())) {
             return watch.withoutAcks();
         }
         return watch.cut().isPresent() && proven(input, next) && !input.failing() ? watch.upheld() : watch;
@@ -210,20 +215,20 @@ public record SentinelPrimaryState(
         Instant last = majority || majorityAt.isAfter(now) ? now : majorityAt;
         Instant silent =
                 updated.roles().listening().isAfter(last) ? updated.roles().listening() : last;
-        boolean out = followed.isolation()
+        boolean out = tracked.isolation()
                 .filter(limit -> !silent.plus(limit).isAfter(now))
                 .isPresent();
         boolean back = majority && (!isolated || proven(input, next));
         return new SentinelPrimaryState(
-                followed,
-                standing(next, now).withoutStale(input::replicates),
+                tracked,
+                lastDecision(next, now).withoutStale(input::replicates),
                 updated,
                 next,
                 last,
                 out || (isolated && !back),
                 watch,
                 serving,
-                withAbandoned(input, next, steps).ruled(next, standing, followed, now));
+                withAbandoned(input, next, steps).ruled(next, lastDecision, tracked, now));
     }
 
     private static FailoverHistory withAbandoned(FailoverInput input, FailoverDecision next, FailoverHistory steps) {
@@ -237,7 +242,7 @@ public record SentinelPrimaryState(
         return switch (next) {
             case FailoverDecision.Offer offer -> true;
             case FailoverDecision.Confirm confirm ->
-                standing.primary().filter(input::saysMaster).isPresent();
+                lastDecision.primary().filter(input::saysMaster).isPresent();
             case FailoverDecision.Depose depose -> true;
             case FailoverDecision.Keep keep -> upheld(input);
         };
@@ -246,24 +251,24 @@ public record SentinelPrimaryState(
     /** Returns true if the majority still names the present primary, though at an earlier epoch than the saved one. */
     private boolean upheld(FailoverInput input) {
         return input.named()
-                .filter(named -> standing.is(named.address())
+                .filter(named -> lastDecision.is(named.address())
                         && !input.latest().after(named.epoch())
                         && input.saysMaster(named.address()))
                 .isPresent();
     }
 
-    private LastPrimaryDecision standing(FailoverDecision next, Instant now) {
+    private LastPrimaryDecision lastDecision(FailoverDecision next, Instant now) {
         return switch (next) {
-            case FailoverDecision.Keep keep -> standing;
+            case FailoverDecision.Keep keep -> lastDecision;
             case FailoverDecision.Confirm confirm ->
-                standing.byVotes() || !confirm.epoch().equals(standing.epoch())
-                        ? standing.confirmed(confirm.epoch(), confirm.reason())
-                        : standing;
-            case FailoverDecision.Offer offer -> standing.replaced(offer, now);
+                lastDecision.byVotes() || !confirm.epoch().equals(lastDecision.epoch())
+                        ? lastDecision.confirmed(confirm.epoch(), confirm.reason())
+                        : lastDecision;
+            case FailoverDecision.Offer offer -> lastDecision.replaced(offer, now);
             case FailoverDecision.Depose depose ->
-                standing.primary().isEmpty() && depose.epoch().equals(standing.epoch())
-                        ? standing
-                        : standing.deposed(depose.epoch(), now, depose.reason());
+                lastDecision.primary().isEmpty() && depose.epoch().equals(lastDecision.epoch())
+                        ? lastDecision
+                        : lastDecision.deposed(depose.epoch(), now, depose.reason());
         };
     }
 }

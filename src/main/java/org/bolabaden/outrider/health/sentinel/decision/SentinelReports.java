@@ -14,31 +14,31 @@ import org.bolabaden.outrider.support.names.Endpoint;
  *
  * @param sentinels the Sentinels that are connected
  * @param places the Sentinel that was last seen at each configured address, even if it is silent now
- * @param roles each backend's last answer to ROLE
- * @param roster the Sentinels that count towards the majority
+ * @param roles each backend's last response to ROLE
+ * @param quorum the Sentinels that count towards the majority
  */
 public record SentinelReports(
         Map<SentinelId, Sentinel> sentinels,
         Map<Endpoint, SentinelId> places,
         LastRoleReplies roles,
-        SentinelQuorum roster) {
+        SentinelQuorum quorum) {
     public SentinelReports {
         sentinels = Map.copyOf(sentinels);
         places = Map.copyOf(places);
     }
 
-    static SentinelReports none(TrackedService followed, Instant now) {
+    static SentinelReports none(TrackedService tracked, Instant now) {
         return new SentinelReports(
                 Map.of(),
                 Map.of(),
                 LastRoleReplies.none(now),
-                SentinelQuorum.of(followed.sentinels(), Map.of(), Map.of(), SentinelQuorum.NONE));
+                SentinelQuorum.of(tracked.sentinels(), Map.of(), Map.of(), SentinelQuorum.NONE));
     }
 
     /** Returns a copy with the quorum recomputed. */
-    SentinelReports counted(TrackedService followed) {
+    SentinelReports counted(TrackedService tracked) {
         return new SentinelReports(
-                sentinels, places, roles, SentinelQuorum.of(followed.sentinels(), sentinels, places, roster));
+                sentinels, places, roles, SentinelQuorum.of(tracked.sentinels(), sentinels, places, quorum));
     }
 
     /** When the last signal arrived. */
@@ -47,12 +47,12 @@ public record SentinelReports(
     }
 
     /** Returns the reports after one more signal. */
-    SentinelReports after(SentinelObservation signal, TrackedService followed) {
-        SentinelReports inTime = shifted(roles.step(signal), roles.after(signal));
-        return switch (signal) {
-            case SentinelObservation.Viewed seen -> inTime.viewed(seen, followed);
-            case SentinelObservation.Heard published -> inTime.heard(published, followed.master());
-            case SentinelObservation.Lost lost -> inTime.lost(lost, followed);
+    SentinelReports after(SentinelObservation observation, TrackedService tracked) {
+        SentinelReports inTime = shifted(roles.step(observation), roles.after(observation));
+        return switch (observation) {
+            case SentinelObservation.Viewed seen -> inTime.viewed(seen, tracked);
+            case SentinelObservation.Heard published -> inTime.heard(published, tracked.master());
+            case SentinelObservation.Lost lost -> inTime.lost(lost, tracked);
             case SentinelObservation.Answered _, SentinelObservation.Noted _, SentinelObservation.Ticked _ -> inTime;
         };
     }
@@ -60,48 +60,48 @@ public record SentinelReports(
     /** Shifts all times when the clock was set, so that each report keeps its age and none lies in the future. */
     private SentinelReports shifted(Duration step, LastRoleReplies news) {
         if (step.isZero()) {
-            return new SentinelReports(sentinels, places, news, roster);
+            return new SentinelReports(sentinels, places, news, quorum);
         }
         Map<SentinelId, Sentinel> shifted = new HashMap<>(sentinels);
         shifted.replaceAll((id, sentinel) -> sentinel.shifted(step));
-        return new SentinelReports(shifted, places, news, roster);
+        return new SentinelReports(shifted, places, news, quorum);
     }
 
     private SentinelReports with(SentinelId id, Optional<Sentinel> news) {
         Map<SentinelId, Sentinel> next = new HashMap<>(sentinels);
         news.ifPresentOrElse(sentinel -> next.put(id, sentinel), () -> next.remove(id));
-        return new SentinelReports(next, places, roles, roster);
+        return new SentinelReports(next, places, roles, quorum);
     }
 
-    private SentinelReports viewed(SentinelObservation.Viewed seen, TrackedService followed) {
-        SentinelReports met = followed.sentinels().contains(seen.address()) ? meeting(seen, followed) : this;
+    private SentinelReports viewed(SentinelObservation.Viewed seen, TrackedService tracked) {
+        SentinelReports met = tracked.sentinels().contains(seen.address()) ? meeting(seen, tracked) : this;
         Optional<Sentinel> known = known(seen.sentinel());
         if (known.isEmpty()) {
-            return met.first(seen, followed);
+            return met.first(seen, tracked);
         }
         if (known.get().address().equals(seen.address())) {
             SentinelReports next =
                     met.with(seen.sentinel(), Optional.of(known.get().viewed(seen)));
-            return known.get().others().equals(seen.others()) ? next : next.counted(followed);
+            return known.get().others().equals(seen.others()) ? next : next.counted(tracked);
         }
         // Two addresses claim this id: one Sentinel has two names, or another server poses as it. The first address
         // stays, unless only the new one is configured or reported for that Sentinel.
-        boolean better = met.roster().places(seen.sentinel(), seen.address())
-                && !met.roster().places(seen.sentinel(), known.get().address());
-        return better ? met.first(seen, followed) : met;
+        boolean better = met.quorum().places(seen.sentinel(), seen.address())
+                && !met.quorum().places(seen.sentinel(), known.get().address());
+        return better ? met.first(seen, tracked) : met;
     }
 
-    private SentinelReports first(SentinelObservation.Viewed seen, TrackedService followed) {
-        return with(seen.sentinel(), Optional.of(Sentinel.first(seen))).counted(followed);
+    private SentinelReports first(SentinelObservation.Viewed seen, TrackedService tracked) {
+        return with(seen.sentinel(), Optional.of(Sentinel.first(seen))).counted(tracked);
     }
 
-    private SentinelReports meeting(SentinelObservation.Viewed seen, TrackedService followed) {
+    private SentinelReports meeting(SentinelObservation.Viewed seen, TrackedService tracked) {
         if (seen.sentinel().equals(places.get(seen.address()))) {
             return this;
         }
         Map<Endpoint, SentinelId> next = new HashMap<>(places);
         next.put(seen.address(), seen.sentinel());
-        return new SentinelReports(sentinels, next, roles, roster).counted(followed);
+        return new SentinelReports(sentinels, next, roles, quorum).counted(tracked);
     }
 
     private Optional<Sentinel> known(SentinelId id) {
@@ -119,20 +119,21 @@ public record SentinelReports(
                 .orElse(this);
     }
 
-    private SentinelReports lost(SentinelObservation.Lost lost, TrackedService followed) {
+    private SentinelReports lost(SentinelObservation.Lost lost, TrackedService tracked) {
         return known(lost.sentinel(), lost.address()).isPresent()
-                ? with(lost.sentinel(), Optional.empty()).counted(followed)
+                ? with(lost.sentinel(), Optional.empty()).counted(tracked)
                 : this;
     }
 
     /** Returns a copy that records since when each Sentinel's epoch has been ahead of the majority's. */
     SentinelReports compared(Epoch agreed) {
         if (sentinels.values().stream()
-                .allMatch(one -> one.view().epoch().after(agreed) == one.ahead().isPresent())) {
+                .allMatch(
+                        one -> one.reply().epoch().after(agreed) == one.ahead().isPresent())) {
             return this;
         }
         Map<SentinelId, Sentinel> next = new HashMap<>(sentinels);
         next.replaceAll((id, sentinel) -> sentinel.compared(agreed, at()));
-        return new SentinelReports(next, places, roles, roster);
+        return new SentinelReports(next, places, roles, quorum);
     }
 }

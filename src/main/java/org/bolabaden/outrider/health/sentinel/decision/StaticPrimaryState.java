@@ -9,8 +9,7 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
  *
  * @param since when this process first saw that backend named
  */
-public record StaticPrimaryState(TrackedService followed, BackendId backend, Instant since)
-        implements PrimaryState {
+public record StaticPrimaryState(TrackedService tracked, BackendId backend, Instant since) implements PrimaryState {
     @Override
     public Primary primary() {
         return new Primary.Offered(

@@ -43,14 +43,14 @@ public record TrackedService(
         this(service, master, sentinels, listed, isolation, Set.of());
     }
 
-    public static TrackedService of(SinglePrimaryService watch, SentinelSettings settings) {
+    public static TrackedService of(SinglePrimaryService service, SentinelSettings settings) {
         return new TrackedService(
-                watch.service(),
+                service.service(),
                 settings.master(),
                 settings.sentinels(),
-                watch.listed(),
+                service.listed(),
                 settings.isolation(),
-                watch.ownHosts());
+                service.ownHosts());
     }
 
     /** Returns true if the event is about this master, or about the Sentinel itself. */
@@ -59,20 +59,22 @@ public record TrackedService(
     }
 
     /** Returns the view with the primary's address spelled as in the registry, if it is a listed backend. */
-    public SentinelMasterReply canonical(SentinelMasterReply view, HostResolver names) {
-        return new SentinelMasterReply(names.canonical(view.address(), listed.keySet()), view.epoch(), view.flags());
+    public SentinelMasterReply canonical(SentinelMasterReply reply, HostResolver resolver) {
+        return new SentinelMasterReply(
+                resolver.canonical(reply.address(), listed.keySet()), reply.epoch(), reply.flags());
     }
 
     /** Returns the event with the addresses of listed backends spelled as in the registry. */
-    public SentinelEvent canonical(SentinelEvent event, HostResolver names) {
+    public SentinelEvent canonical(SentinelEvent event, HostResolver resolver) {
         return switch (event) {
             case SentinelEvent.SelectedReplica chosen ->
-                new SentinelEvent.SelectedReplica(chosen.master(), names.canonical(chosen.replica(), listed.keySet()));
+                new SentinelEvent.SelectedReplica(
+                        chosen.master(), resolver.canonical(chosen.replica(), listed.keySet()));
             case SentinelEvent.SwitchMaster switched ->
                 new SentinelEvent.SwitchMaster(
                         switched.master(),
-                        names.canonical(switched.from(), listed.keySet()),
-                        names.canonical(switched.to(), listed.keySet()));
+                        resolver.canonical(switched.from(), listed.keySet()),
+                        resolver.canonical(switched.to(), listed.keySet()));
             default -> event;
         };
     }

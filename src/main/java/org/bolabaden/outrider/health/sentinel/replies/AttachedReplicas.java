@@ -8,18 +8,18 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
- * What a primary's answer to {@code INFO} says about the replicas that connect to it.
+ * What a primary's response to {@code INFO} says about the replicas that connect to it.
  *
  * @param addresses the addresses that its replicas announce, including those of replicas that still synchronise
  * @param refusedLogins how often it has refused a password, or a command for the lack of one
- * @param refusing whether that count has grown since the answer before
+ * @param refusing whether that count has grown since the response before
  * @param lagging the synchronised replicas that have stopped acknowledging
  * @param fullCopies how many full copies it had begun at each of its last answers, the oldest first
  */
 public record AttachedReplicas(
         List<Endpoint> addresses, long refusedLogins, boolean refusing, List<Endpoint> lagging, List<Long> fullCopies) {
 
-    // The answers of one minute.
+    // The responses of one minute.
     private static final int REMEMBERED = 30;
     // A replica acknowledges every second, so a lag of 4 s or more is a fault.
     private static final Pattern LAGGING = Pattern.compile(

@@ -51,8 +51,7 @@ public record PrimaryInfo(
 
     /** Returns these facts with another spelling of the replicas' addresses. */
     public PrimaryInfo spelled(UnaryOperator<Endpoint> spelling) {
-        return new PrimaryInfo(
-                minReplicas, snapshots, info, replicas.map(all -> all.spelled(spelling)), limits);
+        return new PrimaryInfo(minReplicas, snapshots, info, replicas.map(all -> all.spelled(spelling)), limits);
     }
 
     /** Returns true if the primary is known to keep its data in memory only. */

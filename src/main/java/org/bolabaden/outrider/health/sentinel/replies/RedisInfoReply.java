@@ -16,7 +16,9 @@ import java.util.regex.Pattern;
 public record RedisInfoReply(String runId, long keys, boolean appendOnly) {
     private static final Pattern DATABASE = Pattern.compile("db[0-9]{1,9}:keys=([0-9]{1,12}),.*");
 
-    /** Parses the answer to {@code INFO}; empty if the text is something else, or the server is still loading data. */
+    /**
+     * Parses the response to {@code INFO}; empty if the text is something else, or the server is still loading data.
+     */
     public static Optional<RedisInfoReply> parse(String info) {
         if (field(info, "loading").equals(Optional.of("1"))) {
             return Optional.empty();
@@ -26,7 +28,9 @@ public record RedisInfoReply(String runId, long keys, boolean appendOnly) {
                         runId, keys(info), field(info, "aof_enabled").equals(Optional.of("1"))));
     }
 
-    /** Returns a field's value. Few of some two hundred lines are wanted, so the text is searched and not taken apart. */
+    /**
+     * Returns a field's value. Few of some two hundred lines are wanted, so the text is searched and not taken apart.
+     */
     static Optional<String> field(String info, String name) {
         return lines(info, name + ":").stream().findFirst().map(line -> line.substring(name.length() + 1));
     }

@@ -4,7 +4,8 @@ import java.util.Optional;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
- * A Redis server's answer to {@code ROLE}. It proves nothing alone: a former primary that returns says master for 10 s.
+ * A Redis server's response to {@code ROLE}. It proves nothing alone: a former primary that returns says master for 10
+ * s.
  */
 public sealed interface RedisRole {
     /**

@@ -3,12 +3,12 @@ package org.bolabaden.outrider.health.sentinel.replies;
 import java.util.Optional;
 
 /**
- * A replica's answer to {@code INFO replication}, which has all that its answer to {@code ROLE} has.
+ * A replica's response to {@code INFO replication}, which has all that its response to {@code ROLE} has.
  *
  * @param promotable false if its {@code replica-priority} is 0, so that the Sentinels never promote it
  */
 public record ReplicaInfoReply(RedisRole.Replica role, boolean promotable) {
-    /** Parses the answer; empty if the server is no replica, or the text is something else. */
+    /** Parses the response; empty if the server is no replica, or the text is something else. */
     public static Optional<ReplicaInfoReply> parse(String info) {
         if (!has(info, "role", "slave")) {
             return Optional.empty();

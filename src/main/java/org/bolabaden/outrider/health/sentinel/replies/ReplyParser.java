@@ -12,7 +12,7 @@ import org.bolabaden.outrider.health.sentinel.replies.SentinelMasterReply.Flag;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.redis.Reply;
 
-/** Parses the answers of Sentinels and Redis servers. An answer of an unknown form gives an empty result. Pure. */
+/** Parses the responses of Sentinels and Redis servers. A response of an unknown form gives an empty result. Pure. */
 public final class ReplyParser {
     // Bounds the Sentinels that a faulty or hostile Sentinel can invent; no fleet has this many.
     private static final int MAX_SENTINELS = 64;
@@ -41,11 +41,11 @@ public final class ReplyParser {
     }
 
     /**
-     * Parses the answer to {@code SENTINEL MASTER}.
+     * Parses the response to {@code SENTINEL MASTER}.
      *
-     * @param address the answer to {@code SENTINEL GET-MASTER-ADDR-BY-NAME}. For about a second, from the promotion to
-     *     its {@code +switch-master}, the leader of a failover gives the new address only there, while {@code SENTINEL
-     *     MASTER} has the old address with the new epoch.
+     * @param address the response to {@code SENTINEL GET-MASTER-ADDR-BY-NAME}. For about a second, from the promotion
+     *     to its {@code +switch-master}, the leader of a failover gives the new address only there, while
+     *     {@code SENTINEL MASTER} has the old address with the new epoch.
      */
     public static Optional<SentinelMasterReply> master(Map<String, String> fields, List<String> address) {
         boolean leads = fields.getOrDefault("flags", "").contains("failover_in_progress");
@@ -71,8 +71,8 @@ public final class ReplyParser {
     }
 
     /**
-     * Parses the answer to {@code SENTINEL SENTINELS}, which lists the other Sentinels. One that the answering Sentinel
-     * has not met yet has no id, and is left out.
+     * Parses the response to {@code SENTINEL SENTINELS}, which lists the other Sentinels. One that the answering
+     * Sentinel has not met yet has no id, and is left out.
      */
     public static Map<SentinelId, Endpoint> others(List<Map<String, String>> sentinels) {
         Map<SentinelId, Endpoint> others = new HashMap<>();
@@ -96,7 +96,8 @@ public final class ReplyParser {
     }
 
     /**
-     * Parses the answer to {@code ROLE}: {@code master, …} or {@code slave, host, port, state, …}; else returns empty.
+     * Parses the response to {@code ROLE}: {@code master, …} or {@code slave, host, port, state, …}; else returns
+     * empty.
      */
     public static Optional<RedisRole> role(List<String> words) {
         if (words.isEmpty()) {
@@ -115,15 +116,15 @@ public final class ReplyParser {
     }
 
     /**
-     * Parses the answer to {@code ROLE} with its offsets. A primary lists its own offset, and the host, port and offset
-     * of each replica.
+     * Parses the response to {@code ROLE} with its offsets. A primary lists its own offset, and the host, port and
+     * offset of each replica.
      */
-    public static Optional<RedisRole> role(Reply answer) {
-        List<String> words = answer.words();
+    public static Optional<RedisRole> role(Reply response) {
+        List<String> words = response.words();
         Optional<RedisRole> role = role(words);
         boolean hasOffset = role.orElse(null) instanceof RedisRole.Master && words.size() > 1 && isNumber(words.get(1));
         if (!hasOffset
-                || !(answer instanceof Reply.Several parts
+                || !(response instanceof Reply.Several parts
                         && parts.values().getLast() instanceof Reply.Several replicas)) {
             return role;
         }
@@ -137,16 +138,16 @@ public final class ReplyParser {
                 new RedisRole.Master(Optional.of(new RedisRole.Offsets(Long.parseLong(words.get(1)), acknowledged))));
     }
 
-    /** Returns how many replicas an answer to {@code ROLE} lists. */
-    public static int replicas(Reply answer) {
-        return answer instanceof Reply.Several(List<Reply> parts)
+    /** Returns how many replicas a response to {@code ROLE} lists. */
+    public static int replicas(Reply response) {
+        return response instanceof Reply.Several(List<Reply> parts)
                         && !parts.isEmpty()
                         && parts.getLast() instanceof Reply.Several(List<Reply> replicas)
                 ? replicas.size()
                 : 0;
     }
 
-    /** Returns the replication offset in an answer to {@code ROLE}; empty for a replica that is not connected. */
+    /** Returns the replication offset in a response to {@code ROLE}; empty for a replica that is not connected. */
     public static OptionalLong offset(List<String> words) {
         return role(words)
                 .filter(role -> !(role instanceof RedisRole.Replica replica) || replica.linked())
@@ -164,7 +165,7 @@ public final class ReplyParser {
                 .findFirst();
     }
 
-    /** Parses the answer to {@code CONFIG GET min-replicas-*}; empty if a setting is missing. */
+    /** Parses the response to {@code CONFIG GET min-replicas-*}; empty if a setting is missing. */
     public static Optional<MinReplicas> minReplicas(List<String> words) {
         Map<String, String> fields = pairs(words);
         List<Integer> numbers = new ArrayList<>();

@@ -4,7 +4,7 @@ import java.util.Set;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
- * One Sentinel's view of a master, from its answer to {@code SENTINEL MASTER}.
+ * One Sentinel's view of a master, from its response to {@code SENTINEL MASTER}.
  *
  * @param address the primary that it names; spelled as in the registry if that server is a listed backend
  * @param epoch the epoch of that configuration

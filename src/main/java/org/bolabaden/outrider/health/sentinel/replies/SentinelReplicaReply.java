@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
- * A replica as one Sentinel sees it, from its answer to {@code SENTINEL REPLICAS}. Pure.
+ * A replica as one Sentinel sees it, from its response to {@code SENTINEL REPLICAS}. Pure.
  *
  * @param flaw why that Sentinel would not promote it; empty if it would
  */
@@ -56,8 +56,8 @@ public record SentinelReplicaReply(Endpoint address, Optional<Flaw> flaw) {
         return uninformed ? Optional.of(Flaw.NO_INFO) : Optional.empty();
     }
 
-    public boolean has(Flaw wanted) {
-        return flaw.equals(Optional.of(wanted));
+    public boolean has(Flaw desired) {
+        return flaw.equals(Optional.of(desired));
     }
 
     /** Says in a clause whether the replica can be promoted. */

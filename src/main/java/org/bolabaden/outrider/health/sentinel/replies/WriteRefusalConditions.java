@@ -3,12 +3,12 @@ package org.bolabaden.outrider.health.sentinel.replies;
 import java.util.Optional;
 
 /**
- * What a primary's answer to {@code INFO} says about the limits at which it refuses writes or clients.
+ * What a primary's response to {@code INFO} says about the limits at which it refuses writes or clients.
  *
  * @param goodReplicas the replicas that count for {@code min-replicas-to-write}; empty if it needs none
  * @param full whether it is above {@code maxmemory}, and may evict nothing
  * @param rejected how many connections it has rejected since its start
- * @param noRoom whether it is at {@code maxclients}, or has rejected a connection since its answer before
+ * @param noRoom whether it is at {@code maxclients}, or has rejected a connection since its response before
  */
 public record WriteRefusalConditions(Optional<Long> goodReplicas, boolean full, long rejected, boolean noRoom) {
     public static final WriteRefusalConditions NONE =

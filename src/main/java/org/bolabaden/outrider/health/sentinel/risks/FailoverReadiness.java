@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.health.sentinel.decision.TrackedService;
 import org.bolabaden.outrider.health.sentinel.decision.SentinelPrimaryState;
+import org.bolabaden.outrider.health.sentinel.decision.TrackedService;
 import org.bolabaden.outrider.health.sentinel.replies.AttachedReplicas;
 import org.bolabaden.outrider.health.sentinel.replies.PrimaryInfo;
 import org.bolabaden.outrider.health.sentinel.replies.RedisRole;
@@ -22,7 +22,8 @@ import org.bolabaden.outrider.support.names.Endpoint;
 /**
  * What is known about the servers and Sentinels on which the next failover of one service depends. Immutable and pure.
  *
- * @param primary the offered primary, or before the first offer the one that all Sentinels name; empty if it does not answer as a primary
+ * @param primary the offered primary, or before the first offer the one that all Sentinels name; empty if it does not
+ *     answer as a primary
  * @param sentinels the configured and the discovered Sentinels, sorted by address
  * @param said what each connected Sentinel has said about the master
  * @param servers the listed Redis servers, sorted by address
@@ -31,7 +32,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * @param facts what the primary has said of itself
  */
 public record FailoverReadiness(
-        TrackedService followed,
+        TrackedService tracked,
         Optional<Endpoint> primary,
         List<RedisConnectionStatus> sentinels,
         Map<Endpoint, SentinelFailoverReadiness> said,
@@ -40,19 +41,19 @@ public record FailoverReadiness(
         Set<Endpoint> unpromotable,
         PrimaryInfo facts) {
 
-    public static FailoverReadiness of(SentinelPrimaryState tracker, SentinelConnector connector) {
-        ServiceName service = tracker.followed().service();
+    public static FailoverReadiness of(SentinelPrimaryState state, SentinelConnector connector) {
+        ServiceName service = state.tracked().service();
         List<RedisConnectionStatus> servers = concerning(service, connector.servers());
         Map<Endpoint, RedisRole> roles = new HashMap<>();
         servers.stream()
                 .filter(RedisConnectionStatus::up)
                 .map(RedisConnectionStatus::address)
-                .forEach(server -> tracker.reports().roles().last(server).ifPresent(role -> roles.put(server, role)));
-        Optional<Endpoint> primary = tracker.offeredAt()
-                .or(() -> namedBeforeAnyOffer(tracker))
+                .forEach(server -> state.reports().roles().last(server).ifPresent(role -> roles.put(server, role)));
+        Optional<Endpoint> primary = state.offeredAt()
+                .or(() -> namedBeforeAnyOffer(state))
                 .filter(server -> roles.get(server) instanceof RedisRole.Master);
         return new FailoverReadiness(
-                tracker.followed(),
+                state.tracked(),
                 primary,
                 concerning(service, connector.sentinels()),
                 connector.sentinelFacts(service),
@@ -63,12 +64,12 @@ public record FailoverReadiness(
     }
 
     /** What keeps the Sentinels from a failover can keep a new node from its first offer too. */
-    private static Optional<Endpoint> namedBeforeAnyOffer(SentinelPrimaryState tracker) {
-        List<Endpoint> named = tracker.heard().values().stream()
-                .map(one -> one.view().address())
+    private static Optional<Endpoint> namedBeforeAnyOffer(SentinelPrimaryState state) {
+        List<Endpoint> named = state.heard().values().stream()
+                .map(one -> one.reply().address())
                 .distinct()
                 .toList();
-        return tracker.standing().isNew() && named.size() == 1 ? Optional.of(named.getFirst()) : Optional.empty();
+        return state.lastDecision().isNew() && named.size() == 1 ? Optional.of(named.getFirst()) : Optional.empty();
     }
 
     private static List<RedisConnectionStatus> concerning(ServiceName service, List<RedisConnectionStatus> all) {

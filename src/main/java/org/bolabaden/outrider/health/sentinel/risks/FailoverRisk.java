@@ -20,11 +20,11 @@ import org.jspecify.annotations.Nullable;
  * @param subject tells the risk from the service's other risks
  * @param title the fault and its place
  * @param next the remedy
- * @param patience how long the fault must last before it is reported
+ * @param timeout how long the fault must last before it is reported
  * @param backend the backend whose failed check or drain would explain the fault
  */
 record FailoverRisk(
-        String subject, String title, String why, String next, Duration patience, Optional<BackendId> backend) {
+        String subject, String title, String why, String next, Duration timeout, Optional<BackendId> backend) {
     // Sentinels greet each other every 2 s, and a replica connects anew every second.
     private static final Duration USUAL = Duration.ofSeconds(5);
     // Sentinels learn of replicas, and correct their roles, every 10 s.
@@ -44,7 +44,7 @@ record FailoverRisk(
     }
 
     FailoverRisk about(@Nullable BackendId server) {
-        return new FailoverRisk(subject, title, why, next, patience, Optional.ofNullable(server));
+        return new FailoverRisk(subject, title, why, next, timeout, Optional.ofNullable(server));
     }
 
     Cause cause(ServiceName service, Instant since) {

@@ -18,10 +18,10 @@ public final class FailoverRiskDiagnostics {
         List<Cause> lasting = new ArrayList<>();
         for (FailoverReadiness readiness : services) {
             for (FailoverRisk risk : readiness.risks()) {
-                Cause cause = risk.cause(readiness.followed().service(), now);
+                Cause cause = risk.cause(readiness.tracked().service(), now);
                 Instant first = Collections.min(List.of(since.getOrDefault(cause.key(), now), now));
                 if (present.putIfAbsent(cause.key(), first) == null
-                        && (isReported(cause) || !first.plus(risk.patience()).isAfter(now))) {
+                        && (isReported(cause) || !first.plus(risk.timeout()).isAfter(now))) {
                     lasting.add(cause.began(first));
                 }
             }

@@ -12,15 +12,15 @@ import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.redis.ConnectionError;
 
 /** Finds what keeps the replicas of a healthy primary from taking its place. Pure. */
-record ReplicaRisks(FailoverReadiness known, Endpoint primary) {
+record ReplicaRisks(FailoverReadiness readiness, Endpoint primary) {
     // A copy of many gigabytes takes minutes.
-    private static final Duration LONGEST_COPY = Duration.ofMinutes(10);
+    private static final Duration MAX_COPY = Duration.ofMinutes(10);
     // A Sentinel asks a replica for INFO every 10 s, and is itself asked every 5 s.
     private static final Duration INFO_ROUNDS = Duration.ofSeconds(20);
 
     Stream<FailoverRisk> all() {
         return Stream.concat(
-                known.servers().stream()
+                readiness.servers().stream()
                         .filter(server -> !server.address().equals(primary))
                         .flatMap(server -> ofServer(server).stream()),
                 withoutPriority().stream());
@@ -28,7 +28,7 @@ record ReplicaRisks(FailoverReadiness known, Endpoint primary) {
 
     private Optional<FailoverRisk> ofServer(RedisConnectionStatus server) {
         Endpoint at = server.address();
-        return switch (known.roles().get(at)) {
+        return switch (readiness.roles().get(at)) {
             case null ->
                 server.reason()
                         .filter(ConnectionError::isRefusedLogin)
@@ -43,7 +43,7 @@ record ReplicaRisks(FailoverReadiness known, Endpoint primary) {
                         : Optional.of(unlinked(at));
             // A replica of another listed server is a chain that the operator has chosen.
             case RedisRole.Replica replica
-            when known.followed().listed().containsKey(replica.of()) && replica.linked() -> Optional.empty();
+            when readiness.tracked().listed().containsKey(replica.of()) && replica.linked() -> Optional.empty();
             case RedisRole.Replica replica ->
                 Optional.of(noReplica(at, "it replicates " + replica.of() + ", and the primary is " + primary));
         };
@@ -70,8 +70,8 @@ record ReplicaRisks(FailoverReadiness known, Endpoint primary) {
 
     private List<Endpoint> sentinelsThatSee(Endpoint replica, SentinelReplicaReply.Flaw flaw) {
         // A Sentinel that does not see the primary either is a risk of its own.
-        return known.sentinelsThat(said -> !said.callsPrimaryDown()
-                && said.watched().contains(new SentinelReplicaReply(replica, Optional.of(flaw))));
+        return readiness.sentinelsThat(readiness -> !readiness.callsPrimaryDown()
+                && readiness.watched().contains(new SentinelReplicaReply(replica, Optional.of(flaw))));
     }
 
     /** A Redis that hangs still passes a check of its port. One that only this node misses is no risk. */
@@ -79,7 +79,8 @@ record ReplicaRisks(FailoverReadiness known, Endpoint primary) {
         Endpoint at = server.address();
         List<Endpoint> by = sentinelsThatSee(at, SentinelReplicaReply.Flaw.DOWN);
         if (by.isEmpty()
-                && known.attached()
+                && readiness
+                        .attached()
                         .filter(all ->
                                 all.lagging().contains(at) || !all.addresses().contains(at))
                         .isEmpty()) {
@@ -95,7 +96,7 @@ record ReplicaRisks(FailoverReadiness known, Endpoint primary) {
                                         .map(why -> "; this node's check: " + why)
                                         .orElse(""),
                         "Read the log of that Redis, and restart it if it hangs.")
-                .about(known.followed().listed().get(at)));
+                .about(readiness.tracked().listed().get(at)));
     }
 
     private Optional<FailoverRisk> passedOver(Endpoint replica) {
@@ -122,7 +123,8 @@ record ReplicaRisks(FailoverReadiness known, Endpoint primary) {
 
     /** A link whose packets are dropped counts as up at both ends until {@code repl-timeout}, which is a minute. */
     private Optional<FailoverRisk> lagging(Endpoint replica) {
-        return known.attached()
+        return readiness
+                .attached()
                 .filter(all -> all.lagging().contains(replica))
                 .map(_ -> new FailoverRisk(
                         "link " + replica,
@@ -134,15 +136,15 @@ record ReplicaRisks(FailoverReadiness known, Endpoint primary) {
 
     /** Each replica may need one full copy, as after a restart. More copies than that mean that they fail. */
     private FailoverRisk unlinked(Endpoint replica) {
-        long copies = known.attached().map(AttachedReplicas::recentCopies).orElse(0L);
+        long copies = readiness.attached().map(AttachedReplicas::recentCopies).orElse(0L);
         List<Endpoint> attached =
-                known.attached().map(AttachedReplicas::addresses).orElse(List.of());
-        if (copies > Math.max(attached.size(), known.servers().size() - 1)) {
+                readiness.attached().map(AttachedReplicas::addresses).orElse(List.of());
+        if (copies > Math.max(attached.size(), readiness.servers().size() - 1)) {
             return copying(replica, "the primary " + primary + " keeps starting full resynchronisations")
                     .afterSentinelsRound();
         }
         return attached.contains(replica)
-                ? copying(replica, "it is still copying the data of " + primary).after(LONGEST_COPY)
+                ? copying(replica, "it is still copying the data of " + primary).after(MAX_COPY)
                 : unconnected(replica);
     }
 
@@ -155,7 +157,8 @@ record ReplicaRisks(FailoverReadiness known, Endpoint primary) {
     }
 
     private FailoverRisk unconnected(Endpoint replica) {
-        boolean refusing = known.attached().filter(AttachedReplicas::refusing).isPresent();
+        boolean refusing =
+                readiness.attached().filter(AttachedReplicas::refusing).isPresent();
         return new FailoverRisk(
                 "link " + replica,
                 "the replica at " + replica + " has no link to its primary",
@@ -169,12 +172,15 @@ record ReplicaRisks(FailoverReadiness known, Endpoint primary) {
                                 + ", and compare the replica's masterauth with the primary's password. The replica's log has the reason.");
     }
 
-    /** The Sentinels would promote the replica under its announced address, and Outrider offers no server that is not listed. */
+    /**
+     * The Sentinels would promote the replica under its announced address, and Outrider offers no server that is not
+     * listed.
+     */
     private Optional<FailoverRisk> misannounced(Endpoint replica) {
         List<Endpoint> announced =
-                known.attached().map(AttachedReplicas::addresses).orElse(List.of());
+                readiness.attached().map(AttachedReplicas::addresses).orElse(List.of());
         List<Endpoint> unlisted = announced.stream()
-                .filter(address -> !known.followed().listed().containsKey(address))
+                .filter(address -> !readiness.tracked().listed().containsKey(address))
                 .toList();
         if (announced.contains(replica) || unlisted.isEmpty()) {
             return Optional.empty();
@@ -188,15 +194,17 @@ record ReplicaRisks(FailoverReadiness known, Endpoint primary) {
                         + replica.port() + "', 'CONFIG REWRITE' and 'CLIENT KILL TYPE master' to " + replica + "."));
     }
 
-    /** One replica may be kept from promotion on purpose, so the priority counts only if no other replica is connected. */
+    /**
+     * One replica may be kept from promotion on purpose, so the priority counts only if no other replica is connected.
+     */
     private Optional<FailoverRisk> withoutPriority() {
-        List<Endpoint> linked = known.linkedReplicas();
-        if (linked.isEmpty() || !known.unpromotable().containsAll(linked)) {
+        List<Endpoint> linked = readiness.linkedReplicas();
+        if (linked.isEmpty() || !readiness.unpromotable().containsAll(linked)) {
             return Optional.empty();
         }
         return Optional.of(new FailoverRisk(
                 "priority",
-                "no replica of " + known.followed().service() + " may be promoted",
+                "no replica of " + readiness.tracked().service() + " may be promoted",
                 "replica-priority is 0 at " + FailoverRisk.list(linked),
                 send(linked.getFirst(), "CONFIG SET replica-priority 100") + "."));
     }

@@ -28,11 +28,11 @@ final class SentinelRisks {
     /** The Sentinels that answer and monitor the master, by address. */
     private final Map<Endpoint, SentinelId> working = new TreeMap<>();
 
-    SentinelRisks(FailoverReadiness known) {
-        this.known = known;
-        master = known.followed().master();
-        known.sentinels().stream()
-                .filter(one -> known.said().containsKey(one.address()))
+    SentinelRisks(FailoverReadiness readiness) {
+        this.known = readiness;
+        master = readiness.tracked().master();
+        readiness.sentinels().stream()
+                .filter(one -> readiness.said().containsKey(one.address()))
                 .forEach(one -> one.id().ifPresent(id -> working.put(one.address(), id)));
     }
 
@@ -54,14 +54,14 @@ final class SentinelRisks {
 
     private Stream<FailoverRisk> missing() {
         List<RedisConnectionStatus> missing = known.sentinels().stream()
-                .filter(one -> known.followed().sentinels().contains(one.address()))
+                .filter(one -> known.tracked().sentinels().contains(one.address()))
                 .filter(one -> !working.containsKey(one.address()))
                 .toList();
         int all = working.size() + missing.size();
         if (!missing.isEmpty() && working.size() <= all / 2) {
             return Stream.of(new FailoverRisk(
                     MAJORITY,
-                    "the Sentinels of " + known.followed().service() + " have no majority",
+                    "the Sentinels of " + known.tracked().service() + " have no majority",
                     working.size() + " of " + all + " work; "
                             + missing.stream().map(SentinelRisks::reason).collect(Collectors.joining("; ")),
                     remedy(missing.getFirst())));
@@ -92,7 +92,10 @@ final class SentinelRisks {
                         + ". If it runs, look at its 'bind' and at that host's firewall.";
     }
 
-    /** Returns true if the host's Redis does not answer either. The causes of its backend or its node then tell of the fault. */
+    /**
+     * Returns true if the host's Redis does not answer either. The causes of its backend or its node then tell of the
+     * fault.
+     */
     private boolean isHostDown(String host) {
         List<RedisConnectionStatus> there = known.servers().stream()
                 .filter(server -> server.address().host().equals(host))
@@ -103,7 +106,7 @@ final class SentinelRisks {
     private Stream<FailoverRisk> sharedIds() {
         Map<SentinelId, List<Endpoint>> byId = new LinkedHashMap<>();
         working.entrySet().stream()
-                .filter(one -> known.followed().sentinels().contains(one.getKey()))
+                .filter(one -> known.tracked().sentinels().contains(one.getKey()))
                 .forEach(one -> byId.computeIfAbsent(one.getValue(), _ -> new ArrayList<>())
                         .add(one.getKey()));
         return byId.values().stream()
@@ -118,17 +121,20 @@ final class SentinelRisks {
                                 + " If these addresses lead to one Sentinel, list only one in services.yaml."));
     }
 
-    /** Returns the risks of the Sentinels that answer. One that is wrong about the primary hears no greeting of the others either. */
+    /**
+     * Returns the risks of the Sentinels that answer. One that is wrong about the primary hears no greeting of the
+     * others either.
+     */
     private Stream<FailoverRisk> ofWorking(Endpoint primary) {
         Map<Endpoint, SentinelFailoverReadiness> watching = new TreeMap<>();
         List<FailoverRisk> risks = new ArrayList<>();
         new TreeMap<>(known.said())
-                .forEach((at, said) -> aboutPrimary(at, said.view(), primary)
-                        .ifPresentOrElse(risks::add, () -> watching.put(at, said)));
+                .forEach((at, readiness) -> aboutPrimary(at, readiness.reply(), primary)
+                        .ifPresentOrElse(risks::add, () -> watching.put(at, readiness)));
         watching.keySet().retainAll(working.keySet());
-        watching.forEach((at, said) -> withoutReplicas(at, said).ifPresent(risks::add));
-        known.sentinelsThat(said -> said.timers().tilt()).forEach(at -> risks.add(tilted(at)));
-        SentinelVotingRisks votes = new SentinelVotingRisks(known.followed(), primary, working, watching);
+        watching.forEach((at, readiness) -> withoutReplicas(at, readiness).ifPresent(risks::add));
+        known.sentinelsThat(readiness -> readiness.timers().tilt()).forEach(at -> risks.add(tilted(at)));
+        SentinelVotingRisks votes = new SentinelVotingRisks(known.tracked(), primary, working, watching);
         return Stream.concat(risks.stream(), votes.risks());
     }
 
@@ -141,17 +147,17 @@ final class SentinelRisks {
                 .after(LASTING_TILT);
     }
 
-    private Optional<FailoverRisk> aboutPrimary(Endpoint sentinel, SentinelMasterReply view, Endpoint primary) {
-        if (!view.names(primary)) {
+    private Optional<FailoverRisk> aboutPrimary(Endpoint sentinel, SentinelMasterReply reply, Endpoint primary) {
+        if (!reply.names(primary)) {
             return Optional.of(new FailoverRisk(
                             "primary " + sentinel,
                             "the Sentinel at " + sentinel + " monitors a server that is not the primary",
-                            "it names " + view.address() + ", and the primary is " + primary,
+                            "it names " + reply.address() + ", and the primary is " + primary,
                             "Stop that Sentinel, write " + primary.host() + " " + primary.port()
                                     + " into the line 'sentinel monitor' of its sentinel.conf, and start it.")
                     .afterSentinelsRound());
         }
-        if (!view.flags().contains(SentinelMasterReply.Flag.SUBJECTIVELY_DOWN)) {
+        if (!reply.flags().contains(SentinelMasterReply.Flag.SUBJECTIVELY_DOWN)) {
             return Optional.empty();
         }
         return Optional.of(new FailoverRisk(
@@ -164,8 +170,8 @@ final class SentinelRisks {
                         + sentinel.host() + "."));
     }
 
-    private Optional<FailoverRisk> withoutReplicas(Endpoint sentinel, SentinelFailoverReadiness said) {
-        if (said.replicas() > 0 || known.linkedReplicas().isEmpty()) {
+    private Optional<FailoverRisk> withoutReplicas(Endpoint sentinel, SentinelFailoverReadiness readiness) {
+        if (readiness.replicas() > 0 || known.linkedReplicas().isEmpty()) {
             return Optional.empty();
         }
         return Optional.of(new FailoverRisk(

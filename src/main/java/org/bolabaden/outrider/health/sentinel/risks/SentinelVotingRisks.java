@@ -15,24 +15,24 @@ import org.bolabaden.outrider.health.sentinel.sessions.SentinelFailoverReadiness
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
- * Finds what keeps Sentinels that answer from counting each other's votes. A failover needs a quorum that sees the primary as down, and
- * then a majority of all Sentinels that its leader knows, dead ones included. Pure.
+ * Finds what keeps Sentinels that answer from counting each other's votes. A failover needs a quorum that sees the
+ * primary as down, and then a majority of all Sentinels that its leader knows, dead ones included. Pure.
  *
  * @param working the ids of the Sentinels that answer and monitor the master
  * @param watching what those of them say that see the primary as healthy
  */
 record SentinelVotingRisks(
-        TrackedService followed,
+        TrackedService tracked,
         Endpoint primary,
         Map<Endpoint, SentinelId> working,
         Map<Endpoint, SentinelFailoverReadiness> watching) {
     /** Fewer Sentinels cannot outlast the loss of a host with any setting. */
-    private static final int FEWEST_FOR_A_HOST = 3;
+    private static final int MIN_FOR_A_HOST = 3;
 
     Stream<FailoverRisk> risks() {
         Stream<FailoverRisk> unheard = watching.keySet().stream().flatMap(other -> unheard(other).stream());
         // While a configured Sentinel is missing, that is the cause of too few votes.
-        return working.keySet().containsAll(followed.sentinels()) ? Stream.concat(unheard, tooFew()) : unheard;
+        return working.keySet().containsAll(tracked.sentinels()) ? Stream.concat(unheard, tooFew()) : unheard;
     }
 
     /** Returns why the first Sentinel that lacks this one's vote does not get it. */
@@ -88,7 +88,7 @@ record SentinelVotingRisks(
         if (left <= all / 2) {
             return Stream.of(new FailoverRisk(
                     "placement",
-                    "too many Sentinels of " + followed.service() + " run on the primary's host",
+                    "too many Sentinels of " + tracked.service() + " run on the primary's host",
                     "without " + primary.host() + ", " + left + " of " + all + " are left, which is not a majority",
                     "Run each Sentinel on a host of its own."));
         }
@@ -97,22 +97,26 @@ record SentinelVotingRisks(
                 watching.entrySet().stream().flatMap(one -> deadPeers(one.getKey(), one.getValue(), all).stream()));
     }
 
-    /** Returns how many Sentinels can vote when the primary's host fails. A set-up that cannot outlast a host is judged with it. */
+    /**
+     * Returns how many Sentinels can vote when the primary's host fails. A set-up that cannot outlast a host is judged
+     * with it.
+     */
     private int left(int all) {
         int elsewhere = (int) working.entrySet().stream()
                 .filter(one -> !one.getKey().host().equals(primary.host()))
                 .map(Map.Entry::getValue)
                 .distinct()
                 .count();
-        return all < FEWEST_FOR_A_HOST || elsewhere == 0 ? all : elsewhere;
+        return all < MIN_FOR_A_HOST || elsewhere == 0 ? all : elsewhere;
     }
 
     /** Sentinels are mostly set up alike, so all that have the same quorum are one risk with one remedy. */
     private Stream<FailoverRisk> highQuorums(int all) {
         Map<Integer, List<Endpoint>> byQuorum = new TreeMap<>();
-        watching.forEach((sentinel, said) -> {
-            if (said.quorum() > left(all)) {
-                byQuorum.computeIfAbsent(said.quorum(), _ -> new ArrayList<>()).add(sentinel);
+        watching.forEach((sentinel, readiness) -> {
+            if (readiness.quorum() > left(all)) {
+                byQuorum.computeIfAbsent(readiness.quorum(), _ -> new ArrayList<>())
+                        .add(sentinel);
             }
         });
         return byQuorum.entrySet().stream().map(one -> highQuorum(one.getKey(), one.getValue(), all));
@@ -127,13 +131,13 @@ record SentinelVotingRisks(
                         + " too high a quorum",
                 (one ? "its" : "their") + " quorum is " + quorum + ", and " + voters(all),
                 sentinels.stream()
-                        .map(sentinel -> "Send 'SENTINEL SET " + followed.master() + " quorum " + (all / 2 + 1)
-                                + "' to " + sentinel + ".")
+                        .map(sentinel -> "Send 'SENTINEL SET " + tracked.master() + " quorum " + (all / 2 + 1) + "' to "
+                                + sentinel + ".")
                         .collect(Collectors.joining(" ")));
     }
 
-    private Optional<FailoverRisk> deadPeers(Endpoint sentinel, SentinelFailoverReadiness said, int all) {
-        List<Endpoint> dead = said.peers().orElse(List.of()).stream()
+    private Optional<FailoverRisk> deadPeers(Endpoint sentinel, SentinelFailoverReadiness readiness, int all) {
+        List<Endpoint> dead = readiness.peers().orElse(List.of()).stream()
                 .filter(peer -> peer.down() && !working.containsValue(peer.id()))
                 .map(SentinelFailoverReadiness.Peer::address)
                 .toList();
@@ -145,7 +149,7 @@ record SentinelVotingRisks(
                 "dead " + sentinel,
                 "the Sentinel at " + sentinel + " still counts Sentinels that are gone",
                 "counting " + FailoverRisk.list(dead) + ", it needs " + majority + " votes, and " + voters(all),
-                "Send 'SENTINEL RESET " + followed.master() + "' to " + sentinel
+                "Send 'SENTINEL RESET " + tracked.master() + "' to " + sentinel
                         + ". Wait 30 s before you reset another Sentinel."));
     }
 

@@ -17,8 +17,8 @@ import org.bolabaden.outrider.support.names.Endpoint;
 /**
  * Says why the Sentinels do not replace a primary that has failed. Pure.
  *
- * <p>A failover takes three steps: a quorum calls the primary down, a majority elects a leader, and the leader finds a fit replica. Every
- * obstacle is named, so that the operator does not mend one only to meet the next.
+ * <p>A failover takes three steps: a quorum calls the primary down, a majority elects a leader, and the leader finds a
+ * fit replica. Every obstacle is named, so that the operator does not mend one only to meet the next.
  */
 record StalledFailoverDiagnosis(FailoverReadiness known) {
 
@@ -29,9 +29,9 @@ record StalledFailoverDiagnosis(FailoverReadiness known) {
 
     /** Returns the reason; empty unless a Sentinel misses a primary that this node misses too. */
     Optional<FailoverRisk> risk() {
-        List<Endpoint> witnesses = known.sentinelsThat(
-                said -> said.lacksPrimary() && !(known.roles().get(said.view().address()) instanceof RedisRole.Master));
-        if (witnesses.isEmpty() || known.followed().listed().size() < 2) {
+        List<Endpoint> witnesses = known.sentinelsThat(readiness -> readiness.lacksPrimary()
+                && !(known.roles().get(readiness.reply().address()) instanceof RedisRole.Master));
+        if (witnesses.isEmpty() || known.tracked().listed().size() < 2) {
             return Optional.empty();
         }
         // The Sentinel with the lowest quorum is the first that can begin.
@@ -51,19 +51,19 @@ record StalledFailoverDiagnosis(FailoverReadiness known) {
     private FailoverRisk of(List<Obstacle> all) {
         return new FailoverRisk(
                 SUBJECT,
-                "the failover of " + known.followed().service() + " is stalled: "
+                "the failover of " + known.tracked().service() + " is stalled: "
                         + all.stream().map(Obstacle::name).collect(Collectors.joining(", and ")),
                 all.stream().map(Obstacle::why).collect(Collectors.joining("; ")),
                 all.stream().map(Obstacle::next).collect(Collectors.joining(" ")));
     }
 
-    private Optional<Obstacle> noQuorum(SentinelFailoverReadiness said) {
+    private Optional<Obstacle> noQuorum(SentinelFailoverReadiness readiness) {
         if (!known.sentinelsThat(one ->
-                        !one.timers().tilt() && one.view().flags().contains(SentinelMasterReply.Flag.OBJECTIVELY_DOWN))
+                        !one.timers().tilt() && one.reply().flags().contains(SentinelMasterReply.Flag.OBJECTIVELY_DOWN))
                 .isEmpty()) {
             return Optional.empty();
         }
-        return tilt().or(() -> tooFewVotes(said)).or(this::waiting);
+        return tilt().or(() -> tooFewVotes(readiness)).or(this::waiting);
     }
 
     private Optional<Obstacle> tilt() {
@@ -78,32 +78,33 @@ record StalledFailoverDiagnosis(FailoverReadiness known) {
                                 "TILT ends 30 s after the last pause. If it lasts, look at the load, the disk, the name server and the clock there."));
     }
 
-    private Optional<Obstacle> tooFewVotes(SentinelFailoverReadiness said) {
+    private Optional<Obstacle> tooFewVotes(SentinelFailoverReadiness readiness) {
         int votes = Math.min(
-                known.sentinelsThat(SentinelFailoverReadiness::lacksPrimary).size(), reached(said));
-        if (votes >= said.quorum()) {
+                known.sentinelsThat(SentinelFailoverReadiness::lacksPrimary).size(), reached(readiness));
+        if (votes >= readiness.quorum()) {
             return Optional.empty();
         }
         List<Endpoint> content = known.sentinelsThat(one -> !one.lacksPrimary());
-        String count = "the quorum is " + said.quorum() + ", and " + votes + " of the Sentinels can agree that "
-                + said.view().address() + " is down";
+        String count = "the quorum is " + readiness.quorum() + ", and " + votes + " of the Sentinels can agree that "
+                + readiness.reply().address() + " is down";
         return Optional.of(
                 content.isEmpty()
                         ? new Obstacle(
                                 "too few votes",
                                 count,
                                 "Start the missing Sentinels and let all reach each other, or lower the quorum by 'SENTINEL SET "
-                                        + known.followed().master() + " quorum NUMBER'.")
+                                        + known.tracked().master() + " quorum NUMBER'.")
                         : new Obstacle(
                                 "too few votes",
                                 count + "; a primary is still reachable from " + FailoverRisk.list(content),
                                 "Fix the network between this node and "
-                                        + said.view().address() + "."));
+                                        + readiness.reply().address() + "."));
     }
 
     /** Returns how many votes the Sentinel can collect, its own included. */
-    private int reached(SentinelFailoverReadiness said) {
-        return said.peers()
+    private int reached(SentinelFailoverReadiness readiness) {
+        return readiness
+                .peers()
                 .map(peers ->
                         1 + (int) peers.stream().filter(peer -> !peer.down()).count())
                 .orElse(known.said().size());
@@ -116,7 +117,7 @@ record StalledFailoverDiagnosis(FailoverReadiness known) {
                         "the Sentinels are still waiting to mark the primary as down",
                         "down-after-milliseconds is " + saidBy(at).timers().downAfterMillis() + " at " + at,
                         "To fail over sooner, send 'SENTINEL SET "
-                                + known.followed().master() + " down-after-milliseconds 2000' to each Sentinel."));
+                                + known.tracked().master() + " down-after-milliseconds 2000' to each Sentinel."));
     }
 
     private Optional<Obstacle> noMajority(Endpoint leader) {
@@ -124,16 +125,17 @@ record StalledFailoverDiagnosis(FailoverReadiness known) {
                 .isEmpty()) {
             return Optional.empty();
         }
-        SentinelFailoverReadiness said = saidBy(leader);
-        List<SentinelFailoverReadiness.Peer> silent = said.peers().orElse(List.of()).stream()
+        SentinelFailoverReadiness readiness = saidBy(leader);
+        List<SentinelFailoverReadiness.Peer> silent = readiness.peers().orElse(List.of()).stream()
                 .filter(SentinelFailoverReadiness.Peer::down)
                 .toList();
-        String why = "the Sentinel at " + leader + " needs " + majority(said) + " votes and can get " + reached(said)
+        String why = "the Sentinel at " + leader + " needs " + majority(readiness) + " votes and can get "
+                + reached(readiness)
                 + ", because it has no answer from "
                 + FailoverRisk.list(silent.stream()
                         .map(SentinelFailoverReadiness.Peer::address)
                         .toList());
-        String master = known.followed().master();
+        String master = known.tracked().master();
         return Optional.of(
                 silent.stream().anyMatch(this::isGhost)
                         ? new Obstacle(
@@ -149,29 +151,29 @@ record StalledFailoverDiagnosis(FailoverReadiness known) {
                                 "Open the Sentinels' ports between their hosts, and give all the same password."));
     }
 
-    private static int majority(SentinelFailoverReadiness said) {
-        return (1 + said.peers().map(List::size).orElse(0)) / 2 + 1;
+    private static int majority(SentinelFailoverReadiness readiness) {
+        return (1 + readiness.peers().map(List::size).orElse(0)) / 2 + 1;
     }
 
     /** A ghost is a Sentinel that the others remember, although it is neither listed nor running. */
     private boolean isGhost(SentinelFailoverReadiness.Peer peer) {
-        return !known.followed().sentinels().contains(peer.address())
+        return !known.tracked().sentinels().contains(peer.address())
                 && known.sentinels().stream().noneMatch(one -> one.id().equals(Optional.of(peer.id())));
     }
 
     private Optional<Obstacle> noReplica(Endpoint leader) {
-        SentinelFailoverReadiness said = saidBy(leader);
-        if (said.replicas() == 0) {
+        SentinelFailoverReadiness readiness = saidBy(leader);
+        if (readiness.replicas() == 0) {
             return Optional.of(new Obstacle(
                     "no replica is known",
                     "the Sentinel at " + leader + " knows no replica, and learns of one only from a running primary",
                     "Start the primary, or follow docs/troubleshooting.md#the-sentinels-know-no-replica."));
         }
-        if (said.watched().size() < said.replicas()
-                || said.watched().stream().anyMatch(one -> one.flaw().isEmpty())) {
+        if (readiness.watched().size() < readiness.replicas()
+                || readiness.watched().stream().anyMatch(one -> one.flaw().isEmpty())) {
             return Optional.empty();
         }
-        String next = said.watched().stream()
+        String next = readiness.watched().stream()
                 .filter(one -> one.has(SentinelReplicaReply.Flaw.NO_PRIORITY))
                 .findFirst()
                 .map(one -> "Send 'CONFIG SET replica-priority 100' to " + one.address() + ".")
@@ -179,7 +181,7 @@ record StalledFailoverDiagnosis(FailoverReadiness known) {
         return Optional.of(new Obstacle(
                 "no replica is eligible",
                 "the Sentinel at " + leader + " says that "
-                        + said.watched().stream()
+                        + readiness.watched().stream()
                                 .limit(MAX_NAMED)
                                 .map(SentinelReplicaReply::sentence)
                                 .collect(Collectors.joining(", and ")),
@@ -187,15 +189,15 @@ record StalledFailoverDiagnosis(FailoverReadiness known) {
     }
 
     /** Split votes, a leader that has died and a replica that refuses its promotion all look alike. */
-    private Obstacle unfinished(SentinelFailoverReadiness said) {
+    private Obstacle unfinished(SentinelFailoverReadiness readiness) {
         return new Obstacle(
                 "the Sentinels have promoted no replica",
-                "they report " + said.view().address() + " as down, and try again every "
-                        + Duration.ofMillis(2 * said.timers().failoverTimeoutMillis())
+                "they report " + readiness.reply().address() + " as down, and try again every "
+                        + Duration.ofMillis(2 * readiness.timers().failoverTimeoutMillis())
                                 .toSeconds() + " s",
                 "Look for '-failover-abort' in their logs. 'SENTINEL FAILOVER "
-                        + known.followed().master() + "' tries at once."
-                        + (said.watched().isEmpty()
+                        + known.tracked().master() + "' tries at once."
+                        + (readiness.watched().isEmpty()
                                 ? " Grant Outrider's user +sentinel|replicas to see whether a replica is eligible."
                                 : ""));
     }

@@ -3,15 +3,17 @@ package org.bolabaden.outrider.health.sentinel.risks;
 import java.util.Optional;
 import org.bolabaden.outrider.support.names.Endpoint;
 
-/** Finds out why a primary that passes its health checks refuses writes or new clients. Its service is then down. Pure. */
+/**
+ * Finds out why a primary that passes its health checks refuses writes or new clients. Its service is then down. Pure.
+ */
 final class WriteRefusalDiagnosis {
     static final String SUBJECT = "writes";
 
     private WriteRefusalDiagnosis() {}
 
-    static Optional<FailoverRisk> of(FailoverReadiness known, Endpoint primary) {
-        String title = known.followed().service() + " refuses writes";
-        if (known.facts().lacksReplicas()) {
+    static Optional<FailoverRisk> of(FailoverReadiness readiness, Endpoint primary) {
+        String title = readiness.tracked().service() + " refuses writes";
+        if (readiness.facts().lacksReplicas()) {
             return Optional.of(new FailoverRisk(
                     SUBJECT,
                     title,
@@ -20,17 +22,17 @@ final class WriteRefusalDiagnosis {
                     "Start a replica. To write without one meanwhile, send 'CONFIG SET min-replicas-to-write 0' to "
                             + primary + "."));
         }
-        if (known.facts().limits().full()) {
+        if (readiness.facts().limits().full()) {
             return Optional.of(new FailoverRisk(
                     SUBJECT,
                     title,
                     "the primary " + primary + " has reached its maxmemory, and answers OOM",
                     "Delete keys, raise maxmemory, or set a maxmemory-policy that evicts keys."));
         }
-        if (known.facts().limits().noRoom()) {
+        if (readiness.facts().limits().noRoom()) {
             return Optional.of(new FailoverRisk(
                     SUBJECT,
-                    known.followed().service() + " refuses new clients",
+                    readiness.tracked().service() + " refuses new clients",
                     "the primary " + primary + " has reached its maxclients",
                     "Restart the application that holds too many connections, or raise maxclients."));
         }

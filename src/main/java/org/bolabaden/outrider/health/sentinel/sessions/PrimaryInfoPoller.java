@@ -18,22 +18,22 @@ import org.bolabaden.outrider.support.time.Deadline;
  * ends the connection, so the first answers of the next one show it. To be used on its event loop alone.
  */
 final class PrimaryInfoPoller {
-    private static final Duration ANSWER = Duration.ofMillis(500);
+    private static final Duration RESPONSE = Duration.ofMillis(500);
     private static final Duration SETTINGS_EVERY = Duration.ofMinutes(1);
     // INFO is asked this often, so that a recent count of keys is at hand to detect data loss after a restart.
     private static final Duration INFO_EVERY = Duration.ofMillis(1_900);
 
-    private final RedisConnection link;
+    private final RedisConnection connection;
     private final Consumer<UnaryOperator<PrimaryInfo>> listener;
     private Deadline settingsDue = Deadline.now();
     private Deadline infoDue = settingsDue;
 
-    PrimaryInfoPoller(RedisConnection link, Consumer<UnaryOperator<PrimaryInfo>> listener) {
-        this.link = link;
+    PrimaryInfoPoller(RedisConnection connection, Consumer<UnaryOperator<PrimaryInfo>> listener) {
+        this.connection = connection;
         this.listener = listener;
     }
 
-    /** Asks the questions that are due. */
+    /** Asks the requests that are due. */
     void ask() {
         if (settingsDue.hasPassed()) {
             settingsDue = Deadline.after(SETTINGS_EVERY);
@@ -41,26 +41,29 @@ final class PrimaryInfoPoller {
         }
         if (infoDue.hasPassed()) {
             infoDue = Deadline.after(INFO_EVERY);
-            link.ask(ANSWER, "INFO")
-                    .onSuccess(answer -> RedisInfoReply.parse(answer.text())
+            connection
+                    .ask(RESPONSE, "INFO")
+                    .onSuccess(response -> RedisInfoReply.parse(response.text())
                             .ifPresent(info -> listener.accept(facts -> facts.withInfo(info)
-                                    .withReplicas(AttachedReplicas.parse(answer.text()))
-                                    .withLimits(WriteRefusalConditions.parse(answer.text())))))
+                                    .withReplicas(AttachedReplicas.parse(response.text()))
+                                    .withLimits(WriteRefusalConditions.parse(response.text())))))
                     // After a refusal INFO is asked less often, because Redis logs each refusal of its ACL.
                     .onFailure(refused -> infoDue = settingsDue);
         }
     }
 
     private void askForSettings() {
-        link.ask(ANSWER, "CONFIG", "GET", "min-replicas-*")
-                .onSuccess(answer ->
-                        listener.accept(facts -> facts.withMinReplicas(ReplyParser.minReplicas(answer.words()))));
-        link.ask(ANSWER, "CONFIG", "GET", "save")
-                .onSuccess(answer -> listener.accept(facts -> facts.withSnapshots(snapshots(answer))));
+        connection
+                .ask(RESPONSE, "CONFIG", "GET", "min-replicas-*")
+                .onSuccess(response ->
+                        listener.accept(facts -> facts.withMinReplicas(ReplyParser.minReplicas(response.words()))));
+        connection
+                .ask(RESPONSE, "CONFIG", "GET", "save")
+                .onSuccess(response -> listener.accept(facts -> facts.withSnapshots(snapshots(response))));
     }
 
-    private static Optional<Boolean> snapshots(Reply answer) {
-        return Optional.ofNullable(ReplyParser.pairs(answer.words()).get("save"))
+    private static Optional<Boolean> snapshots(Reply response) {
+        return Optional.ofNullable(ReplyParser.pairs(response.words()).get("save"))
                 .map(rules -> !rules.isBlank());
     }
 }

@@ -42,18 +42,18 @@ import org.bolabaden.outrider.support.time.Deadline;
 public final class PrimarySwitchover {
     // How long to wait for all replicas to connect. A restarted former primary reports the role master for ten seconds,
     // and must then synchronise.
-    private static final Duration LONGEST_CONNECTING = Duration.ofSeconds(20);
+    private static final Duration MAX_CONNECTING = Duration.ofSeconds(20);
     // The wait is short, because Sentinels take a primary that is paused for down-after-milliseconds for dead.
-    private static final Duration LONGEST_CATCHING_UP = Duration.ofSeconds(1);
-    private static final Duration LONGEST_FAILOVER = Duration.ofSeconds(30);
+    private static final Duration MAX_CATCHING_UP = Duration.ofSeconds(1);
+    private static final Duration MAX_FAILOVER = Duration.ofSeconds(30);
     // The pause of writes is renewed at each poll, so that it ends soon if this process dies.
     private static final Duration PAUSE = Duration.ofSeconds(5);
-    private static final Duration LONGEST_ASKING = Duration.ofSeconds(5);
-    private static final Duration ANSWER = Duration.ofSeconds(2);
+    private static final Duration MAX_ASKING = Duration.ofSeconds(5);
+    private static final Duration RESPONSE = Duration.ofSeconds(2);
     private static final Duration LOOK = Duration.ofMillis(50);
 
     private final SentinelConnector connector;
-    private final SinglePrimaryService watch;
+    private final SinglePrimaryService service;
     private final Endpoint old;
     private final Supplier<Optional<Endpoint>> offered;
     private final EventSink events;
@@ -67,14 +67,14 @@ public final class PrimarySwitchover {
      */
     public PrimarySwitchover(
             SentinelConnector connector,
-            SinglePrimaryService watch,
+            SinglePrimaryService service,
             Endpoint old,
             Supplier<Optional<Endpoint>> offered,
             EventSink events,
             Consumer<String> unsafe) {
         this.unsafe = unsafe;
         this.connector = connector;
-        this.watch = watch;
+        this.service = service;
         this.old = old;
         this.offered = offered;
         this.events = events;
@@ -113,24 +113,24 @@ public final class PrimarySwitchover {
 
     private void holdWrites(boolean forced) throws Failed, InterruptedException {
         List<Endpoint> replicas = new ArrayList<>();
-        for (Endpoint server : watch.listed().keySet()) {
+        for (Endpoint server : service.listed().keySet()) {
             // A server that does not answer is skipped: it could not be proven to be the primary either.
             if (!server.equals(old) && tries(server, "ROLE").isPresent()) {
                 replicas.add(server);
             }
         }
-        Optional<Endpoint> behind = awaitOffset(replicas, 0, forced ? Duration.ZERO : LONGEST_CONNECTING);
+        Optional<Endpoint> behind = awaitOffset(replicas, 0, forced ? Duration.ZERO : MAX_CONNECTING);
         if (behind.isEmpty() || forced) {
             OptionalLong offset = pause();
             if (offset.isEmpty()) {
                 return;
             }
-            behind = awaitOffset(replicas, offset.getAsLong(), LONGEST_CATCHING_UP);
+            behind = awaitOffset(replicas, offset.getAsLong(), MAX_CATCHING_UP);
         }
         if (behind.isPresent()) {
             String why = behind.get() + " does not have all writes of the primary " + old;
             if (!forced) {
-                throw new Failed(why + ", and the sentinels of " + watch.service()
+                throw new Failed(why + ", and the sentinels of " + service.service()
                         + " might promote it: wait until it has caught up, or stop it; a forced drain moves"
                         + " the primary anyway");
             }
@@ -165,10 +165,10 @@ public final class PrimarySwitchover {
     /** Waits for the replicas, and returns the first one that is not connected and at this offset in time. */
     private Optional<Endpoint> awaitOffset(List<Endpoint> replicas, long offset, Duration within)
             throws InterruptedException {
-        Deadline end = Deadline.after(within);
+        Deadline deadline = Deadline.after(within);
         for (Endpoint replica : replicas) {
             while (!hasReached(replica, offset)) {
-                if (end.hasPassed()) {
+                if (deadline.hasPassed()) {
                     return Optional.of(replica);
                 }
                 rest();
@@ -187,23 +187,23 @@ public final class PrimarySwitchover {
     private void failOver() throws Failed, InterruptedException {
         renewPause();
         try {
-            await(connector.failover(watch.service()));
+            await(connector.failover(service.service()));
         } catch (Failed refused) {
-            throw new Failed("SENTINEL FAILOVER of " + watch.service() + ": " + refused.getMessage());
+            throw new Failed("SENTINEL FAILOVER of " + service.service() + ": " + refused.getMessage());
         }
     }
 
     private Endpoint awaitNext() throws Failed, InterruptedException {
-        Deadline end = Deadline.after(LONGEST_FAILOVER);
-        while (!end.hasPassed()) {
+        Deadline deadline = Deadline.after(MAX_FAILOVER);
+        while (!deadline.hasPassed()) {
             Optional<Endpoint> next = offered.get().filter(one -> !one.equals(old));
             if (next.isPresent()) {
                 return next.get();
             }
             rest();
         }
-        throw new Failed("its sentinels have begun a failover of " + watch.service()
-                + ", and no new primary is confirmed after " + LONGEST_FAILOVER.toSeconds()
+        throw new Failed("its sentinels have begun a failover of " + service.service()
+                + ", and no new primary is confirmed after " + MAX_FAILOVER.toSeconds()
                 + " s: look at 'outrider failovers'");
     }
 
@@ -218,7 +218,7 @@ public final class PrimarySwitchover {
         // it would acknowledge the paused writes, which would be lost.
         paused = false;
         try {
-            String host = use(next, link -> Future.succeededFuture(link.remoteAddress()));
+            String host = use(next, connection -> Future.succeededFuture(connection.remoteAddress()));
             ask(old, "REPLICAOF", host, Integer.toString(next.port()));
             paused = true;
             // A server without a configuration file refuses this command, which does no harm.
@@ -246,7 +246,7 @@ public final class PrimarySwitchover {
         String warning = "acknowledged writes may be lost: " + why;
         unsafe.accept(warning);
         events.emit(Event.warn("primary_move_unsafe")
-                .service(watch.service().value())
+                .service(service.service().value())
                 .backend(old)
                 .reason(warning));
     }
@@ -260,22 +260,22 @@ public final class PrimarySwitchover {
     }
 
     private Reply ask(Endpoint server, String... command) throws Failed, InterruptedException {
-        return use(server, link -> link.ask(ANSWER, command));
+        return use(server, connection -> connection.ask(RESPONSE, command));
     }
 
     private <T> T use(Endpoint server, Function<RedisConnection, Future<T>> what) throws Failed, InterruptedException {
-        return await(
-                connector.use(RolePollingSessions.place(watch.source(), server).orElseThrow(), what));
+        return await(connector.use(
+                RolePollingSessions.place(service.source(), server).orElseThrow(), what));
     }
 
-    private static <T> T await(CompletionStage<T> answer) throws Failed, InterruptedException {
+    private static <T> T await(CompletionStage<T> response) throws Failed, InterruptedException {
         try {
-            return answer.toCompletableFuture().get(LONGEST_ASKING.toMillis(), TimeUnit.MILLISECONDS);
+            return response.toCompletableFuture().get(MAX_ASKING.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException failed) {
             throw new Failed(
                     ConnectionError.why(Optional.ofNullable(failed.getCause()).orElse(failed)));
         } catch (TimeoutException silent) {
-            throw new Failed("no answer within " + LONGEST_ASKING.toSeconds() + " s");
+            throw new Failed("no answer within " + MAX_ASKING.toSeconds() + " s");
         }
     }
 }

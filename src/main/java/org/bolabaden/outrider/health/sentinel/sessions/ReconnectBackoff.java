@@ -15,14 +15,14 @@ final class ReconnectBackoff {
      * Returns how long to wait before the next attempt to connect.
      *
      * @param failures how many attempts in a row have failed; with none, the next attempt starts at once
-     * @param longest the upper limit of the wait
+     * @param max the upper limit of the wait
      * @param random a random number from 0 to 1
      */
-    static Duration after(int failures, Duration longest, double random) {
+    static Duration after(int failures, Duration max, double random) {
         if (failures == 0) {
             return Duration.ZERO;
         }
-        Duration full = new Backoff(FIRST, longest).after(failures);
+        Duration full = new Backoff(FIRST, max).after(failures);
         return Duration.ofNanos((long) (full.toNanos() * (MIN + (1 - MIN) * random)));
     }
 }

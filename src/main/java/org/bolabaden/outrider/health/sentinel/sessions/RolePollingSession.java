@@ -20,12 +20,12 @@ import org.bolabaden.outrider.support.time.Deadline;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks one Redis server for its ROLE: every second, every 200 ms if this node could be cut off with it, and every 25 ms when the
- * primary may change soon. It asks one question at a time. A question without an answer in half a second ends the
- * connection, because a stopped process keeps its connections open. Confined to its event loop.
+ * Asks one Redis server for its ROLE: every second, every 200 ms if this node could be cut off with it, and every 25 ms
+ * when the primary may change soon. It asks one request at a time. A request without a response in half a second ends
+ * the connection, because a stopped process keeps its connections open. Confined to its event loop.
  *
- * <p>While nothing happens, a replica gets {@code INFO replication} in place of every fifth {@code ROLE}. That answer also has the
- * replica's priority.
+ * <p>While nothing happens, a replica gets {@code INFO replication} in place of every fifth {@code ROLE}. That answer
+ * also has the replica's priority.
  */
 final class RolePollingSession {
     private static final Duration CALM = Duration.ofSeconds(1);
@@ -38,14 +38,14 @@ final class RolePollingSession {
     private static final Duration INFO_EVERY = Duration.ofMillis(4_500);
     // After a refusal INFO is asked less often, because Redis logs each refusal of its ACL.
     private static final Duration INFO_AFTER_REFUSAL = Duration.ofMinutes(1);
-    private static final Duration ANSWER = Duration.ofMillis(500);
-    private static final Duration LONGEST_WAIT = Duration.ofSeconds(2);
-    private static final Duration LONGEST_URGENT_WAIT = Duration.ofMillis(50);
+    private static final Duration RESPONSE = Duration.ofMillis(500);
+    private static final Duration MAX_WAIT = Duration.ofSeconds(2);
+    private static final Duration MAX_URGENT_WAIT = Duration.ofMillis(50);
     // A server that breaks the protocol is not Redis and will hardly become one, so it is retried rarely.
-    private static final Duration LONGEST_WAIT_AFTER_PROTOCOL_ERROR = Duration.ofSeconds(30);
+    private static final Duration MAX_WAIT_AFTER_PROTOCOL_ERROR = Duration.ofSeconds(30);
 
-    private final ConnectionTarget place;
-    private final RedisConnector dialer;
+    private final ConnectionTarget target;
+    private final RedisConnector connector;
     private final InstantSource clock;
     private final RolePollingSessions listener;
 
@@ -61,18 +61,18 @@ final class RolePollingSession {
     private int replicas;
     private Deadline infoDue = Deadline.now();
     private boolean closed;
-    private @Nullable PrimaryInfoPoller questions;
+    private @Nullable PrimaryInfoPoller requests;
 
     RolePollingSession(
-            ConnectionTarget place, RedisConnector dialer, InstantSource clock, RolePollingSessions listener) {
-        this.place = place;
-        this.dialer = dialer;
+            ConnectionTarget target, RedisConnector connector, InstantSource clock, RolePollingSessions listener) {
+        this.target = target;
+        this.connector = connector;
         this.clock = clock;
         this.listener = listener;
     }
 
     ConnectionTarget place() {
-        return place;
+        return target;
     }
 
     /**
@@ -87,7 +87,7 @@ final class RolePollingSession {
         watchedClosely = closely;
         urgent = soon;
         if (primary && !offered) {
-            questions = null;
+            requests = null;
         }
         offered = primary;
         // If a timer is waiting for the next ROLE request or connection attempt, make that attempt or request now.
@@ -101,7 +101,7 @@ final class RolePollingSession {
             return;
         }
         int attempt = ++generation;
-        dialer.dial(place, attempt, ANSWER).onComplete(done -> {
+        connector.dial(target, attempt, RESPONSE).onComplete(done -> {
             if (closed || attempt != generation) {
                 if (done.succeeded()) {
                     done.result().close();
@@ -118,17 +118,17 @@ final class RolePollingSession {
     }
 
     private void ask() {
-        RedisConnection open = link;
-        if (open == null) {
+        RedisConnection connection = link;
+        if (connection == null) {
             return;
         }
         int attempt = generation;
         Instant asked = clock.instant();
         if (replica && !urgent && infoDue.hasPassed()) {
-            askForInfo(open, attempt, asked);
+            askForInfo(connection, attempt, asked);
             return;
         }
-        open.ask(ANSWER, "ROLE").onComplete(done -> {
+        connection.ask(RESPONSE, "ROLE").onComplete(done -> {
             if (attempt != generation) {
                 return;
             }
@@ -140,9 +140,12 @@ final class RolePollingSession {
         });
     }
 
-    /** Asks a replica for its role and priority. After a refusal, or an answer that is no replica's, it asks for ROLE at once. */
-    private void askForInfo(RedisConnection open, int attempt, Instant asked) {
-        open.ask(ANSWER, "INFO", "replication").onComplete(done -> {
+    /**
+     * Asks a replica for its role and priority. After a refusal, or a response that is no replica's, it asks for ROLE
+     * at once.
+     */
+    private void askForInfo(RedisConnection connection, int attempt, Instant asked) {
+        connection.ask(RESPONSE, "INFO", "replication").onComplete(done -> {
             if (attempt != generation) {
                 return;
             }
@@ -158,11 +161,11 @@ final class RolePollingSession {
         });
     }
 
-    private void answered(int attempt, Reply answer, Instant asked) {
-        replicas = ReplyParser.replicas(answer);
-        Optional<RedisRole> role = ReplyParser.role(answer);
+    private void answered(int attempt, Reply response, Instant asked) {
+        replicas = ReplyParser.replicas(response);
+        Optional<RedisRole> role = ReplyParser.role(response);
         // A replica whose primary has no address still counts as a valid answer.
-        if (role.isEmpty() && answer.words().indexOf("slave") != 0) {
+        if (role.isEmpty() && response.words().indexOf("slave") != 0) {
             lost(attempt, new RedisProtocolException("its answer to ROLE is not understood"));
             return;
         }
@@ -186,27 +189,28 @@ final class RolePollingSession {
     }
 
     /**
-     * Returns the pause between two questions to a closely watched primary. Each answer takes a moment, so the questions drift until
-     * they meet the other timers, and then stay with them. With a single replica they go on drifting: it acknowledges a little less
-     * than once a second, and {@code ReplicaAcks} expects that within five questions.
+     * Returns the pause between two requests to a closely watched primary. Each response takes a moment, so the
+     * requests drift until they meet the other timers, and then stay with them. With a single replica they go on
+     * drifting: it acknowledges a little less than once a second, and {@code ReplicaAcks} expects that within five
+     * requests.
      */
     static Duration closePause(int replicas, Duration untilShared) {
         return replicas > 1 && untilShared.compareTo(IN_STEP) >= 0 ? untilShared : OFFERED;
     }
 
     private void askForFacts() {
-        RedisConnection open = link;
-        if (open == null || !offered) {
+        RedisConnection connection = link;
+        if (connection == null || !offered) {
             return;
         }
-        if (questions == null) {
-            questions = new PrimaryInfoPoller(open, change -> {
+        if (requests == null) {
+            requests = new PrimaryInfoPoller(connection, change -> {
                 if (offered) {
                     listener.learned(this, change);
                 }
             });
         }
-        questions.ask();
+        requests.ask();
     }
 
     private void lost(int attempt, Throwable why) {
@@ -215,20 +219,20 @@ final class RolePollingSession {
         }
         hangUp();
         listener.down(this, ConnectionError.why(why));
-        Duration longest = why instanceof RedisProtocolException
-                ? LONGEST_WAIT_AFTER_PROTOCOL_ERROR
-                : urgent ? LONGEST_URGENT_WAIT : LONGEST_WAIT;
+        Duration max = why instanceof RedisProtocolException
+                ? MAX_WAIT_AFTER_PROTOCOL_ERROR
+                : urgent ? MAX_URGENT_WAIT : MAX_WAIT;
         wake(ReconnectBackoff.after(
-                failedAttempts, longest, ThreadLocalRandom.current().nextDouble()));
+                failedAttempts, max, ThreadLocalRandom.current().nextDouble()));
         failedAttempts++;
     }
 
-    /** Schedules the next question, or the next connection attempt if the server is not connected. */
+    /** Schedules the next request, or the next connection attempt if the server is not connected. */
     private void wake(Duration in) {
         if (timer >= 0) {
-            dialer.vertx().cancelTimer(timer);
+            connector.vertx().cancelTimer(timer);
         }
-        timer = dialer.vertx().setTimer(Math.max(1, in.toMillis()), fired -> {
+        timer = connector.vertx().setTimer(Math.max(1, in.toMillis()), fired -> {
             timer = -1;
             if (link == null) {
                 connect();
@@ -240,19 +244,19 @@ final class RolePollingSession {
 
     private void hangUp() {
         generation++;
-        RedisConnection open = link;
+        RedisConnection connection = link;
         link = null;
-        questions = null;
+        requests = null;
         replica = false;
-        if (open != null) {
-            open.close();
+        if (connection != null) {
+            connection.close();
         }
     }
 
     void close() {
         closed = true;
         if (timer >= 0) {
-            dialer.vertx().cancelTimer(timer);
+            connector.vertx().cancelTimer(timer);
         }
         hangUp();
     }

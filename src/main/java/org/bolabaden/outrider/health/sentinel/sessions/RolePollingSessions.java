@@ -32,8 +32,8 @@ import org.jspecify.annotations.Nullable;
  * other server. Confined to its event loop; any thread may read the snapshots.
  */
 final class RolePollingSessions {
-    private final RedisConnector dialer;
-    private final HostResolver names;
+    private final RedisConnector connector;
+    private final HostResolver resolver;
     private final SentinelObservationBuffer out;
     private final InstantSource clock;
     private final Map<ConnectionTarget, Member> members = new HashMap<>();
@@ -55,9 +55,10 @@ final class RolePollingSessions {
         }
     }
 
-    RolePollingSessions(RedisConnector dialer, HostResolver names, SentinelObservationBuffer out, InstantSource clock) {
-        this.dialer = dialer;
-        this.names = names;
+    RolePollingSessions(
+            RedisConnector connector, HostResolver resolver, SentinelObservationBuffer out, InstantSource clock) {
+        this.connector = connector;
+        this.resolver = resolver;
         this.out = out;
         this.clock = clock;
     }
@@ -70,23 +71,23 @@ final class RolePollingSessions {
      */
     void follow(Collection<SinglePrimaryService> watches, Set<ServiceName> urgent, Map<Endpoint, Boolean> offered) {
         Instant now = clock.instant();
-        Map<ConnectionTarget, Map<ServiceName, SinglePrimaryService>> wanted = wanted(watches);
-        wanted.forEach((place, services) -> {
-            Member member = members.get(place);
+        Map<ConnectionTarget, Map<ServiceName, SinglePrimaryService>> desired = wanted(watches);
+        desired.forEach((target, services) -> {
+            Member member = members.get(target);
             if (member == null) {
-                member = new Member(new RolePollingSession(place, dialer, clock, this), now);
-                members.put(place, member);
+                member = new Member(new RolePollingSession(target, connector, clock, this), now);
+                members.put(target, member);
                 member.session.connect();
             }
             member.watches.clear();
             member.watches.putAll(services);
             member.session.setPace(
                     services.keySet().stream().anyMatch(urgent::contains),
-                    offered.containsKey(place.address()),
-                    offered.getOrDefault(place.address(), false));
+                    offered.containsKey(target.address()),
+                    offered.getOrDefault(target.address(), false));
         });
         for (Member member : List.copyOf(members.values())) {
-            if (!wanted.containsKey(member.session.place())) {
+            if (!desired.containsKey(member.session.place())) {
                 members.remove(member.session.place());
                 unpromotable.remove(member.session.place().address());
                 member.session.close();
@@ -100,15 +101,15 @@ final class RolePollingSessions {
 
     private static Map<ConnectionTarget, Map<ServiceName, SinglePrimaryService>> wanted(
             Collection<SinglePrimaryService> watches) {
-        Map<ConnectionTarget, Map<ServiceName, SinglePrimaryService>> wanted = new HashMap<>();
-        for (SinglePrimaryService watch : watches) {
-            for (Endpoint address : watch.listed().keySet()) {
-                place(watch.source(), address)
-                        .ifPresent(place -> wanted.computeIfAbsent(place, fresh -> new HashMap<>())
-                                .put(watch.service(), watch));
+        Map<ConnectionTarget, Map<ServiceName, SinglePrimaryService>> desired = new HashMap<>();
+        for (SinglePrimaryService service : watches) {
+            for (Endpoint address : service.listed().keySet()) {
+                place(service.source(), address)
+                        .ifPresent(target -> desired.computeIfAbsent(target, fresh -> new HashMap<>())
+                                .put(service.service(), service));
             }
         }
-        return wanted;
+        return desired;
     }
 
     /**
@@ -134,9 +135,9 @@ final class RolePollingSessions {
             member.watches.forEach((service, watch) -> {
                 RedisRole said = role instanceof RedisRole.Replica replica
                         ? new RedisRole.Replica(
-                                names.canonical(replica.of(), watch.listed().keySet()), replica.linked())
+                                resolver.canonical(replica.of(), watch.listed().keySet()), replica.linked())
                         : role;
-                // An answer that finds the buffer full is dropped; the next one follows within a second.
+                // A response that finds the buffer full is dropped; the next one follows within a second.
                 out.offer(new SentinelObservationMessage(
                         service,
                         new SentinelObservation.Answered(now, session.place().address(), said, asked)));
@@ -153,12 +154,12 @@ final class RolePollingSessions {
         Map<Endpoint, PrimaryInfo> next = new HashMap<>(facts.get());
         List<Endpoint> listed = of(session).stream()
                 .flatMap(member -> member.watches.values().stream())
-                .flatMap(watch -> watch.listed().keySet().stream())
+                .flatMap(service -> service.listed().keySet().stream())
                 .toList();
         next.put(
                 primary,
                 change.apply(facts.get().getOrDefault(primary, PrimaryInfo.NONE))
-                        .spelled(replica -> names.canonical(replica, listed)));
+                        .spelled(replica -> resolver.canonical(replica, listed)));
         facts.set(Map.copyOf(next));
     }
 

@@ -40,9 +40,9 @@ import org.eclipse.microprofile.reactive.messaging.spi.Connector;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The incoming connector {@code redis-sentinel}. It puts a {@link SentinelObservationMessage} on its one channel for everything that
- * a Sentinel or a listed Redis server says. {@link #follow} tells it which servers to listen to, because the registry
- * changes at run time.
+ * The incoming connector {@code redis-sentinel}. It puts a {@link SentinelObservationMessage} on its one channel for
+ * everything that a Sentinel or a listed Redis server says. {@link #follow} tells it which servers to listen to,
+ * because the registry changes at run time.
  *
  * <p>All its work runs on one event loop. The channel's buffer is bounded: a signal that does not fit is dropped and
  * its Sentinel is asked again, so a slow stage gets the present state late instead of a long backlog.
@@ -53,7 +53,7 @@ public class SentinelConnector implements InboundConnector {
     // The buffer holds twice the signals of twenty masters that fail over at once at three Sentinels.
     private static final int CAPACITY = 4_096;
     // The largest answer is that to SENTINEL SENTINELS, with some 600 bytes for each Sentinel.
-    private static final int LARGEST_ANSWER = 1024 * 1024;
+    private static final int MAX_RESPONSE = 1024 * 1024;
     private static final Duration CONNECTING = Duration.ofSeconds(1);
 
     private final SentinelObservationBuffer buffer = new SentinelObservationBuffer(CAPACITY);
@@ -62,7 +62,7 @@ public class SentinelConnector implements InboundConnector {
     private final WorkerExecutor fileWorkers;
     private volatile @Nullable Sessions sessions;
 
-    private record Sessions(RedisConnector dialer, SentinelSessions sentinels, RolePollingSessions roles) {}
+    private record Sessions(RedisConnector connector, SentinelSessions sentinels, RolePollingSessions roles) {}
 
     /** Creates the connector on the stages' event loop. */
     public SentinelConnector(@Identifier("stages") Vertx vertx) {
@@ -85,18 +85,18 @@ public class SentinelConnector implements InboundConnector {
      */
     public void start(OutboundAddressPolicy addresses, EventSink events) {
         InstantSource clock = InstantSource.system();
-        HostResolver names = new HostResolver(
+        HostResolver resolver = new HostResolver(
                 nameWorkers,
                 host -> addresses.require(
                         host, HostResolver.Lookup.ofTheMachine().of(host)),
                 clock,
                 () -> LocalInterfaceAddresses.read().all());
-        RedisConnector dialer = new RedisConnector(
-                loop.owner(), fileWorkers, names, LARGEST_ANSWER, new PasswordlessServerReporter(events));
+        RedisConnector connector = new RedisConnector(
+                loop.owner(), fileWorkers, resolver, MAX_RESPONSE, new PasswordlessServerReporter(events));
         sessions = new Sessions(
-                dialer,
-                new SentinelSessions(dialer, names, buffer, clock, events),
-                new RolePollingSessions(dialer, names, buffer, clock));
+                connector,
+                new SentinelSessions(connector, resolver, buffer, clock, events),
+                new RolePollingSessions(connector, resolver, buffer, clock));
     }
 
     /**
@@ -110,10 +110,10 @@ public class SentinelConnector implements InboundConnector {
             Collection<SinglePrimaryService> watches, Set<ServiceName> urgent, Map<Endpoint, Boolean> offered) {
         Sessions all = sessions;
         if (all != null) {
-            List<SinglePrimaryService> wanted = List.copyOf(watches);
+            List<SinglePrimaryService> desired = List.copyOf(watches);
             loop.runOnContext(ignored -> {
-                all.sentinels().follow(wanted, urgent);
-                all.roles().follow(wanted, urgent, offered);
+                all.sentinels().follow(desired, urgent);
+                all.roles().follow(desired, urgent, offered);
             });
         }
     }
@@ -130,11 +130,11 @@ public class SentinelConnector implements InboundConnector {
     /**
      * Runs the action on a new connection to the server, and closes it. Up to two addresses of a host name are tried.
      */
-    <T> CompletionStage<T> use(ConnectionTarget place, Function<RedisConnection, Future<T>> what) {
-        return onLoop(all -> all.dialer()
-                .dial(place, 0, CONNECTING)
-                .recover(failed -> all.dialer().dial(place, 1, CONNECTING))
-                .compose(link -> what.apply(link).onComplete(done -> link.close())));
+    <T> CompletionStage<T> use(ConnectionTarget target, Function<RedisConnection, Future<T>> what) {
+        return onLoop(all -> all.connector()
+                .dial(target, 0, CONNECTING)
+                .recover(failed -> all.connector().dial(target, 1, CONNECTING))
+                .compose(connection -> what.apply(connection).onComplete(done -> connection.close())));
     }
 
     private <T> CompletionStage<T> onLoop(Function<Sessions, Future<T>> work) {

@@ -24,7 +24,7 @@ import org.bolabaden.outrider.support.names.HostResolver;
  * @param watched those of its replicas that it lists; none if the login may not ask for them
  */
 public record SentinelFailoverReadiness(
-        SentinelMasterReply view,
+        SentinelMasterReply reply,
         int quorum,
         int replicas,
         Optional<List<Peer>> peers,
@@ -46,25 +46,25 @@ public record SentinelFailoverReadiness(
      * Another Sentinel, as this one knows it.
      *
      * @param address the address that the other Sentinel announces
-     * @param down whether this Sentinel gets no answer there
+     * @param down whether this Sentinel gets no response there
      */
     public record Peer(SentinelId id, Endpoint address, boolean down) {}
 
     /**
-     * Reads the answers of one Sentinel.
+     * Reads the responses of one Sentinel.
      *
      * @param master the fields of {@code SENTINEL MASTER}
      * @param others the fields of each entry of {@code SENTINEL SENTINELS}
      * @param replicas the fields of each entry of {@code SENTINEL REPLICAS}
      */
     public static SentinelFailoverReadiness of(
-            SentinelMasterReply view,
+            SentinelMasterReply reply,
             Map<String, String> master,
             Optional<List<Map<String, String>>> others,
             List<Map<String, String>> replicas,
             boolean tilt) {
         return new SentinelFailoverReadiness(
-                view,
+                reply,
                 count(master, "quorum"),
                 count(master, "num-slaves"),
                 others.map(SentinelFailoverReadiness::peers),
@@ -84,7 +84,7 @@ public record SentinelFailoverReadiness(
     }
 
     public boolean callsPrimaryDown() {
-        return view.flags().contains(SentinelMasterReply.Flag.SUBJECTIVELY_DOWN);
+        return reply.flags().contains(SentinelMasterReply.Flag.SUBJECTIVELY_DOWN);
     }
 
     /** Returns true if the Sentinel calls the primary down, or will when its timers allow. */
@@ -107,17 +107,19 @@ public record SentinelFailoverReadiness(
     }
 
     /** Returns these facts with the addresses spelled as in the registry. */
-    SentinelFailoverReadiness canonical(TrackedService about, HostResolver names) {
+    SentinelFailoverReadiness canonical(TrackedService tracked, HostResolver resolver) {
         UnaryOperator<Peer> spelled =
-                peer -> new Peer(peer.id(), names.canonical(peer.address(), about.sentinels()), peer.down());
+                peer -> new Peer(peer.id(), resolver.canonical(peer.address(), tracked.sentinels()), peer.down());
         return new SentinelFailoverReadiness(
-                about.canonical(view, names),
+                tracked.canonical(reply, resolver),
                 quorum,
                 replicas,
                 peers.map(all -> all.stream().map(spelled).toList()),
                 watched.stream()
                         .map(one -> new SentinelReplicaReply(
-                                names.canonical(one.address(), about.listed().keySet()), one.flaw()))
+                                resolver.canonical(
+                                        one.address(), tracked.listed().keySet()),
+                                one.flaw()))
                         .toList(),
                 timers);
     }

@@ -24,12 +24,12 @@ final class SentinelObservationBuffer implements Flow.Publisher<Message<Sentinel
     }
 
     /** Adds the signal, or returns false if the buffer is full. */
-    boolean offer(SentinelObservationMessage signal) {
+    boolean offer(SentinelObservationMessage message) {
         if (waiting.remainingCapacity() == 0) {
             refused.incrementAndGet();
             return false;
         }
-        channel.onNext(Message.of(signal));
+        channel.onNext(Message.of(message));
         return true;
     }
 

@@ -46,11 +46,11 @@ final class SentinelObservationSequencer {
     }
 
     /** Passes on the Sentinel's view. Returns false if the buffer is full; the Sentinel must then be asked again. */
-    boolean viewed(Instant at, SentinelId id, SentinelMasterReply view, Map<SentinelId, Endpoint> others) {
+    boolean viewed(Instant at, SentinelId id, SentinelMasterReply reply, Map<SentinelId, Endpoint> others) {
         if (shown.filter(other -> !other.equals(id)).isPresent()) {
             lost(at);
         }
-        if (!settled() || !out.test(new SentinelObservation.Viewed(at, id, address, view, others))) {
+        if (!settled() || !out.test(new SentinelObservation.Viewed(at, id, address, reply, others))) {
             return false;
         }
         shown = Optional.of(id);
@@ -65,14 +65,14 @@ final class SentinelObservationSequencer {
 
     /** Passes on an event of the Sentinel. Returns true if it was passed on, or is held until the first view. */
     boolean heard(Instant at, SentinelId id, SentinelEvent event) {
-        SentinelObservation signal = new SentinelObservation.Heard(at, id, address, event);
-        if (shown.isPresent() && held.isEmpty() && out.test(signal)) {
+        SentinelObservation observation = new SentinelObservation.Heard(at, id, address, event);
+        if (shown.isPresent() && held.isEmpty() && out.test(observation)) {
             return true;
         }
         if (held.size() == MAX_HELD) {
             held.removeFirst();
         }
-        held.addLast(signal);
+        held.addLast(observation);
         return shown.isEmpty();
     }
 

@@ -33,11 +33,11 @@ import org.jspecify.annotations.Nullable;
  * more often when a primary may change soon. Subscribing comes first, so that no event is missed.
  *
  * <p>The session has two connections: one is subscribed, the other asks. A stopped Sentinel keeps both open and says
- * nothing, so a question without an answer in a second closes both. The subscribed connection gets a PING every five
+ * nothing, so a request without a response in a second closes both. The subscribed connection gets a PING every five
  * seconds.
  *
  * <p>While nothing happens, four of five rounds ask only {@code SENTINEL MASTER}, because the Sentinel also publishes
- * everything that the other questions tell.
+ * everything that the other requests tell.
  *
  * <p>Confined to its event loop.
  */
@@ -46,16 +46,16 @@ final class SentinelSession {
     static final Duration URGENT = Duration.ofMillis(200);
     private static final Duration THOROUGHLY = Duration.ofSeconds(5);
     private static final Duration CONNECT = Duration.ofSeconds(1);
-    private static final Duration ANSWER = Duration.ofSeconds(1);
-    private static final Duration LONGEST_WAIT = Duration.ofSeconds(2);
+    private static final Duration RESPONSE = Duration.ofSeconds(1);
+    private static final Duration MAX_WAIT = Duration.ofSeconds(2);
     // A server that breaks the protocol is not a Sentinel and will hardly become one, so it is retried rarely.
-    private static final Duration LONGEST_WAIT_AFTER_PROTOCOL_ERROR = Duration.ofSeconds(30);
+    private static final Duration MAX_WAIT_AFTER_PROTOCOL_ERROR = Duration.ofSeconds(30);
     // Only a connection that lasts this long resets the backoff; else a Sentinel that answers and hangs up is redialled
     // without a pause.
     private static final Duration STEADY = Duration.ofSeconds(5);
 
-    private final ConnectionTarget place;
-    private final RedisConnector dialer;
+    private final ConnectionTarget target;
+    private final RedisConnector connector;
     private final SentinelSessions listener;
     private final Map<String, Map<SentinelId, Endpoint>> othersByMaster = new HashMap<>();
 
@@ -64,7 +64,7 @@ final class SentinelSession {
     private Set<ServiceName> urgent = Set.of();
     private int failedAttempts;
     private @Nullable RedisConnection events;
-    private @Nullable RedisConnection questions;
+    private @Nullable RedisConnection requests;
     private @Nullable SentinelId id;
     // Numbers the present connections, so that late results of earlier connections are dropped.
     private int generation;
@@ -75,19 +75,19 @@ final class SentinelSession {
     private boolean tilt;
     private boolean subscriptionRefused;
     private long ticker;
-    private Deadline nextQuestion = Deadline.now();
+    private Deadline nextRequest = Deadline.now();
     private Deadline nextPing = Deadline.now();
     private boolean closed;
 
-    SentinelSession(ConnectionTarget place, RedisConnector dialer, SentinelSessions listener) {
-        this.place = place;
-        this.dialer = dialer;
+    SentinelSession(ConnectionTarget target, RedisConnector connector, SentinelSessions listener) {
+        this.target = target;
+        this.connector = connector;
         this.listener = listener;
         awaitTick();
     }
 
     ConnectionTarget place() {
-        return place;
+        return target;
     }
 
     /** Returns the Sentinel's id, or empty while it is not connected. */
@@ -98,16 +98,17 @@ final class SentinelSession {
     /**
      * Sets the masters that the Sentinel is asked about.
      *
-     * @param soon the services whose primary may change soon; each new one causes a question at once, on which {@code PartitionState} relies
+     * @param soon the services whose primary may change soon; each new one causes a request at once, on which
+     *     {@code PartitionState} relies
      */
-    void about(Set<String> wanted, Set<ServiceName> soon) {
-        boolean more = !masters.containsAll(wanted);
+    void about(Set<String> desired, Set<ServiceName> soon) {
+        boolean more = !masters.containsAll(desired);
         boolean sooner = !urgent.containsAll(soon);
-        masters = Set.copyOf(wanted);
+        masters = Set.copyOf(desired);
         urgent = soon;
         othersByMaster.keySet().retainAll(masters);
         if (sooner) {
-            dialer.vertx().cancelTimer(ticker);
+            connector.vertx().cancelTimer(ticker);
             awaitTick();
         }
         if (more || sooner) {
@@ -120,8 +121,8 @@ final class SentinelSession {
             return;
         }
         int own = ++generation;
-        Future<RedisConnection> first = dialer.dial(place, own, CONNECT);
-        Future<RedisConnection> second = dialer.dial(place, own, CONNECT);
+        Future<RedisConnection> first = connector.dial(target, own, CONNECT);
+        Future<RedisConnection> second = connector.dial(target, own, CONNECT);
         Future.join(first, second).onComplete(done -> {
             if (closed || own != generation || done.failed()) {
                 first.onSuccess(RedisConnection::close);
@@ -137,13 +138,13 @@ final class SentinelSession {
 
     private void connected(int own, RedisConnection subscribed, RedisConnection asked) {
         events = subscribed;
-        questions = asked;
+        requests = asked;
         steadyFrom = Deadline.after(STEADY);
         subscribed.listen(message -> heard(own, message), why -> lost(own, why));
         asked.listen(message -> {}, why -> lost(own, why));
-        asked.ask(ANSWER, "SENTINEL", "MYID")
+        asked.ask(RESPONSE, "SENTINEL", "MYID")
                 .onFailure(fault -> lost(own, fault))
-                .onSuccess(answer -> identified(own, subscribed, answer.text()));
+                .onSuccess(response -> identified(own, subscribed, response.text()));
     }
 
     private void identified(int own, RedisConnection subscribed, String name) {
@@ -157,8 +158,8 @@ final class SentinelSession {
         id = new SentinelId(name);
         nextPing = Deadline.after(THOROUGHLY.minus(URGENT));
         subscribed
-                .ask(ANSWER, "PSUBSCRIBE", "*")
-                .onSuccess(answer -> subscribed(own))
+                .ask(RESPONSE, "PSUBSCRIBE", "*")
+                .onSuccess(response -> subscribed(own))
                 .onFailure(fault -> notSubscribed(own, fault));
     }
 
@@ -200,7 +201,7 @@ final class SentinelSession {
 
     /** Schedules the next tick. All sessions tick at the same instant, because waking up costs more than asking. */
     private void awaitTick() {
-        ticker = dialer.vertx().setTimer(TimerCoalescer.millisToNext(urgent.isEmpty() ? CALM : URGENT), fired -> {
+        ticker = connector.vertx().setTimer(TimerCoalescer.millisToNext(urgent.isEmpty() ? CALM : URGENT), fired -> {
             awaitTick();
             tick();
         });
@@ -216,7 +217,7 @@ final class SentinelSession {
             nextPing = Deadline.after(THOROUGHLY.minus(URGENT));
             ping(generation, subscribed);
         }
-        if (nextQuestion.hasPassed()) {
+        if (nextRequest.hasPassed()) {
             ask(thorough
                     || !urgent.isEmpty()
                     || tilt
@@ -227,7 +228,7 @@ final class SentinelSession {
 
     /** Pings the subscribed connection. A refusal also counts as a sign of life. */
     private void ping(int own, RedisConnection subscribed) {
-        subscribed.ask(ANSWER, "PING").onFailure(fault -> {
+        subscribed.ask(RESPONSE, "PING").onFailure(fault -> {
             if (!(fault instanceof RedisErrorReplyException)) {
                 lost(own, fault);
             }
@@ -240,20 +241,20 @@ final class SentinelSession {
      * @return completes when the failover has begun; fails if the Sentinel is not connected or refuses
      */
     Future<Void> failover(String master) {
-        RedisConnection link = questions;
-        return link == null || id == null
-                ? Future.failedFuture("sentinel " + place.address() + " is not connected")
-                : link.ask(ANSWER, "SENTINEL", "FAILOVER", master).mapEmpty();
+        RedisConnection connection = requests;
+        return connection == null || id == null
+                ? Future.failedFuture("sentinel " + target.address() + " is not connected")
+                : connection.ask(RESPONSE, "SENTINEL", "FAILOVER", master).mapEmpty();
     }
 
-    /** Asks about every master now, or once more when the answers to the questions under way are in. */
+    /** Asks about every master now, or once more when the responses to the requests under way are in. */
     void ask() {
         ask(true);
     }
 
     private void ask(boolean thorough) {
-        RedisConnection link = questions;
-        if (link == null || id == null) {
+        RedisConnection connection = requests;
+        if (connection == null || id == null) {
             return;
         }
         if (asking) {
@@ -262,14 +263,15 @@ final class SentinelSession {
         }
         asking = true;
         askAgain = false;
-        nextQuestion = Deadline.after(URGENT);
+        nextRequest = Deadline.after(URGENT);
         int own = generation;
-        List<Future<?>> answers = new ArrayList<>();
+        List<Future<?>> responses = new ArrayList<>();
         if (thorough) {
-            answers.add(link.ask(ANSWER, "INFO", "sentinel").onSuccess(info -> informed(own, info.text())));
+            responses.add(connection.ask(RESPONSE, "INFO", "sentinel").onSuccess(info -> informed(own, info.text())));
         }
-        masters.forEach(master -> answers.add(thorough ? ask(own, link, master) : askBriefly(own, link, master)));
-        Future.join(answers).onComplete(done -> {
+        masters.forEach(
+                master -> responses.add(thorough ? ask(own, connection, master) : askBriefly(own, connection, master)));
+        Future.join(responses).onComplete(done -> {
             if (own == generation) {
                 asking = false;
                 if (askAgain) {
@@ -290,16 +292,16 @@ final class SentinelSession {
         });
     }
 
-    private Future<?> ask(int own, RedisConnection link, String master) {
-        Future<Reply> view = link.ask(ANSWER, "SENTINEL", "MASTER", master);
-        Future<Reply> address = link.ask(ANSWER, "SENTINEL", "GET-MASTER-ADDR-BY-NAME", master);
-        Future<Reply> others = link.ask(ANSWER, "SENTINEL", "SENTINELS", master);
+    private Future<?> ask(int own, RedisConnection connection, String master) {
+        Future<Reply> view = connection.ask(RESPONSE, "SENTINEL", "MASTER", master);
+        Future<Reply> address = connection.ask(RESPONSE, "SENTINEL", "GET-MASTER-ADDR-BY-NAME", master);
+        Future<Reply> others = connection.ask(RESPONSE, "SENTINEL", "SENTINELS", master);
         return Future.join(view, address, others).onComplete(done -> {
             if (own != generation) {
                 return;
             }
             if (view.succeeded()) {
-                answered(own, link, master, view.result(), known(address), known(others));
+                answered(own, connection, master, view.result(), known(address), known(others));
             } else if (view.cause() instanceof RedisErrorReplyException refused
                     && String.valueOf(refused.getMessage()).contains("No such master")) {
                 useful();
@@ -311,11 +313,11 @@ final class SentinelSession {
     }
 
     /**
-     * Asks only for the master's view. If the view shows any trouble, it is dropped and all questions are asked,
+     * Asks only for the master's view. If the view shows any trouble, it is dropped and all requests are asked,
      * because during a failover the view alone may name the wrong address.
      */
-    private Future<?> askBriefly(int own, RedisConnection link, String master) {
-        return link.ask(ANSWER, "SENTINEL", "MASTER", master).andThen(view -> {
+    private Future<?> askBriefly(int own, RedisConnection connection, String master) {
+        return connection.ask(RESPONSE, "SENTINEL", "MASTER", master).andThen(view -> {
             if (own != generation) {
                 return;
             }
@@ -336,13 +338,18 @@ final class SentinelSession {
         });
     }
 
-    /** Returns the reply, or null if the question failed, as it does for a login without the permission. */
-    private static @Nullable Reply known(AsyncResult<Reply> answer) {
-        return answer.succeeded() ? answer.result() : null;
+    /** Returns the reply, or null if the request failed, as it does for a login without the permission. */
+    private static @Nullable Reply known(AsyncResult<Reply> response) {
+        return response.succeeded() ? response.result() : null;
     }
 
     private void answered(
-            int own, RedisConnection link, String master, Reply view, @Nullable Reply address, @Nullable Reply others) {
+            int own,
+            RedisConnection connection,
+            String master,
+            Reply view,
+            @Nullable Reply address,
+            @Nullable Reply others) {
         Map<String, String> fields = ReplyParser.pairs(view.words());
         Optional<SentinelMasterReply> seen = ReplyParser.master(fields, address == null ? List.of() : address.words());
         if (seen.isEmpty() && fields.getOrDefault("ip", "?").isEmpty()) {
@@ -362,7 +369,7 @@ final class SentinelSession {
         othersByMaster.put(master, named);
         listener.viewed(this, master, seen.get(), named);
         Optional<List<Map<String, String>>> peers = others == null ? Optional.empty() : Optional.of(sentinels);
-        replicas.ask(link, master, seen.get(), ReplyParser.number(fields, "num-slaves"))
+        replicas.ask(connection, master, seen.get(), ReplyParser.number(fields, "num-slaves"))
                 .onSuccess(watched -> {
                     if (own == generation) {
                         listener.learned(
@@ -371,7 +378,7 @@ final class SentinelSession {
                 });
     }
 
-    /** Reports the Sentinel as up once it answers a question; a login that may only subscribe is of no use. */
+    /** Reports the Sentinel as up once it answers a request; a login that may only subscribe is of no use. */
     private void useful() {
         if (!useful) {
             useful = true;
@@ -389,10 +396,10 @@ final class SentinelSession {
         failedAttempts = steady ? 0 : failedAttempts + 1;
         useful = false;
         listener.down(this, ConnectionError.why(why));
-        Duration longest = why instanceof RedisProtocolException ? LONGEST_WAIT_AFTER_PROTOCOL_ERROR : LONGEST_WAIT;
+        Duration max = why instanceof RedisProtocolException ? MAX_WAIT_AFTER_PROTOCOL_ERROR : MAX_WAIT;
         Duration wait = ReconnectBackoff.after(
-                failedAttempts, longest, ThreadLocalRandom.current().nextDouble());
-        dialer.vertx().setTimer(Math.max(1, wait.toMillis()), fired -> connect());
+                failedAttempts, max, ThreadLocalRandom.current().nextDouble());
+        connector.vertx().setTimer(Math.max(1, wait.toMillis()), fired -> connect());
     }
 
     private void hangUp() {
@@ -401,9 +408,9 @@ final class SentinelSession {
         othersByMaster.clear();
         asking = false;
         RedisConnection first = events;
-        RedisConnection second = questions;
+        RedisConnection second = requests;
         events = null;
-        questions = null;
+        requests = null;
         if (first != null) {
             first.close();
         }
@@ -414,7 +421,7 @@ final class SentinelSession {
 
     void close() {
         closed = true;
-        dialer.vertx().cancelTimer(ticker);
+        connector.vertx().cancelTimer(ticker);
         hangUp();
     }
 }

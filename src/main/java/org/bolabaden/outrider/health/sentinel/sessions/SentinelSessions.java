@@ -17,9 +17,9 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.PrimaryDetectionMethod;
 import org.bolabaden.outrider.config.registry.SentinelSettings;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.health.sentinel.decision.TrackedService;
 import org.bolabaden.outrider.health.sentinel.decision.SentinelObservationMessage;
 import org.bolabaden.outrider.health.sentinel.decision.SinglePrimaryService;
+import org.bolabaden.outrider.health.sentinel.decision.TrackedService;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelEvent;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelId;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelMasterReply;
@@ -41,8 +41,8 @@ final class SentinelSessions {
     // A Sentinel that was never reached is not reported as lost for this long, since connecting takes a moment.
     private static final Duration START = Duration.ofSeconds(3);
 
-    private final RedisConnector dialer;
-    private final HostResolver names;
+    private final RedisConnector connector;
+    private final HostResolver resolver;
     private final SentinelObservationBuffer out;
     private final InstantSource clock;
     private final EventSink events;
@@ -82,13 +82,13 @@ final class SentinelSessions {
     }
 
     SentinelSessions(
-            RedisConnector dialer,
-            HostResolver names,
+            RedisConnector connector,
+            HostResolver resolver,
             SentinelObservationBuffer out,
             InstantSource clock,
             EventSink events) {
-        this.dialer = dialer;
-        this.names = names;
+        this.connector = connector;
+        this.resolver = resolver;
         this.out = out;
         this.clock = clock;
         this.events = events;
@@ -102,10 +102,10 @@ final class SentinelSessions {
     void follow(Collection<SinglePrimaryService> watches, Set<ServiceName> soon) {
         Map<ServiceName, TrackedService> next = new HashMap<>();
         Map<ServiceName, SentinelSettings> how = new HashMap<>();
-        for (SinglePrimaryService watch : watches) {
-            if (watch.source() instanceof PrimaryDetectionMethod.Sentinels sentinels) {
-                next.put(watch.service(), TrackedService.of(watch, sentinels.settings()));
-                how.put(watch.service(), sentinels.settings());
+        for (SinglePrimaryService service : watches) {
+            if (service.source() instanceof PrimaryDetectionMethod.Sentinels sentinels) {
+                next.put(service.service(), TrackedService.of(service, sentinels.settings()));
+                how.put(service.service(), sentinels.settings());
             }
         }
         followed = next;
@@ -117,20 +117,20 @@ final class SentinelSessions {
     /** Opens and closes sessions to match the configured and discovered Sentinels. */
     private void arrange() {
         Instant now = clock.instant();
-        Map<ConnectionTarget, Set<ServiceName>> wanted = new SentinelsToConnectTo(
+        Map<ConnectionTarget, Set<ServiceName>> desired = new SentinelsToConnectTo(
                         members.values().stream().map(Member::witness).toList())
                 .of(settings);
-        wanted.forEach((place, services) -> {
-            Member member = members.get(place);
+        desired.forEach((target, services) -> {
+            Member member = members.get(target);
             if (member == null) {
-                member = new Member(new SentinelSession(place, dialer, this), now);
-                members.put(place, member);
+                member = new Member(new SentinelSession(target, connector, this), now);
+                members.put(target, member);
                 member.session.connect();
             }
             member.wantedAt = now;
         });
         for (Member member : List.copyOf(members.values())) {
-            Set<ServiceName> services = wanted.get(member.session.place());
+            Set<ServiceName> services = desired.get(member.session.place());
             if (services != null) {
                 assign(member, services);
             } else if (now.isAfter(member.wantedAt.plus(KEPT)) || !stillFollowed(member)) {
@@ -148,7 +148,7 @@ final class SentinelSessions {
     private void later() {
         if (!looksAgain) {
             looksAgain = true;
-            dialer.vertx().setTimer(KEPT.toMillis() + 1, fired -> {
+            connector.vertx().setTimer(KEPT.toMillis() + 1, fired -> {
                 looksAgain = false;
                 arrange();
             });
@@ -175,7 +175,7 @@ final class SentinelSessions {
                 service,
                 name -> new SentinelObservationSequencer(
                         member.session.place().address(),
-                        signal -> out.offer(new SentinelObservationMessage(name, signal)))));
+                        observation -> out.offer(new SentinelObservationMessage(name, observation)))));
         member.session.about(
                 services.stream()
                         .map(followed::get)
@@ -207,11 +207,11 @@ final class SentinelSessions {
     /**
      * Passes on a Sentinel's view of a master and the other Sentinels that it knows, with its spelling of addresses.
      */
-    void viewed(SentinelSession session, String master, SentinelMasterReply view, Map<SentinelId, Endpoint> others) {
+    void viewed(SentinelSession session, String master, SentinelMasterReply reply, Map<SentinelId, Endpoint> others) {
         of(session).ifPresent(member -> {
             boolean room = true;
             for (ServiceName service : concerned(member, master)) {
-                room &= viewed(member, service, view, others);
+                room &= viewed(member, service, reply, others);
             }
             if (!room) {
                 session.ask();
@@ -220,30 +220,30 @@ final class SentinelSessions {
     }
 
     private boolean viewed(
-            Member member, ServiceName service, SentinelMasterReply view, Map<SentinelId, Endpoint> others) {
+            Member member, ServiceName service, SentinelMasterReply reply, Map<SentinelId, Endpoint> others) {
         Optional<SentinelId> id = member.session.id();
-        TrackedService about = followed.get(service);
+        TrackedService tracked = followed.get(service);
         SentinelObservationSequencer relay = member.relays.get(service);
-        if (id.isEmpty() || about == null || relay == null) {
+        if (id.isEmpty() || tracked == null || relay == null) {
             return true;
         }
         Map<SentinelId, Endpoint> known = new HashMap<>();
-        others.forEach((other, address) -> known.put(other, names.canonical(address, about.sentinels())));
+        others.forEach((other, address) -> known.put(other, resolver.canonical(address, tracked.sentinels())));
         member.silent.remove(service);
         member.unresolved.remove(service);
         if (!known.equals(member.others.put(service, known))) {
             // This Sentinel's list of other Sentinels has changed, so work out again which ones to connect to.
-            dialer.vertx().runOnContext(later -> arrange());
+            connector.vertx().runOnContext(later -> arrange());
         }
-        return relay.viewed(clock.instant(), id.get(), about.canonical(view, names), known);
+        return relay.viewed(clock.instant(), id.get(), tracked.canonical(reply, resolver), known);
     }
 
     /** Records what the Sentinel says about its readiness to replace that master. */
-    void learned(SentinelSession session, String master, SentinelFailoverReadiness said) {
+    void learned(SentinelSession session, String master, SentinelFailoverReadiness readiness) {
         of(session).ifPresent(member -> {
             for (ServiceName service : concerned(member, master)) {
                 Optional.ofNullable(followed.get(service))
-                        .ifPresent(about -> member.facts.put(service, said.canonical(about, names)));
+                        .ifPresent(tracked -> member.facts.put(service, readiness.canonical(tracked, resolver)));
             }
             publishStatus();
         });
@@ -295,9 +295,9 @@ final class SentinelSessions {
         }
         of(session)
                 .ifPresent(member -> member.relays.forEach((service, relay) -> {
-                    TrackedService about = followed.get(service);
-                    if (about != null && !member.silent.containsKey(service) && about.concerns(event)) {
-                        relay.heard(clock.instant(), id.get(), about.canonical(event, names));
+                    TrackedService tracked = followed.get(service);
+                    if (tracked != null && !member.silent.containsKey(service) && tracked.concerns(event)) {
+                        relay.heard(clock.instant(), id.get(), tracked.canonical(event, resolver));
                     }
                 }));
     }
@@ -336,8 +336,8 @@ final class SentinelSessions {
     private List<ServiceName> concerned(Member member, String master) {
         List<ServiceName> services = new ArrayList<>(1);
         for (ServiceName service : member.relays.keySet()) {
-            TrackedService about = followed.get(service);
-            if (about != null && about.master().equals(master)) {
+            TrackedService tracked = followed.get(service);
+            if (tracked != null && tracked.master().equals(master)) {
                 services.add(service);
             }
         }
@@ -368,14 +368,14 @@ final class SentinelSessions {
      * Asks the Sentinels in turn to fail over the service's master until one does; else fails with the last refusal.
      */
     Future<Void> failover(ServiceName service) {
-        TrackedService about = followed.get(service);
-        if (about == null) {
+        TrackedService tracked = followed.get(service);
+        if (tracked == null) {
             return Future.failedFuture("no sentinels are configured for " + service);
         }
         Future<Void> done = Future.failedFuture("no sentinel of " + service + " is connected");
         for (Member member : members.values()) {
             if (member.up && member.relays.containsKey(service)) {
-                done = done.recover(refused -> member.session.failover(about.master()));
+                done = done.recover(refused -> member.session.failover(tracked.master()));
             }
         }
         return done;

@@ -31,7 +31,7 @@ record SentinelsToConnectTo(List<Witness> witnesses) {
 
     /** Returns each Sentinel to connect to, with the services that it is asked about. */
     Map<ConnectionTarget, Set<ServiceName>> of(Map<ServiceName, SentinelSettings> settings) {
-        Map<ConnectionTarget, Set<ServiceName>> wanted = new LinkedHashMap<>();
+        Map<ConnectionTarget, Set<ServiceName>> desired = new LinkedHashMap<>();
         settings.forEach((service, how) -> Stream.concat(how.sentinels().stream(), discovered(service, how).stream())
                 // Most Sentinels need no login, so Redis' own password is sent only if one asks for it.
                 .map(address -> new ConnectionTarget(
@@ -39,9 +39,9 @@ record SentinelsToConnectTo(List<Witness> witnesses) {
                         how.login(),
                         how.sentinelTls(),
                         how.login().equals(how.redis()) ? LoginUse.WHEN_ASKED : LoginUse.WHERE_TAKEN))
-                .forEach(place -> wanted.computeIfAbsent(place, fresh -> new LinkedHashSet<>())
+                .forEach(target -> desired.computeIfAbsent(target, fresh -> new LinkedHashSet<>())
                         .add(service)));
-        return wanted;
+        return desired;
     }
 
     /**

@@ -63,7 +63,7 @@ public class PeerAuthentication {
          * @throws ForbiddenException when it is addressed to another node
          */
         public void requireMeans(NodeName self) {
-            asked.map(proven -> new NodeName(proven.question().node()))
+            asked.map(proven -> new NodeName(proven.nonces().node()))
                     .filter(meant -> !meant.couldBe(self))
                     .ifPresent(meant -> {
                         throw new ForbiddenException("this is the sidecar of " + self + ", not of " + meant
@@ -72,19 +72,19 @@ public class PeerAuthentication {
         }
 
         /**
-         * Returns the value of {@link AuthenticationInfoHeader#HEADER}, which proves to the peer that the response comes from this
-         * sidecar.
+         * Returns the value of {@link AuthenticationInfoHeader#HEADER}, which proves to the peer that the response
+         * comes from this sidecar.
          */
         public Optional<String> proof(int status, String tag, String body) {
             byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
             return nonce.map(next -> new AuthenticationInfoHeader(
-                            next, asked.map(proven -> proven.key().proofOf(proven.question(), status, tag, bytes)))
+                            next, asked.map(proven -> proven.key().proofOf(proven.nonces(), status, tag, bytes)))
                     .header());
         }
     }
 
     /** A peer's request that proved knowledge of the token behind this key. */
-    public record Proven(PeerRequestNonces question, PeerHmacKey key) {}
+    public record Proven(PeerRequestNonces nonces, PeerHmacKey key) {}
 
     /**
      * Admits the request if it comes from a peer, as far as the settings allow that to be checked. Call it on a worker
@@ -120,7 +120,7 @@ public class PeerAuthentication {
         if (admission != PeerAdmission.LISTED) {
             throw new ForbiddenException(admission.refusal());
         }
-        return new Proven(signed.question(), key);
+        return new Proven(signed.nonces(), key);
     }
 
     /** Returns whether the sender of an admitted request is a node of the fleet, and takes note of its call. */
@@ -149,7 +149,7 @@ public class PeerAuthentication {
     }
 
     private Visitor byProof(PeerRequestNonces.Signed signed, PeerHmacKey key, HttpServerRequest request) {
-        PeerRequestNonces question = signed.question();
+        PeerRequestNonces question = signed.nonces();
         if (!PeerHmacKey.isSame(key.proofOf(question), signed.proof())) {
             if (tokens.isOneTooMany(request)) {
                 throw new TooManyWrongTokensException(CallerResolver.address(request), true);

@@ -64,8 +64,8 @@ final class ProxiedRequestDetector {
     }
 
     /**
-     * Returns the first evidence that a health request was forwarded. HTTP/1.0 without a {@code Host} is no evidence here,
-     * because HAProxy's own check looks like that.
+     * Returns the first evidence that a health request was forwarded. HTTP/1.0 without a {@code Host} is no evidence
+     * here, because HAProxy's own check looks like that.
      */
     static Optional<String> ofMonitor(HttpServerRequest request, Endpoint listen) {
         return in(request, listen, isOld(request) && request.getHeader(HttpHeaders.HOST) != null);

@@ -21,7 +21,7 @@ import org.bolabaden.outrider.support.secret.SecretFile;
 @ApplicationScoped
 class TokenCheck {
     private static final Duration TELL_AGAIN = Duration.ofMinutes(1);
-    private static final int LONGEST_TOKEN = 4_096;
+    private static final int MAX_TOKEN = 4_096;
 
     private final Stages stages;
     private final ConnectionTimeouts connections;
@@ -69,7 +69,7 @@ class TokenCheck {
 
     /** Reads the token from the file. This call blocks. */
     static BearerToken read(Path file) throws IOException {
-        return BearerToken.of(SecretFile.line(file, LONGEST_TOKEN));
+        return BearerToken.of(SecretFile.line(file, MAX_TOKEN));
     }
 
     /** Counts a wrong token, and returns whether its address had already sent too many. */

@@ -17,7 +17,7 @@ import org.bolabaden.outrider.support.observe.PrintableText;
  */
 public final class AgentCheckReply {
     private static final int WHOLE = 100;
-    private static final int LONGEST_REASON = 200;
+    private static final int MAX_REASON = 200;
     // In the reply to an agent check, "ready" ends a server's drain in HAProxy, but also maintenance set by hand.
     private static final String READY = "ready ";
 
@@ -26,12 +26,12 @@ public final class AgentCheckReply {
     /**
      * Returns the reply to an agent check.
      *
-     * @param question the check's {@code agent-send} text: {@code SERVICE/HOST:PORT}, a node, or nothing for this node
+     * @param request the check's {@code agent-send} text: {@code SERVICE/HOST:PORT}, a node, or nothing for this node
      * @param legacyDrains drains that have ended, for which an earlier release sent "drain" to HAProxy
      * @return empty if there is no reply; HAProxy then leaves its server as it is
      */
-    public static Optional<String> to(String question, NodeName self, Plan plan, Drains drains, Drains legacyDrains) {
-        String asked = question.strip();
+    public static Optional<String> to(String request, NodeName self, Plan plan, Drains drains, Drains legacyDrains) {
+        String asked = request.strip();
         if (asked.indexOf('/') >= 0) {
             return plan.services().values().stream()
                     .flatMap(service -> service.servers().stream()
@@ -78,7 +78,7 @@ public final class AgentCheckReply {
 
     /** The reason must be one line, because a line break would begin another reply. */
     private static String line(String reason) {
-        return PrintableText.line(reason, LONGEST_REASON);
+        return PrintableText.line(reason, MAX_REASON);
     }
 
     private static long share(ServerPlan server) {

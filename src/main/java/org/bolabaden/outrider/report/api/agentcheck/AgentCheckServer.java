@@ -20,8 +20,8 @@ import org.bolabaden.outrider.support.observe.Event;
 public final class AgentCheckServer implements AutoCloseable {
     // The wait for the client's line is short: a client either sends it right after connecting, or sends none and waits
     // for the reply.
-    private static final long QUESTION_MILLIS = 100;
-    private static final int LONGEST_QUESTION = 512;
+    private static final long REQUEST_MILLIS = 100;
+    private static final int MAX_REQUEST = 512;
     private static final int IDLE_SECONDS = 5;
 
     private final Vertx vertx;
@@ -52,23 +52,23 @@ public final class AgentCheckServer implements AutoCloseable {
     }
 
     private void asked(NetSocket socket) {
-        Buffer question = Buffer.buffer();
-        long silence = vertx.setTimer(QUESTION_MILLIS, none -> answer(socket, question));
+        Buffer request = Buffer.buffer();
+        long silence = vertx.setTimer(REQUEST_MILLIS, none -> answer(socket, request));
         socket.exceptionHandler(gone -> vertx.cancelTimer(silence));
         socket.closeHandler(gone -> vertx.cancelTimer(silence));
         socket.handler(part -> {
-            question.appendBuffer(part, 0, Math.min(part.length(), LONGEST_QUESTION - question.length()));
-            boolean whole = question.toString(StandardCharsets.UTF_8).indexOf('\n') >= 0;
-            if ((whole || question.length() >= LONGEST_QUESTION) && vertx.cancelTimer(silence)) {
-                answer(socket, question);
+            request.appendBuffer(part, 0, Math.min(part.length(), MAX_REQUEST - request.length()));
+            boolean whole = request.toString(StandardCharsets.UTF_8).indexOf('\n') >= 0;
+            if ((whole || request.length() >= MAX_REQUEST) && vertx.cancelTimer(silence)) {
+                answer(socket, request);
             }
         });
     }
 
-    private void answer(NetSocket socket, Buffer question) {
+    private void answer(NetSocket socket, Buffer request) {
         Drains drains = stages.drains().inForce();
         AgentCheckReply.to(
-                        question.toString(StandardCharsets.UTF_8),
+                        request.toString(StandardCharsets.UTF_8),
                         stages.settings().node(),
                         stages.plan(),
                         drains,

@@ -9,7 +9,7 @@ import org.bolabaden.outrider.support.internals.UnixSocketServer;
 
 /** The HTTP server for the commands on this node, with the file of its UNIX socket. */
 public final class CliSocketServer {
-    private static final long LONGEST_END_MILLIS = 500;
+    private static final long MAX_END_MILLIS = 500;
 
     private final UnixSocketServer server;
     private final ConnectionCountLimit arrivals = new ConnectionCountLimit();
@@ -39,7 +39,7 @@ public final class CliSocketServer {
 
     /** Stops accepting connections and removes the socket. Open connections continue. */
     public void leave() {
-        listening.ifPresent(channel -> channel.close().awaitUninterruptibly(LONGEST_END_MILLIS));
+        listening.ifPresent(channel -> channel.close().awaitUninterruptibly(MAX_END_MILLIS));
         file.ifPresent(SocketFile::close);
     }
 }

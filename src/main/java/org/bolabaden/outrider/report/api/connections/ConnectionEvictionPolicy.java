@@ -18,17 +18,17 @@ import java.util.stream.Stream;
  * @param <C> the type of a connection
  */
 final class ConnectionEvictionPolicy<C> {
-    private final int most;
-    private final int mostOfOne;
+    private final int max;
+    private final int maxOfOne;
     // The unauthenticated connections, in their order of arrival.
     private final Map<C, Origin> unproven = new LinkedHashMap<>();
     private final Map<C, Origin> proven = new HashMap<>();
 
     private record Origin(String address, String site) {}
 
-    ConnectionEvictionPolicy(int most, int mostOfOne) {
-        this.most = most;
-        this.mostOfOne = mostOfOne;
+    ConnectionEvictionPolicy(int max, int maxOfOne) {
+        this.max = max;
+        this.maxOfOne = maxOfOne;
     }
 
     /**
@@ -40,9 +40,9 @@ final class ConnectionEvictionPolicy<C> {
         Origin origin = new Origin(address, ClientSubnet.of(address));
         unproven.put(newcomer, origin);
         Optional<C> evicted = Optional.empty();
-        if (all().filter(one -> one.address().equals(address)).count() > mostOfOne) {
+        if (all().filter(one -> one.address().equals(address)).count() > maxOfOne) {
             evicted = oldest(one -> one.address().equals(address));
-        } else if (all().count() > most) {
+        } else if (all().count() > max) {
             String noisy = noisiest();
             evicted = oldest(one -> one.site().equals(noisy));
         }

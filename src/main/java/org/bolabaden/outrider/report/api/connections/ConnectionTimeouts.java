@@ -42,7 +42,7 @@ public class ConnectionTimeouts {
      * The time limit for a response. A reload takes up to a minute, and a client that has not read the response by this
      * time does not want it.
      */
-    static final Duration ANSWER = Duration.ofMinutes(3);
+    static final Duration RESPONSE = Duration.ofMinutes(3);
 
     /** The limit on the unsent bytes of all responses together: a quarter of the heap on the JVM. */
     static final long MAX_UNSENT = 16L << 20;
@@ -92,10 +92,10 @@ public class ConnectionTimeouts {
         boolean isOverdue(long nowNanos, boolean unsent) {
             State now = state();
             HttpServerRequest first = now.first();
-            Duration patience =
-                    first == null ? unsent ? ANSWER : now.came() ? NEXT : FIRST : awaitsBody(first) ? BODY : ANSWER;
+            Duration timeout =
+                    first == null ? unsent ? RESPONSE : now.came() ? NEXT : FIRST : awaitsBody(first) ? BODY : RESPONSE;
             return !(first != null && GetRequestConcurrencyLimit.isStream(first.response()))
-                    && nowNanos - now.sinceNanos() > patience.toNanos();
+                    && nowNanos - now.sinceNanos() > timeout.toNanos();
         }
 
         /** A request without a body never counts as ended at a route that reads none. */

@@ -11,7 +11,10 @@ import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 
-/** Tells at which backends requests fail, by the verdict's causes and by what each copy's own node has seen. It judges nothing anew. Pure. */
+/**
+ * Tells at which backends requests fail, by the verdict's causes and by what each copy's own node has seen. It judges
+ * nothing anew. Pure.
+ */
 final class BackendRequestFailures {
     private final Map<String, String> ofBackends = new HashMap<>();
     private final Map<String, String> ofServices = new HashMap<>();
@@ -45,7 +48,7 @@ final class BackendRequestFailures {
                 .or(() -> Optional.ofNullable(serving ? ofServices.get(service) : null));
     }
 
-    /** A node that has ejected its copy passes the visitors on, so the other nodes' checks of that copy pass. */
+    /** A node that has ejected its copy passes the clients on, so the other nodes' checks of that copy pass. */
     static Optional<String> ejection(BackendId backend, NodeReport owner) {
         return owner.ejected().contains(backend.service().value())
                 ? Optional.of(owner.node() + " has ejected this copy, because requests fail there but"

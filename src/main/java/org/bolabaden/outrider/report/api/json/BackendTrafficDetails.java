@@ -7,8 +7,8 @@ import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.Peer;
 import org.bolabaden.outrider.fleet.peers.Peers;
 import org.bolabaden.outrider.fleet.routing.ContainerNamesByService;
-import org.bolabaden.outrider.report.stages.Stages;
 import org.bolabaden.outrider.report.overview.Overview;
+import org.bolabaden.outrider.report.stages.Stages;
 import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 
 /**
@@ -30,12 +30,12 @@ public record BackendTrafficDetails(
 
     /** Returns the details of each backend by the latest verdict, for one answer of the API. */
     static Source of(Stages stages) {
-        Peers fleet = stages.peers().fleet();
+        Peers peers = stages.peers().fleet();
         ContainerNamesByService own = stages.discovery().view().serviceContainers();
         BackendRequestFailures failing = new BackendRequestFailures(
                 stages.verdict().latest().map(Overview::causes).orElse(List.of()));
         return (backend, serving) -> {
-            Optional<NodeReport> report = fleet.of(backend.node()).flatMap(Peer::view);
+            Optional<NodeReport> report = peers.of(backend.node()).flatMap(Peer::view);
             ContainerNamesByService runs =
                     backend.local() ? own : report.map(NodeReport::runs).orElse(ContainerNamesByService.NONE);
             List<SiteRequestPathFault> faults = backend.local()

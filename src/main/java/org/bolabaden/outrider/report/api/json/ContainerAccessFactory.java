@@ -18,7 +18,10 @@ import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the {@link ContainerAccess} of services for one answer. It looks at the host only if a service has a port. Not thread-safe. */
+/**
+ * Makes the {@link ContainerAccess} of services for one answer. It looks at the host only if a service has a port. Not
+ * thread-safe.
+ */
 final class ContainerAccessFactory {
     /** The kinds of cause that lie between a container and a service that runs. */
     private static final Set<CauseKind> ON_THE_WAY =

@@ -176,7 +176,7 @@ public final class DiscoveredRoutesJson {
                         .toList(),
                 status.on() ? applications(stages) : List.of(),
                 status.on() ? written(stages) : List.of(),
-                status.advice(),
+                status.remedy(),
                 status.hops().stream()
                         .map(hop -> new Hop(
                                 hop.node().value(),
@@ -217,7 +217,7 @@ public final class DiscoveredRoutesJson {
                                         .map(Backend::node)
                                         .distinct()
                                         .toList()),
-                                Optional.of(service.copies())
+                                Optional.of(service.copyPolicy())
                                         .filter(CopyPolicy::isSaid)
                                         .map(CopyPolicy::word),
                                 access)))
@@ -274,7 +274,7 @@ public final class DiscoveredRoutesJson {
                                 .map(backend -> backend.node().value())
                                 .toList(),
                         route.apart().stream().map(NodeName::value).toList(),
-                        Optional.of(route.copies())
+                        Optional.of(route.copyPolicy())
                                 .filter(said -> said.isSaid())
                                 .map(CopyPolicy::word)));
     }

@@ -97,7 +97,7 @@ public final class DnsJson {
                 plan.key().type().name(),
                 plan.standing().word(),
                 plan.reason(),
-                set.wanted().map(InetAddress::getHostAddress),
+                set.desired().map(InetAddress::getHostAddress),
                 plan.changes().stream().map(ZoneChange::words).toList(),
                 set.observed().stream().map(DnsJson::observed).toList());
     }

@@ -34,8 +34,9 @@ public final class DrainsJson {
      * @param serving the target's backends that still get new sessions, because no other can serve or a proxy was not
      *     updated yet; absent if the sessions are
      * @param peers the drain's state on the other nodes, if there are any
-     * @param warnings why moving a primary may have lost writes, or why sessions are not counted; only in the response to that request
-     * @param closes the maintenance page that visitors get; absent unless a site is drained by its name
+     * @param warnings why moving a primary may have lost writes, or why sessions are not counted; only in the response
+     *     to that request
+     * @param closes the maintenance page that clients get; absent unless a site is drained by its name
      * @param dryRun present if this node is in a dry run, so that the drain moves no client in its HAProxy
      */
     public record Drain(
@@ -72,7 +73,7 @@ public final class DrainsJson {
     }
 
     /**
-     * A site whose visitors get the maintenance page.
+     * A site whose clients get the maintenance page.
      *
      * @param site the name by which it was drained
      * @param message the page's text; absent for the usual one
@@ -133,12 +134,10 @@ public final class DrainsJson {
         // A node without backends has no sessions, although HAProxy says nothing of it.
         Optional<Map<BackendId, BackendSessionCounter.Busy>> open =
                 Optional.of(servers).filter(known -> !known.isEmpty() || drained.isEmpty());
-        Optional<MaintenanceBypassRemedy> closed =
-                drain.closure().isPresent() && drain.target() instanceof DrainTarget.OfService of
-                        ? stages.services()
-                                .service(of.service())
-                                .map(service -> new MaintenanceBypassRemedy(stages, service))
-                        : Optional.empty();
+        Optional<MaintenanceBypassRemedy> closed = drain.closure().isPresent()
+                        && drain.target() instanceof DrainTarget.OfService of
+                ? stages.services().service(of.service()).map(service -> new MaintenanceBypassRemedy(stages, service))
+                : Optional.empty();
         return new Drain(
                 drain.target().toString(),
                 drain.target().kind().word(),
@@ -166,7 +165,7 @@ public final class DrainsJson {
 
     private static DrainThere there(DrainId drain, Peer peer, Optional<MaintenanceBypassRemedy> closed) {
         Optional<RemainingSessions> left =
-                peer.view().flatMap(view -> Optional.ofNullable(view.left().get(drain)));
+                peer.view().flatMap(report -> Optional.ofNullable(report.left().get(drain)));
         return new DrainThere(
                 peer.node().value(),
                 peer.up(),

@@ -11,30 +11,30 @@ import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.report.frontdoor.MissingDnsRecordCheck;
-import org.bolabaden.outrider.report.stages.NodeStateWithOverview;
-import org.bolabaden.outrider.report.stages.Stages;
 import org.bolabaden.outrider.report.overview.RequestPathDestination;
 import org.bolabaden.outrider.report.overview.RequestPathTracer;
 import org.bolabaden.outrider.report.overview.ServiceHostNameIndex;
 import org.bolabaden.outrider.report.overview.StepResult;
+import org.bolabaden.outrider.report.stages.NodeStateWithOverview;
+import org.bolabaden.outrider.report.stages.Stages;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.bolabaden.outrider.support.names.HostName;
 
 /**
- * The steps that a visitor of one name takes at this node, as JSON. This is public API: change it only on purpose.
+ * The steps that a client of one name takes at this node, as JSON. This is public API: change it only on purpose.
  *
  * @param service the service that gets the requests; absent if the name has become none
- * @param curl the command that repeats this node's own request; absent unless that has got a bad answer
+ * @param curl the command that repeats this node's own request; absent unless that has got a bad response
  */
 @RegisterForReflection(targets = {NameJson.class, StepResult.class, StepResult.Result.class, RequestPathStep.class})
 public record NameJson(String name, Optional<String> service, List<StepResult> steps, Optional<String> curl) {
 
     private static final Duration LOOKUP = Duration.ofMillis(700);
-    private static final Duration ANSWER = Duration.ofSeconds(3);
+    private static final Duration RESPONSE = Duration.ofSeconds(3);
 
-    /** Has Outrider's own request sent now, and waits a moment for its answer. */
+    /** Has Outrider's own request sent now, and waits a moment for its response. */
     public static void ask(String asked, Stages stages) throws InterruptedException {
-        stages.frontDoor().askNow(nameOf(asked, stages), ANSWER);
+        stages.frontDoor().askNow(nameOf(asked, stages), RESPONSE);
     }
 
     private static String nameOf(String asked, Stages stages) {
@@ -54,7 +54,7 @@ public record NameJson(String name, Optional<String> service, List<StepResult> s
     }
 
     /**
-     * Follows a visitor of a host, a host with a path, or a service's first host.
+     * Follows a client of a host, a host with a path, or a service's first host.
      *
      * @throws NotFoundException if nothing asks for the name, or its service has no host name
      */
@@ -106,7 +106,7 @@ public record NameJson(String name, Optional<String> service, List<StepResult> s
         if (!steps.hasFullName()) {
             return steps.all(List.of(), false);
         }
-        MissingDnsRecordCheck.Answer answer = stages.frontDoor().lookups().ask(host, LOOKUP);
-        return steps.all(answer.addresses(), answer.denied());
+        MissingDnsRecordCheck.Answer response = stages.frontDoor().lookups().ask(host, LOOKUP);
+        return steps.all(response.addresses(), response.denied());
     }
 }

@@ -30,10 +30,13 @@ import org.bolabaden.outrider.support.observe.Traffic;
 public record OverviewJson(Condition condition, String headline, List<Cause> causes, int more) {
     private static final int MAX = 50;
 
-    public static OverviewJson of(Overview verdict) {
-        List<Cause> shown = verdict.causes().stream().limit(MAX).toList();
+    public static OverviewJson of(Overview overview) {
+        List<Cause> shown = overview.causes().stream().limit(MAX).toList();
         return new OverviewJson(
-                verdict.condition(), verdict.headline(), shown, verdict.causes().size() - shown.size());
+                overview.condition(),
+                overview.headline(),
+                shown,
+                overview.causes().size() - shown.size());
     }
 
     /** Returns this overview with only the causes that take the given service down. */

@@ -9,16 +9,16 @@ import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.plan.ServerPlan;
 
-/** Shows a passed name as a service, with one backend for each node that has it. */
+/** Shows a passthrough name as a service, with one backend for each node that has it. */
 final class PassthroughServiceJson {
 
     private static final String RULE = "owner";
 
     private PassthroughServiceJson() {}
 
-    static ServiceJson.Service of(PassthroughService passed, BackendTrafficDetails.Source details) {
-        Service service = passed.service();
-        List<ServiceJson.Backend> backends = passed.byBackend().entrySet().stream()
+    static ServiceJson.Service of(PassthroughService passthrough, BackendTrafficDetails.Source details) {
+        Service service = passthrough.service();
+        List<ServiceJson.Backend> backends = passthrough.byBackend().entrySet().stream()
                 .map(one -> backend(
                         one.getKey(),
                         one.getValue(),
@@ -28,7 +28,7 @@ final class PassthroughServiceJson {
                 service.name().value(),
                 service.section().key(),
                 List.of(),
-                Optional.of(passed.copies().name().port()),
+                Optional.of(passthrough.copies().name().port()),
                 service.balance().key(),
                 (int) backends.stream().filter(ServiceJson.Backend::up).count(),
                 backends.size(),
@@ -48,8 +48,8 @@ final class PassthroughServiceJson {
     }
 
     /** Returns the copies as the status page shows them. */
-    static List<StatusPageJson.Cell> cells(PassthroughService passed, BackendTrafficDetails.Source details) {
-        return passed.byBackend().entrySet().stream()
+    static List<StatusPageJson.Cell> cells(PassthroughService passthrough, BackendTrafficDetails.Source details) {
+        return passthrough.byBackend().entrySet().stream()
                 .map(one -> cell(
                         one.getKey(),
                         one.getValue(),

@@ -19,11 +19,11 @@ public final class PeerJson {
     /**
      * Another node's sidecar, as this node sees it. Its last report is kept while it does not answer.
      *
-     * @param state {@code up}, {@code down}: three polls in a row had no good answer, or {@code unknown}: not polled
+     * @param state {@code up}, {@code down}: three polls in a row had no good response, or {@code unknown}: not polled
      *     often enough yet
      * @param since since when it is in that state
-     * @param lastSeen when its last good answer came
-     * @param reason why the last poll had no good answer
+     * @param lastSeen when its last good response came
+     * @param reason why the last poll had no good response
      * @param registry the version of the registry that it serves
      * @param inStep whether that is the one that this node serves
      * @param isolated why it seems to be cut off from all others
@@ -83,8 +83,8 @@ public final class PeerJson {
                 peer.heardOnlyBy().map(NodeName::value));
     }
 
-    private static List<String> notUp(NodeReport view) {
-        return view.notUp().entrySet().stream()
+    private static List<String> notUp(NodeReport report) {
+        return report.notUp().entrySet().stream()
                 .map(entry -> entry.getKey() + " " + entry.getValue().word())
                 .sorted()
                 .limit(MAX)

@@ -83,21 +83,22 @@ public final class ServiceJson {
      * @param up whether it is judged fit to serve, and its proxy has not taken it out
      * @param status {@code unverified}, {@code up}, {@code held}, {@code absent} or {@code down}: the verdict of
      *     Outrider's own checks
-     * @param state {@code ready}, {@code drain} or {@code maint}: what the plan gives it; in a dry run, what HAProxy has
+     * @param state {@code ready}, {@code drain} or {@code maint}: what the plan gives it; in a dry run, what HAProxy
+     *     has
      * @param role {@code active} or {@code fallback}
      * @param since since when it has that status
      * @param reason the verdict's rule and evidence, for people
      * @param rule which rule made the verdict: {@code first_check}, {@code fall}, {@code rise}, {@code flap},
-     *     {@code busy}, {@code needed}, {@code isolation}, {@code adopted}, or {@code owner} for a passed name
+     *     {@code busy}, {@code needed}, {@code isolation}, {@code adopted}, or {@code owner} for a passthrough name
      * @param evidence the facts that the rule used, as they were then
      * @param flapPenalty what is left of its penalty for flapping
      * @param weight the weight that it has in its proxy
      * @param fullWeight what the registry gives it
-     * @param share the percentage of its usual share of the visitors that the plan leaves it; absent if it has all
+     * @param share the percentage of its usual share of the clients that the plan leaves it; absent if it has all
      * @param serving whether new sessions go to it now, according to the proxy
      * @param out why the proxy gives it none although the plan has it ready; absent if the proxy does use it, or the
      *     plan does not have it ready
-     * @param planRule the rule that decided its state and weight; absent for a passed name
+     * @param planRule the rule that decided its state and weight; absent for a passthrough name
      * @param planReason why the plan gives it that state and weight
      * @param muted why its events are muted
      * @param containers the containers behind it; absent if its node's Docker names none
@@ -207,7 +208,7 @@ public final class ServiceJson {
                         all.services().values().stream()
                                 .map(plan -> service(plan, health, proxies, stages, accesses, details)),
                         PlannedRouting.of(all).passed().stream()
-                                .map(passed -> PassthroughServiceJson.of(passed, details)))
+                                .map(passthrough -> PassthroughServiceJson.of(passthrough, details)))
                 .toList();
     }
 
@@ -215,7 +216,7 @@ public final class ServiceJson {
     public static Service service(String name, Stages stages) {
         BackendTrafficDetails.Source details = BackendTrafficDetails.of(stages);
         return ServiceLookup.passed(name, stages)
-                .map(passed -> PassthroughServiceJson.of(passed, details))
+                .map(passthrough -> PassthroughServiceJson.of(passthrough, details))
                 .orElseGet(() -> service(
                         ServiceLookup.find(name, stages),
                         stages.health().snapshot(),
@@ -346,7 +347,7 @@ public final class ServiceJson {
                 type,
                 last.passed(),
                 last.failure().map(Object::toString),
-                last.observed().said().filter(line -> !line.isEmpty()),
+                last.details().said().filter(line -> !line.isEmpty()),
                 milliseconds(timings.dns()),
                 milliseconds(timings.connect()),
                 milliseconds(timings.tls()),

@@ -15,7 +15,7 @@ import org.bolabaden.outrider.support.observe.PrintableText;
 /** Finds the service that a caller means by a name, or by a host and a path. */
 final class ServiceLookup {
     private static final int MAX_REFUSALS = 3;
-    private static final int LONGEST_REFUSAL = 500;
+    private static final int MAX_REFUSAL = 500;
 
     private ServiceLookup() {}
 
@@ -37,7 +37,7 @@ final class ServiceLookup {
                         DrainTargetParser.noService(asked, stages.services()) + refusals(asked, stages)));
     }
 
-    /** Returns the passed name that the caller means, unless a service has that name. */
+    /** Returns the passthrough name that the caller means, unless a service has that name. */
     static Optional<PassthroughService> passed(String asked, Stages stages) {
         Plan plan = stages.plan();
         if (plan.services().values().stream().anyMatch(one -> one.service().isCalled(asked))) {
@@ -55,7 +55,7 @@ final class ServiceLookup {
                         row -> row.refusal().map(why -> "; " + row.description() + " asks for it, but " + why).stream())
                 .distinct()
                 .limit(MAX_REFUSALS)
-                .map(text -> PrintableText.line(text, LONGEST_REFUSAL))
+                .map(text -> PrintableText.line(text, MAX_REFUSAL))
                 .collect(Collectors.joining());
         return refusals.isEmpty() && stages.settings().discovery().isPresent()
                 ? "; Outrider knows no container that claims this host name either"
@@ -66,8 +66,7 @@ final class ServiceLookup {
      * Returns the 404 error for a request that goes to a router without a service of Outrider's. A text without a path
      * may also be a misspelt service name that a catch-all matched, so the message then covers both cases.
      */
-    private static NotFoundException notServed(
-            String asked, RequestDestination.OtherRouter router, Stages stages) {
+    private static NotFoundException notServed(String asked, RequestDestination.OtherRouter router, Stages stages) {
         return new NotFoundException(
                 asked.contains("/")
                         ? "no service gets this request: it " + router.told()

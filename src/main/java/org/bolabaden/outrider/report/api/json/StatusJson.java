@@ -15,8 +15,8 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.peers.Peer;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.health.verdicts.SuspectedPartition;
-import org.bolabaden.outrider.report.stages.Stages;
 import org.bolabaden.outrider.report.overview.Overview;
+import org.bolabaden.outrider.report.stages.Stages;
 import org.bolabaden.outrider.support.observe.Version;
 
 /** The sidecar's status as JSON. This is public API: change it only on purpose. */
@@ -81,7 +81,8 @@ public final class StatusJson {
      * The state of the local HAProxy.
      *
      * @param configured whether Outrider drives an HAProxy at all
-     * @param steered the backend of each service that Outrider steers in a hand-written haproxy.cfg; empty if there is none
+     * @param steered the backend of each service that Outrider steers in a hand-written haproxy.cfg; empty if there is
+     *     none
      * @param followed the socket of the HAProxy whose backends become services; empty if none is followed
      * @param observed true if Outrider changes nothing in HAProxy; empty otherwise
      */
@@ -163,8 +164,7 @@ public final class StatusJson {
     private static boolean isSettled(Stages stages) {
         return stages.registry().error().isEmpty()
                 && stages.distribution().status().remoteError().isEmpty()
-                && stages.outputs().statuses().stream()
-                        .allMatch(output -> output.state() == OutputStatus.State.LIVE);
+                && stages.outputs().statuses().stream().allMatch(output -> output.state() == OutputStatus.State.LIVE);
     }
 
     public static RegistryStatus registry(Stages stages) {
@@ -209,7 +209,7 @@ public final class StatusJson {
                 actual.isPresent(),
                 actual.map(running -> running.worker().pid()),
                 actual.map(running -> running.worker().version()),
-                stages.haproxy().map(stage -> stage.steering().backends()).filter(steered -> !steered.isEmpty()),
+                stages.haproxy().map(stage -> stage.steering().backends()).filter(managed -> !managed.isEmpty()),
                 settings.socket().filter(_ -> settings.followed()),
                 settings.observed() ? Optional.of(true) : Optional.empty());
     }

@@ -10,8 +10,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.FollowedServer;
 import org.bolabaden.outrider.config.registry.HostPathRoute;
-import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.RegistrySection;
+import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.settings.CertificatePaths;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
@@ -28,8 +28,8 @@ import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.report.history.Uptime;
-import org.bolabaden.outrider.report.stages.Stages;
 import org.bolabaden.outrider.report.overview.Overview;
+import org.bolabaden.outrider.report.stages.Stages;
 import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 import org.bolabaden.outrider.support.observe.Traffic;
@@ -44,7 +44,8 @@ public final class StatusPageJson {
      *
      * @param now the sidecar's clock, which may differ from the reader's
      * @param nodes this one first, then in the registry's order
-     * @param services in the registry's order, then the names that TLS passthrough serves; only those that were asked for
+     * @param services in the registry's order, then the names that TLS passthrough serves; only those that were asked
+     *     for
      */
     public record Page(
             String node,
@@ -181,17 +182,17 @@ public final class StatusPageJson {
                     .toList();
         }
 
-        private Row passedRow(PassthroughService passed) {
-            String name = passed.service().name().value();
+        private Row passedRow(PassthroughService passthrough) {
+            String name = passthrough.service().name().value();
             Uptime uptime = stages.history().ofService(name);
             return new Row(
                     name,
-                    passed.service().section().key(),
-                    Optional.of(passed.copies().name().port()),
+                    passthrough.service().section().key(),
+                    Optional.of(passthrough.copies().name().port()),
                     Optional.empty(),
                     Optional.empty(),
                     Optional.empty(),
-                    PassthroughServiceJson.cells(passed, details),
+                    PassthroughServiceJson.cells(passthrough, details),
                     overview.services().getOrDefault(name, Condition.UNKNOWN),
                     Optional.empty(),
                     uptime.hours(),

@@ -4,14 +4,14 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * What an answer of the Apprise API means. It answers 424 if any of its targets failed, and only the log in the answer tells whether
- * another target took the message.
+ * What a response of the Apprise API means. It answers 424 if any of its targets failed, and only the log in the
+ * response tells whether another target took the message.
  */
 final class AppriseResponse {
     /** Asks for a log that names the targets that took the message, whatever the server's own level is. */
     static final Map<String, String> LOG_LEVEL = Map.of("X-Apprise-Log-Level", "info");
 
-    // An entry is ["LEVEL", "TIME", "TEXT"]. The answer may be cut off, so it is not read as JSON.
+    // An entry is ["LEVEL", "TIME", "TEXT"]. The response may be cut off, so it is not read as JSON.
     private static final Pattern SENT = Pattern.compile("\\[\"INFO\", ?\"[^\"]*\", ?\"Sent ");
 
     private AppriseResponse() {}

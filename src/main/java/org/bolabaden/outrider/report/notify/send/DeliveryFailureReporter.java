@@ -8,7 +8,9 @@ import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 
-/** Reports a receiver that does not take messages, as a cause and by events. One thread changes it, and any may read it. */
+/**
+ * Reports a receiver that does not take messages, as a cause and by events. One thread changes it, and any may read it.
+ */
 final class DeliveryFailureReporter {
     private final String receiver;
     private final EventSink events;

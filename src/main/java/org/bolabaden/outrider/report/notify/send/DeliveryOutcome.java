@@ -37,7 +37,7 @@ public sealed interface DeliveryOutcome {
         NO_ANSWER,
         /** The receiver has a fault of its own, which may pass. */
         SERVER_ERROR,
-        /** The receiver will give the same answer until a setting is corrected. */
+        /** The receiver will give the same response until a setting is corrected. */
         REFUSED,
         /** The receiver has had too many messages. */
         LIMITED

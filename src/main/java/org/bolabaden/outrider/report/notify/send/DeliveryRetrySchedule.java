@@ -7,8 +7,9 @@ import java.util.List;
 import org.bolabaden.outrider.support.time.Backoff;
 
 /**
- * When a receiver that has failed is tried again. The clearer its refusal, the longer the pause: ntfy.sh bans an address that goes on
- * sending beyond its quota, and mail servers ban one that repeats a wrong password. Immutable and pure.
+ * When a receiver that has failed is tried again. The clearer its refusal, the longer the pause: ntfy.sh bans an
+ * address that goes on sending beyond its quota, and mail servers ban one that repeats a wrong password. Immutable and
+ * pure.
  *
  * @param failures how many attempts in a row have failed
  * @param at when the last of them ended

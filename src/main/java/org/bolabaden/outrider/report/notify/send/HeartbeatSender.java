@@ -25,8 +25,8 @@ import org.bolabaden.outrider.support.time.Deadline;
 import org.bolabaden.outrider.support.tls.SystemTrustManager;
 
 /**
- * Calls an outside monitor once a minute while this node serves. The monitor alerts when the calls stop, which no node can do once all are
- * dead. Without {@code heartbeat:} it has no thread.
+ * Calls an outside monitor once a minute while this node serves. The monitor alerts when the calls stop, which no node
+ * can do once all are dead. Without {@code heartbeat:} it has no thread.
  */
 public final class HeartbeatSender implements Stage {
     public static final Duration PERIOD = Duration.ofMinutes(1);
@@ -34,7 +34,7 @@ public final class HeartbeatSender implements Stage {
     private static final Duration DEADLINE = Duration.ofSeconds(10);
     private static final Duration WHILE_NOT_SERVING = Duration.ofSeconds(5);
     private static final int REPORTED_AT = 3;
-    private static final int LONGEST_READ = 512;
+    private static final int MAX_READ = 512;
     // Healthchecks answers so, with the status 200, for a check that does not exist.
     private static final String UNKNOWN_CHECK = "OK (not found)";
 
@@ -49,7 +49,7 @@ public final class HeartbeatSender implements Stage {
     private int failures;
 
     public HeartbeatSender(Vertx vertx, BooleanSupplier serves, EventSink events, Duration period) {
-        this.http = new VertxHttpClient(vertx, DEADLINE, LONGEST_READ);
+        this.http = new VertxHttpClient(vertx, DEADLINE, MAX_READ);
         this.serves = serves;
         this.events = events;
         this.period = period;
@@ -63,9 +63,9 @@ public final class HeartbeatSender implements Stage {
     }
 
     /** Returns true if a node with that verdict is a member of its fleet, and not all its services are down. */
-    public static boolean showsService(Overview verdict) {
-        Collection<Condition> services = verdict.services().values();
-        return verdict.causes().stream().noneMatch(cause -> cause.kind() == CauseKind.REMOVED)
+    public static boolean showsService(Overview overview) {
+        Collection<Condition> services = overview.services().values();
+        return overview.causes().stream().noneMatch(cause -> cause.kind() == CauseKind.REMOVED)
                 && (services.isEmpty() || services.stream().anyMatch(one -> one != Condition.DOWN));
     }
 
@@ -77,11 +77,11 @@ public final class HeartbeatSender implements Stage {
         follow(running.settings().heartbeat());
     }
 
-    synchronized void follow(Optional<HeartbeatSettings> wanted) {
-        if (wanted.equals(settings)) {
+    synchronized void follow(Optional<HeartbeatSettings> desired) {
+        if (desired.equals(settings)) {
             return;
         }
-        settings = wanted;
+        settings = desired;
         if (working) {
             worker.wake();
         } else {
@@ -92,13 +92,13 @@ public final class HeartbeatSender implements Stage {
 
     private Duration turn() throws InterruptedException {
         Deadline next = Deadline.after(period);
-        Optional<HeartbeatSettings> wanted = settings;
-        if (wanted.isEmpty()) {
+        Optional<HeartbeatSettings> desired = settings;
+        if (desired.isEmpty()) {
             recover("watcher.yaml no longer has a heartbeat");
         } else if (!serves.getAsBoolean()) {
             return Collections.min(List.of(period, WHILE_NOT_SERVING));
         } else {
-            call(wanted.get()).ifPresentOrElse(this::fail, () -> recover("the monitor takes the heartbeat"));
+            call(desired.get()).ifPresentOrElse(this::fail, () -> recover("the monitor takes the heartbeat"));
         }
         return next.remaining();
     }
@@ -117,7 +117,9 @@ public final class HeartbeatSender implements Stage {
         failures = 0;
     }
 
-    /** Returns why the call has failed. It quotes no answer, since a monitor may repeat any part of the secret URL. */
+    /**
+     * Returns why the call has failed. It quotes no response, since a monitor may repeat any part of the secret URL.
+     */
     private Optional<String> call(HeartbeatSettings monitor) throws InterruptedException {
         ReceiverSecretReader secrets = new ReceiverSecretReader();
         try {
@@ -129,11 +131,11 @@ public final class HeartbeatSender implements Stage {
         }
     }
 
-    private static Optional<String> refusal(VertxHttpClient.Answer answer) {
-        if (answer.status() / 100 != 2) {
-            return Optional.of("HTTP " + answer.status() + (answer.status() / 100 == 3 ? ", a redirect" : ""));
+    private static Optional<String> refusal(VertxHttpClient.Answer response) {
+        if (response.status() / 100 != 2) {
+            return Optional.of("HTTP " + response.status() + (response.status() / 100 == 3 ? ", a redirect" : ""));
         }
-        return answer.body().startsWith(UNKNOWN_CHECK)
+        return response.body().startsWith(UNKNOWN_CHECK)
                 ? Optional.of("the monitor has no check with that URL")
                 : Optional.empty();
     }

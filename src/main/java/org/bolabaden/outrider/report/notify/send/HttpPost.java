@@ -17,17 +17,17 @@ import org.bolabaden.outrider.support.tls.SystemTrustManager;
 /** Posts one message over HTTP, and interprets the response. */
 final class HttpPost {
     private static final int TOO_MANY = 429;
-    // Apprise's answer if the services behind it fail.
+    // Apprise's response if the services behind it fail.
     private static final int TARGETS_FAILED = 424;
     private static final Pattern WEB_PAGE = Pattern.compile("(?i)HTTP 2..: \\s*<(!doctype html|html)");
     private static final Pattern NOT_OK = Pattern.compile("HTTP 2..: \\s*\\{\\s*\"ok\"\\s*:\\s*false");
-    private static final int LONGEST_READ = 4_096;
-    private static final double LONGEST_PAUSE_SECONDS = 3_600;
+    private static final int MAX_READ = 4_096;
+    private static final double MAX_PAUSE_SECONDS = 3_600;
 
     private final VertxHttpClient http;
 
     HttpPost(Vertx vertx, Duration deadline) {
-        this.http = new VertxHttpClient(vertx, deadline, LONGEST_READ);
+        this.http = new VertxHttpClient(vertx, deadline, MAX_READ);
     }
 
     /** Sends the request. The future fails if no response comes. */
@@ -39,15 +39,15 @@ final class HttpPost {
         return http.send(request, asked.body(), tls).map(HttpPost::judge);
     }
 
-    static DeliveryOutcome judge(VertxHttpClient.Answer answer) {
-        String words = "HTTP " + answer.status() + told(answer.body());
-        if (answer.status() >= 200 && answer.status() < 300) {
+    static DeliveryOutcome judge(VertxHttpClient.Answer response) {
+        String words = "HTTP " + response.status() + told(response.body());
+        if (response.status() >= 200 && response.status() < 300) {
             return new DeliveryOutcome.Delivered(words);
         }
-        if (answer.status() >= 300 && answer.status() < 400) {
+        if (response.status() >= 300 && response.status() < 400) {
             return DeliveryOutcome.Failed.refused(words + "; redirects are not followed, so configure the final URL");
         }
-        return new DeliveryOutcome.Failed(words, pause(answer), failure(answer.status()));
+        return new DeliveryOutcome.Failed(words, pause(response), failure(response.status()));
     }
 
     private static DeliveryOutcome.Failure failure(int status) {
@@ -77,11 +77,11 @@ final class HttpPost {
      * Returns the pause that the receiver asks for. Slack and ntfy give it in a header, in whole seconds; Discord,
      * Telegram and Matrix give it in their JSON.
      */
-    private static Optional<Duration> pause(VertxHttpClient.Answer answer) {
-        return retryAfterInBody(answer.body())
-                .or(() -> answer.retryAfter().flatMap(HttpPost::seconds))
+    private static Optional<Duration> pause(VertxHttpClient.Answer response) {
+        return retryAfterInBody(response.body())
+                .or(() -> response.retryAfter().flatMap(HttpPost::seconds))
                 .filter(seconds -> seconds >= 0)
-                .map(seconds -> Duration.ofMillis((long) Math.ceil(Math.min(seconds, LONGEST_PAUSE_SECONDS) * 1_000)));
+                .map(seconds -> Duration.ofMillis((long) Math.ceil(Math.min(seconds, MAX_PAUSE_SECONDS) * 1_000)));
     }
 
     private static Optional<Double> retryAfterInBody(String body) {

@@ -60,7 +60,7 @@ public final class NotificationDispatcher implements Stage, DiagnosticsProvider 
         verdict.follow(_ -> receiverWorkers.values().forEach(ReceiverWorker::verdictChanged));
     }
 
-    private Optional<FiringAlerts> alarms() {
+    private Optional<FiringAlerts> alerts() {
         Set<String> muted = plan.get().services().values().stream()
                 .filter(service -> service.allMuted().isPresent())
                 .map(service -> service.service().name().value())
@@ -129,7 +129,7 @@ public final class NotificationDispatcher implements Stage, DiagnosticsProvider 
         ReceiverWorker known = receiverWorkers.get(receiver.name());
         if (known == null) {
             counts.begin(receiver.name());
-            return new ReceiverWorker(receiver, node, sender, clock, events, counts, this::alarms, () -> link);
+            return new ReceiverWorker(receiver, node, sender, clock, events, counts, this::alerts, () -> link);
         }
         if (!known.receiver().equals(receiver)) {
             known.change(receiver);

@@ -25,7 +25,7 @@ import org.bolabaden.outrider.support.observe.ProgramOutputRedactor;
 
 /** Delivers one message to one receiver, in that receiver's format and within a deadline. */
 public final class NotificationSender {
-    private static final int LONGEST_TOLD = 220;
+    private static final int MAX_TOLD = 220;
     private static final Duration HTTP_DEADLINE = Duration.ofSeconds(5);
     // Mail gets a longer deadline, because servers make unknown clients wait for the greeting; postscreen takes six
     // seconds.
@@ -82,14 +82,15 @@ public final class NotificationSender {
     }
 
     /**
-     * Removes secrets from a receiver's answer and then shortens it. In the other order, part of a secret could remain.
+     * Removes secrets from a receiver's response and then shortens it. In the other order, part of a secret could
+     * remain.
      */
     static String told(String words, ReceiverSecretReader secrets) {
         String clean = secrets.without(words);
         // A receiver's HTTP response also has everything hidden that looks like a secret. Other text is Outrider's own,
         // and that filter could hide a file name in it.
         return PrintableText.line(
-                clean.startsWith("HTTP ") ? ProgramOutputRedactor.ofAny().shown(clean) : clean, LONGEST_TOLD);
+                clean.startsWith("HTTP ") ? ProgramOutputRedactor.ofAny().shown(clean) : clean, MAX_TOLD);
     }
 
     private DeliveryOutcome attempt(

@@ -14,8 +14,8 @@ import org.bolabaden.outrider.support.observe.MemoizedResult;
 import org.bolabaden.outrider.support.process.BootId;
 
 /**
- * Tells whether two nodes send to the same people, whatever they call the receiver. A topic or URL is a secret, so the nodes compare a
- * slow hash of it.
+ * Tells whether two nodes send to the same people, whatever they call the receiver. A topic or URL is a secret, so the
+ * nodes compare a slow hash of it.
  */
 final class ReceiverFingerprint {
     // Loopback, a container's name and Docker's bridges lead to another server on each host.

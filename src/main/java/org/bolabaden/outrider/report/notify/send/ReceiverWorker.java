@@ -28,8 +28,8 @@ import org.bolabaden.outrider.support.observe.RecordedEvent;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The thread of one receiver. Events arrive through a bounded queue, and a {@link NotificationTracker} keeps what is to be
- * sent. A slow or retried delivery holds up nothing else, and the next attempt reports the state by then.
+ * The thread of one receiver. Events arrive through a bounded queue, and a {@link NotificationTracker} keeps what is to
+ * be sent. A slow or retried delivery holds up nothing else, and the next attempt reports the state by then.
  */
 final class ReceiverWorker implements AutoCloseable {
     // Only a delivery shows that a receiver works again. If nothing else is left to send by then, a message says just
@@ -40,14 +40,14 @@ final class ReceiverWorker implements AutoCloseable {
     private static final Duration WHILE_ANNOUNCED = Duration.ofMillis(250);
     // The queue must hold a mass failure of 1,000 backends, plus the events that arrive during a delivery of 30 s.
     private static final int QUEUE = 4_096;
-    private static final Duration LONGEST_SLEEP = Duration.ofMinutes(1);
-    private static final Duration LONGEST_TURN = Duration.ofMinutes(5);
+    private static final Duration MAX_SLEEP = Duration.ofMinutes(1);
+    private static final Duration MAX_TURN = Duration.ofMinutes(5);
 
     private final NotificationSender sender;
     private final InstantSource clock;
     private final EventSink events;
     private final DeliveryCounts counts;
-    private final Supplier<Optional<FiringAlerts>> alarms;
+    private final Supplier<Optional<FiringAlerts>> alerts;
     private final NotificationTracker tracker;
     private final BlockingQueue<RecordedEvent> queue = new ArrayBlockingQueue<>(QUEUE);
     private final AtomicLong overflowed = new AtomicLong();
@@ -72,10 +72,10 @@ final class ReceiverWorker implements AutoCloseable {
             InstantSource clock,
             EventSink events,
             DeliveryCounts counts,
-            Supplier<Optional<FiringAlerts>> alarms,
+            Supplier<Optional<FiringAlerts>> alerts,
             Supplier<PeerNotificationExchange> link) {
         this.link = link;
-        this.alarms = alarms;
+        this.alerts = alerts;
         this.receiver = receiver;
         this.followed = receiver;
         this.sender = sender;
@@ -86,7 +86,7 @@ final class ReceiverWorker implements AutoCloseable {
         this.sendingTurn = new FleetNotificationLock(node);
         this.tracker = new NotificationTracker(node, ReceiverEventFilter.of(receiver), clock.instant());
         this.worker = new PeriodicWorker(
-                "notify-" + receiver.name(), LONGEST_TURN, LONGEST_SLEEP, Duration.ZERO, this::turn, this::failed);
+                "notify-" + receiver.name(), MAX_TURN, MAX_SLEEP, Duration.ZERO, this::turn, this::failed);
         worker.start();
     }
 
@@ -144,7 +144,7 @@ final class ReceiverWorker implements AutoCloseable {
     private Duration turn() throws InterruptedException {
         applyUpdates();
         Instant now = clock.instant();
-        Optional<Instant> judgeAgain = alarms.get().flatMap(present -> tracker.judged(present, now));
+        Optional<Instant> judgeAgain = alerts.get().flatMap(present -> tracker.judged(present, now));
         Optional<String> place = identity.of(followed.target());
         if (!place.equals(report.map(AlertDeliveryReport::receiver))) {
             tracker.moved();
@@ -162,16 +162,16 @@ final class ReceiverWorker implements AutoCloseable {
         publish(place.map(id -> new AlertDeliveryReport(id, sendingTurn.ticket(), tracker.delivered(now))));
         return sendingTurn.isAnnounced() && !peers.isEmpty()
                 ? WHILE_ANNOUNCED
-                : sleep(judgeAgain, place.isPresent() && !tracker.isIdle() ? WHILE_OPEN : LONGEST_SLEEP);
+                : sleep(judgeAgain, place.isPresent() && !tracker.isIdle() ? WHILE_OPEN : MAX_SLEEP);
     }
 
-    private Duration sleep(Optional<Instant> judgeAgain, Duration longest) {
+    private Duration sleep(Optional<Instant> judgeAgain, Duration max) {
         Instant now = clock.instant();
         return Stream.concat(due(now).stream(), judgeAgain.stream())
                 .min(Instant::compareTo)
                 .map(at -> Duration.between(now, at))
-                .filter(wait -> wait.compareTo(longest) < 0)
-                .orElse(longest);
+                .filter(wait -> wait.compareTo(max) < 0)
+                .orElse(max);
     }
 
     private void publish(Optional<AlertDeliveryReport> present) {
@@ -204,10 +204,10 @@ final class ReceiverWorker implements AutoCloseable {
             counts.dropped(receiver.name(), lost);
             tracker.missed(lost, clock.instant());
         }
-        NotificationReceiver wanted = receiver;
-        if (!wanted.equals(followed)) {
-            followed = wanted;
-            tracker.follow(ReceiverEventFilter.of(wanted));
+        NotificationReceiver desired = receiver;
+        if (!desired.equals(followed)) {
+            followed = desired;
+            tracker.follow(ReceiverEventFilter.of(desired));
             retries = Optional.empty();
             tryAgain(clock.instant());
         }

@@ -25,12 +25,12 @@ import org.bolabaden.outrider.support.tls.SystemTrustManager;
 /** Sends one mail in a session of its own. */
 final class SmtpSender {
     private final Vertx vertx;
-    private final HostResolver names;
+    private final HostResolver resolver;
     private final Duration deadline;
 
     SmtpSender(Vertx vertx, Duration deadline) {
         this.vertx = vertx;
-        this.names = HostResolver.forClients(vertx);
+        this.resolver = HostResolver.forClients(vertx);
         this.deadline = deadline;
     }
 
@@ -49,7 +49,7 @@ final class SmtpSender {
                 .setSubject(text.subject())
                 .setText(text.body())
                 .addHeader("Auto-Submitted", "auto-generated");
-        return names.answering(vertx, how.server(), deadline)
+        return resolver.answering(vertx, how.server(), deadline)
                 .compose(address -> send(mail, config.setHostname(HostResolver.text(address))))
                 .<DeliveryOutcome>map(sent -> new DeliveryOutcome.Delivered(
                         "accepted by " + how.server() + " for " + String.join(", ", sent.getRecipients())))

@@ -14,8 +14,8 @@ import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.process.BootId;
 
 /**
- * Tells the receivers that the previous process ended without being stopped. After a power cut of a single host, or of all nodes, no
- * other node could. A file in the state directory exists while a process with receivers runs.
+ * Tells the receivers that the previous process ended without being stopped. After a power cut of a single host, or of
+ * all nodes, no other node could. A file in the state directory exists while a process with receivers runs.
  */
 public final class UncleanStopNotifier implements Stage {
     private static final StateFile<Running> FILE = StateFile.of(Running.class, "the id of a boot");

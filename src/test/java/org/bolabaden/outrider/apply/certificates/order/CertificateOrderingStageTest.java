@@ -264,7 +264,7 @@ class CertificateOrderingStageTest {
         pebble.start();
         OrderingNode alder = behindALogin("alder", httpPort, SITE);
         OrderingNode birch = behindALogin("birch", FreePorts.next(), "intranet");
-        alder.patience = Duration.ofHours(1);
+        alder.timeout = Duration.ofHours(1);
         List<Path> routers = List.of(
                 directory.resolve("alder/outrider-orders.yaml"), directory.resolve("birch/outrider-orders.yaml"));
         join(alder, birch);
@@ -319,7 +319,7 @@ class CertificateOrderingStageTest {
                 .mapToObj(n -> "moved" + n + ".example.org")
                 .toList();
         OrderingNode node = node("alder", httpPort, SITE, "");
-        node.patience = Duration.ofMinutes(5);
+        node.timeout = Duration.ofMinutes(5);
         node.dns = host -> {
             tested.add(host);
             return List.of(InetAddress.ofLiteral(stale.contains(host) ? "127.0.0.2" : "127.0.0.1"));
@@ -354,7 +354,7 @@ class CertificateOrderingStageTest {
         pebble.start();
         OrderingNode alder = node("alder", FreePorts.next(), SITE, "");
         OrderingNode birch = node("birch", FreePorts.next(), "intranet", "");
-        alder.patience = Duration.ofMinutes(5);
+        alder.timeout = Duration.ofMinutes(5);
         join(alder, birch);
         birch.start();
         alder.start();

@@ -29,11 +29,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A challenge at the HTTP entry point of a real Traefik reaches the listener, and other requests are answered as before. */
+/**
+ * A challenge at the HTTP entry point of a real Traefik reaches the listener, and other requests are answered as
+ * before.
+ */
 @Tag("slow")
 class ChallengeThroughTraefikTest {
     private static final String HOST = "shop.example.org";
-    private static final String VISITOR = "127.0.0.2";
+    private static final String CLIENT = "127.0.0.2";
     private static final String NODE = "127.0.0.3";
     private static final String TOKEN = "t".repeat(43);
     private static final String LIST = "middlewares: {office: {ipAllowList: {sourceRange: [192.0.2.0/24]}}}";
@@ -142,7 +145,7 @@ class ChallengeThroughTraefikTest {
     }
 
     @Test
-    void aChallengeGoesRoundTheLoginOfTheEntryPointAndNoVisitorDoes() throws Exception {
+    void aChallengeGoesRoundTheLoginOfTheEntryPointAndNoClientDoes() throws Exception {
         Vertx vertx = Vertx.vertx();
         Endpoint at = new Endpoint("127.0.0.1", FreePorts.next());
         String challenge = AcmeChallengeRelayRouters.PATH + TOKEN;
@@ -169,18 +172,18 @@ class ChallengeThroughTraefikTest {
 
             await().atMost(Duration.ofMinutes(1))
                     .untilAsserted(
-                            () -> assertThat(from(VISITOR, traefik, challenge)).isEqualTo(TOKEN + ".account 200"));
-            assertThat(from(VISITOR, traefik, "/cart?item=7", "-d", "count=2")).isEqualTo("307 /cart?item=7");
-            assertThat(from(VISITOR, traefik, "//other.test/")).isEqualTo("307 /.//other.test/");
+                            () -> assertThat(from(CLIENT, traefik, challenge)).isEqualTo(TOKEN + ".account 200"));
+            assertThat(from(CLIENT, traefik, "/cart?item=7", "-d", "count=2")).isEqualTo("307 /cart?item=7");
+            assertThat(from(CLIENT, traefik, "//other.test/")).isEqualTo("307 /.//other.test/");
             assertThat(from(NODE, traefik, "/cart")).endsWith("401");
             assertThat(from(NODE, traefik, "/cart", "-u", "ada:password")).endsWith("418");
 
             StartedFiles.WRITER.keep(
                     rendered, new AcmeHttp01ChallengeRouters(path, List.of(HOST), at, false, List.of(NODE)));
 
-            assertThat(from(VISITOR, traefik, "/cart", "-L", "-u", "ada:password"))
+            assertThat(from(CLIENT, traefik, "/cart", "-L", "-u", "ada:password"))
                     .endsWith("418");
-            assertThat(from(VISITOR, traefik, "/cart")).endsWith("401");
+            assertThat(from(CLIENT, traefik, "/cart")).endsWith("401");
         } finally {
             vertx.close();
         }

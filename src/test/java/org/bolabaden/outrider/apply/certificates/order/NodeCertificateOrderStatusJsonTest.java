@@ -16,23 +16,23 @@ class NodeCertificateOrderStatusJsonTest {
     @Test
     void aReportIsReadAsItWasWritten() {
         OrderingFleet fleet = new OrderingFleet(1, Duration.ofDays(45), 1);
-        OrderPlanner book = fleet.nodes.getFirst().book;
+        OrderPlanner planner = fleet.nodes.getFirst().planner;
         fleet.run(Duration.ofMinutes(1));
-        book.failed(
+        planner.failed(
                 OrderingFleet.SHOP,
                 OrderException.lost("it was lost")
                         .ofChallenge(
                                 new FailedChallenge(true, true, Optional.of(new Http01SelfTestResult.Digest(-7, 9))),
                                 "wait"),
                 fleet.now);
-        book.failed(OrderingFleet.SHOP, OrderException.local("it failed", "mend it"), fleet.now);
-        book.force(names -> true);
-        book.claim(fleet.now);
-        book.found(Map.of(OrderingFleet.SHOP, "it has no address"), true);
+        planner.failed(OrderingFleet.SHOP, OrderException.local("it failed", "mend it"), fleet.now);
+        planner.force(names -> true);
+        planner.claim(fleet.now);
+        planner.found(Map.of(OrderingFleet.SHOP, "it has no address"), true);
 
-        assertThat(book.report().claim()).isPresent();
-        assertThat(NodeCertificateOrderStatusJson.read(NodeCertificateOrderStatusJson.write(book.report())))
-                .contains(book.report());
+        assertThat(planner.report().claim()).isPresent();
+        assertThat(NodeCertificateOrderStatusJson.read(NodeCertificateOrderStatusJson.write(planner.report())))
+                .contains(planner.report());
     }
 
     /** A claim's names and thumbprint go into Traefik's file and into answers to the public. */

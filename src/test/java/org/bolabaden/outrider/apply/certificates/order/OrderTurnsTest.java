@@ -15,8 +15,8 @@ import org.bolabaden.outrider.apply.certificates.order.LetsEncryptModel.Issue;
 import org.bolabaden.outrider.apply.certificates.order.acme.OrderException;
 import org.bolabaden.outrider.apply.certificates.order.required.RequiredCertificate;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
+import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 import org.bolabaden.outrider.fleet.certificates.CertificateOrigin;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -31,18 +31,18 @@ class OrderTurnsTest {
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
     private final OrderingFleet fleet = new OrderingFleet(7, Duration.ofDays(45), 1);
-    private final LetsEncryptModel authority = fleet.authority;
+    private final LetsEncryptModel ca = fleet.ca;
 
     @AfterEach
     void noLimitWasMet() {
-        assertThat(authority.limitsMet).isEmpty();
+        assertThat(ca.limitsMet).isEmpty();
     }
 
     @Test
     void sevenNodesThatStartAtOnceMakeOneOrder() {
         fleet.run(Duration.ofDays(1));
 
-        assertThat(authority.issues).singleElement().satisfies(issue -> {
+        assertThat(ca.issues).singleElement().satisfies(issue -> {
             assertThat(issue.at()).isBefore(OrderingFleet.BEGIN.plus(MINUTE));
             assertThat(fleet.served()).containsExactly(issue.certificate());
         });
@@ -51,9 +51,9 @@ class OrderTurnsTest {
     @Test
     void ofSevenClaimsAtTheSameInstantOneGoesOn() {
         fleet.nodes.forEach(node -> node.see(fleet.wanted, List.of(), List.of(), fleet.now));
-        assertThat(fleet.nodes).allMatch(node -> node.book.claim(fleet.now));
+        assertThat(fleet.nodes).allMatch(node -> node.planner.claim(fleet.now));
         Map<SimulatedOrderer, NodeCertificateOrderStatus> told =
-                fleet.nodes.stream().collect(Collectors.toMap(node -> node, node -> node.book.report()));
+                fleet.nodes.stream().collect(Collectors.toMap(node -> node, node -> node.planner.report()));
 
         fleet.nodes.forEach(node -> node.see(
                 fleet.wanted,
@@ -61,7 +61,7 @@ class OrderTurnsTest {
                 fleet.nodes.stream().filter(peer -> peer != node).map(told::get).toList(),
                 fleet.now));
 
-        assertThat(fleet.nodes.stream().flatMap(node -> node.book.claimed(fleet.now).stream()))
+        assertThat(fleet.nodes.stream().flatMap(node -> node.planner.claimed(fleet.now).stream()))
                 .hasSize(1);
     }
 
@@ -69,17 +69,17 @@ class OrderTurnsTest {
     void theNodeThatOrderedRenewsInTheAuthoritysWindowFreeOfLimits() {
         fleet.run(Duration.ofDays(100));
 
-        assertThat(authority.issues).extracting(Issue::exempt).containsExactly(false, true, true, true);
+        assertThat(ca.issues).extracting(Issue::exempt).containsExactly(false, true, true, true);
     }
 
     @Test
     void aWindowThatTheAuthorityMovesIsFollowedWithinSixHours() {
         fleet.run(Duration.ofDays(3));
-        authority.wantsRenewed(authority.issues.getLast().certificate(), fleet.now);
+        ca.wantsRenewed(ca.issues.getLast().certificate(), fleet.now);
 
         fleet.run(Duration.ofHours(6).plus(MINUTE));
 
-        assertThat(authority.issues).hasSize(2);
+        assertThat(ca.issues).hasSize(2);
     }
 
     @Test
@@ -89,8 +89,8 @@ class OrderTurnsTest {
 
         fleet.run(Duration.ofDays(31));
 
-        assertThat(authority.issues).extracting(Issue::exempt).containsExactly(false, false);
-        assertThat(fleet.served()).containsExactly(authority.issues.getLast().certificate());
+        assertThat(ca.issues).extracting(Issue::exempt).containsExactly(false, false);
+        assertThat(fleet.served()).containsExactly(ca.issues.getLast().certificate());
     }
 
     @Test
@@ -112,13 +112,10 @@ class OrderTurnsTest {
         fleet.nodes.forEach(node -> node.side = 0);
         fleet.run(Duration.ofDays(2));
 
-        assertThat(authority.issues).hasSize(3);
+        assertThat(ca.issues).hasSize(3);
         assertThat(fleet.served())
                 .containsExactly(CertificateRanking.of(
-                                authority.issues.stream()
-                                        .map(Issue::certificate)
-                                        .toList(),
-                                fleet.now)
+                                ca.issues.stream().map(Issue::certificate).toList(), fleet.now)
                         .get(SHOP));
     }
 
@@ -130,8 +127,8 @@ class OrderTurnsTest {
 
         fleet.run(Duration.ofMinutes(5));
 
-        assertThat(authority.issues).hasSize(2);
-        assertThat(fleet.served()).containsExactly(authority.issues.getLast().certificate());
+        assertThat(ca.issues).hasSize(2);
+        assertThat(fleet.served()).containsExactly(ca.issues.getLast().certificate());
     }
 
     @Test
@@ -146,20 +143,20 @@ class OrderTurnsTest {
             fleet.run(Duration.ofMinutes(10));
         }
 
-        assertThat(authority.issues).hasSizeBetween(4, 9);
+        assertThat(ca.issues).hasSizeBetween(4, 9);
     }
 
     @Test
     void aRestartDuringTheSelfTestCostsNothing() {
         SimulatedOrderer node = fleet.nodes.getFirst();
         node.see(fleet.wanted, List.of(), List.of(), fleet.now);
-        node.book.claim(fleet.now);
-        assertThat(node.book.claimed(fleet.now)).isNotEmpty();
+        node.planner.claim(fleet.now);
+        assertThat(node.planner.claimed(fleet.now)).isNotEmpty();
 
         node.die();
         node.start(fleet.now);
 
-        assertThat(node.book.report().history()).isEmpty();
+        assertThat(node.planner.report().history()).isEmpty();
     }
 
     @Test
@@ -172,7 +169,7 @@ class OrderTurnsTest {
         away.start(fleet.now);
         fleet.run(Duration.ofDays(1));
 
-        assertThat(authority.issues).hasSize(2);
+        assertThat(ca.issues).hasSize(2);
         assertThat(fleet.served()).hasSize(1);
     }
 
@@ -185,7 +182,7 @@ class OrderTurnsTest {
         deaf.start(fleet.now);
 
         fleet.run(Duration.ofMinutes(9));
-        assertThat(authority.issues).hasSize(1);
+        assertThat(ca.issues).hasSize(1);
 
         fleet.run(Duration.ofMinutes(20));
         assertThat(fleet.lastOrderer()).isSameAs(deaf);
@@ -194,20 +191,20 @@ class OrderTurnsTest {
     @Test
     void whileTheAuthorityIsDownTheOldCertificateServesAndEveryNodeShowsTheFailure() {
         fleet.run(Duration.ofDays(29));
-        authority.down = true;
+        ca.down = true;
         fleet.run(Duration.ofDays(2));
         assertThat(fleet.nodes)
-                .allSatisfy(node -> assertThat(OrderStatusList.of(node.book, fleet.now)
+                .allSatisfy(node -> assertThat(OrderStatusList.of(node.planner, fleet.now)
                                 .getFirst()
                                 .failure())
                         .isPresent());
 
-        authority.down = false;
+        ca.down = false;
         fleet.run(Duration.ofMinutes(11));
 
-        assertThat(authority.issues).hasSize(2);
+        assertThat(ca.issues).hasSize(2);
         assertThat(fleet.nodes)
-                .allSatisfy(node -> assertThat(OrderStatusList.of(node.book, fleet.now)
+                .allSatisfy(node -> assertThat(OrderStatusList.of(node.planner, fleet.now)
                                 .getFirst()
                                 .failure())
                         .isEmpty());
@@ -215,7 +212,7 @@ class OrderTurnsTest {
 
     @Test
     void failuresCountForTheFleetAndOutliveRestarts() {
-        authority.failsValidation = names -> true;
+        ca.failsValidation = names -> true;
 
         for (int hours = 0; hours < 60; hours++) {
             fleet.run(Duration.ofHours(1));
@@ -223,7 +220,7 @@ class OrderTurnsTest {
             fleet.nodes.forEach(node -> node.start(fleet.now));
         }
 
-        List<Instant> tried = authority.failedValidations;
+        List<Instant> tried = ca.failedValidations;
         assertThat(IntStream.range(1, tried.size())
                         .mapToObj(at -> Duration.between(tried.get(at - 1), tried.get(at))
                                 .toMinutes()))
@@ -235,14 +232,14 @@ class OrderTurnsTest {
         fleet.run(MINUTE);
         OrderException limited =
                 new OrderException(OrderException.Kind.REFUSED, "too many", "wait", Duration.ofHours(5));
-        fleet.nodes.getFirst().book.failed(SHOP, limited, fleet.now);
-        fleet.nodes.getLast().book.force(names -> true);
+        fleet.nodes.getFirst().planner.failed(SHOP, limited, fleet.now);
+        fleet.nodes.getLast().planner.force(names -> true);
 
         fleet.run(Duration.ofHours(5).minus(MINUTE));
-        assertThat(authority.issues).hasSize(1);
+        assertThat(ca.issues).hasSize(1);
 
         fleet.run(Duration.ofMinutes(2));
-        assertThat(authority.issues).hasSize(2);
+        assertThat(ca.issues).hasSize(2);
     }
 
     @ParameterizedTest
@@ -252,31 +249,30 @@ class OrderTurnsTest {
         fleet.nodes.forEach(node -> node.clockIsOffBy(Duration.ofDays(days)));
 
         fleet.run(Duration.ofDays(29));
-        assertThat(authority.issues).hasSize(1);
+        assertThat(ca.issues).hasSize(1);
 
         fleet.run(Duration.ofDays(2));
-        assertThat(authority.issues).hasSize(2);
+        assertThat(ca.issues).hasSize(2);
     }
 
     @Test
     void anAuthorityThatAlwaysWantsARenewalGetsOneADayAtMost() {
-        fleet.watcher =
-                () -> authority.issues.forEach(issue -> authority.wantsRenewed(issue.certificate(), issue.at()));
+        fleet.watcher = () -> ca.issues.forEach(issue -> ca.wantsRenewed(issue.certificate(), issue.at()));
 
         fleet.run(Duration.ofDays(30));
 
-        assertThat(authority.issues).hasSizeBetween(15, 30);
+        assertThat(ca.issues).hasSizeBetween(15, 30);
     }
 
     @Test
     void anOperatorWhoRenewsAgainAndAgainGetsFiveAtOnceAndMeetsNoLimit() {
         for (int times = 0; times < 10; times++) {
             fleet.run(MINUTE);
-            fleet.nodes.get(times % 7).book.force(names -> true);
+            fleet.nodes.get(times % 7).planner.force(names -> true);
         }
         fleet.run(Duration.ofHours(1));
 
-        assertThat(authority.issues).hasSize(5);
+        assertThat(ca.issues).hasSize(5);
     }
 
     @Test
@@ -287,12 +283,12 @@ class OrderTurnsTest {
                 .toList();
 
         fleet.run(Duration.ofDays(6));
-        assertThat(authority.issues).hasSizeBetween(40, 41);
-        assertThat(OrderStatusList.of(fleet.nodes.getFirst().book, fleet.now))
+        assertThat(ca.issues).hasSizeBetween(40, 41);
+        assertThat(OrderStatusList.of(fleet.nodes.getFirst().planner, fleet.now))
                 .anyMatch(order -> order.state().contains("40 new certificates in a week"));
 
         fleet.run(Duration.ofDays(2));
-        assertThat(authority.issues).hasSize(70);
+        assertThat(ca.issues).hasSize(70);
     }
 
     @Test
@@ -304,7 +300,7 @@ class OrderTurnsTest {
 
         fleet.run(Duration.ofHours(6));
 
-        assertThat(authority.issues).hasSize(100);
+        assertThat(ca.issues).hasSize(100);
     }
 
     @ParameterizedTest
@@ -318,7 +314,7 @@ class OrderTurnsTest {
         fleet.run(Duration.ofMinutes(10));
 
         assertThat(fleet.up())
-                .allSatisfy(node -> assertThat(OrderStatusList.of(node.book, fleet.now))
+                .allSatisfy(node -> assertThat(OrderStatusList.of(node.planner, fleet.now))
                         .hasSize(103)
                         .filteredOn(order -> !node.held.containsKey(order.names()))
                         .isNotEmpty()
@@ -336,35 +332,35 @@ class OrderTurnsTest {
         fleet.nodes.getFirst().take(bought, fleet.now);
 
         fleet.run(Duration.ofDays(82));
-        assertThat(authority.issues).isEmpty();
+        assertThat(ca.issues).isEmpty();
 
         fleet.run(Duration.ofDays(2));
-        assertThat(authority.issues).hasSize(1);
+        assertThat(ca.issues).hasSize(1);
     }
 
     @Test
     void ordersThatAreUnderWayStayAnnouncedAndGetNoMoreCertificatesThanTheBudgetHas() {
         SimulatedOrderer node = new OrderingFleet(1, Duration.ofDays(90), 1).nodes.getFirst();
-        OrderPlanner book = node.book;
+        OrderPlanner planner = node.planner;
         Instant now = OrderingFleet.BEGIN;
         List<RequiredCertificate> wanted = IntStream.range(0, 45)
-                .mapToObj(number ->
-                        new RequiredCertificate(CertificateNames.of("app" + number + ".example.org"), false))
+                .mapToObj(
+                        number -> new RequiredCertificate(CertificateNames.of("app" + number + ".example.org"), false))
                 .toList();
         node.see(wanted, List.of(), List.of(), now);
-        book.claim(now);
-        book.claimed(now).forEach(set -> book.placing(set.names(), now));
-        assertThat(book.underWay()).hasSize(45);
+        planner.claim(now);
+        planner.claimed(now).forEach(set -> planner.placing(set.names(), now));
+        assertThat(planner.underWay()).hasSize(45);
 
         int issued = 0;
-        for (; !book.underWay().isEmpty(); issued++) {
-            CertificateNames names = book.underWay().iterator().next();
-            book.asking(names);
-            book.issued(names, Optional.empty(), false, now);
-            if (book.needsClaim(now)) {
-                book.claim(now);
+        for (; !planner.underWay().isEmpty(); issued++) {
+            CertificateNames names = planner.underWay().iterator().next();
+            planner.asking(names);
+            planner.issued(names, Optional.empty(), false, now);
+            if (planner.needsClaim(now)) {
+                planner.claim(now);
             }
-            book.claimed(now);
+            planner.claimed(now);
         }
 
         assertThat(issued).isEqualTo(40);

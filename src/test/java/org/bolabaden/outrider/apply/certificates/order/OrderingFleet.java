@@ -14,8 +14,8 @@ import java.util.stream.IntStream;
 import org.bolabaden.outrider.apply.certificates.order.acme.TimeMinMax;
 import org.bolabaden.outrider.apply.certificates.order.required.RequiredCertificate;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
+import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 
 /** Nodes that order from the {@link LetsEncryptModel}, in a time that jumps from one event to the next. */
 public final class OrderingFleet {
@@ -24,7 +24,7 @@ public final class OrderingFleet {
 
     private static final Duration SETTLING = Duration.ofSeconds(5);
 
-    final LetsEncryptModel authority;
+    final LetsEncryptModel ca;
     final List<SimulatedOrderer> nodes;
     List<RequiredCertificate> wanted = List.of(new RequiredCertificate(SHOP, false));
     Instant now = BEGIN;
@@ -33,9 +33,9 @@ public final class OrderingFleet {
 
     /** All nodes start at once. */
     OrderingFleet(int count, Duration life, long seed) {
-        authority = new LetsEncryptModel(life, new Random(seed));
+        ca = new LetsEncryptModel(life, new Random(seed));
         nodes = IntStream.rangeClosed(1, count)
-                .mapToObj(number -> new SimulatedOrderer("node" + number, authority))
+                .mapToObj(number -> new SimulatedOrderer("node" + number, ca))
                 .toList();
         nodes.forEach(node -> node.start(now));
     }
@@ -45,7 +45,7 @@ public final class OrderingFleet {
     }
 
     SimulatedOrderer lastOrderer() {
-        NodeName name = authority.issues.getLast().certificate().origin().node();
+        NodeName name = ca.issues.getLast().certificate().origin().node();
         return nodes.stream().filter(node -> node.name.equals(name)).findFirst().orElseThrow();
     }
 
@@ -70,13 +70,13 @@ public final class OrderingFleet {
         List<SimulatedOrderer> claiming = new ArrayList<>(up());
         claiming.removeIf(node -> !node.ask(now));
         hear();
-        claiming.removeIf(node -> !node.book.claim(node.time(now)));
+        claiming.removeIf(node -> !node.planner.claim(node.time(now)));
         while (!claiming.isEmpty()) {
             now = now.plus(SETTLING);
             hear();
             Map<SimulatedOrderer, RequiredCertificate> chosen = new LinkedHashMap<>();
             claiming.forEach(node ->
-                    node.book.claimed(node.time(now)).stream().findFirst().ifPresent(set -> chosen.put(node, set)));
+                    node.planner.claimed(node.time(now)).stream().findFirst().ifPresent(set -> chosen.put(node, set)));
             hear();
             chosen.forEach((node, set) -> node.order(set.names(), now));
             claiming.removeIf(node -> !chosen.containsKey(node) || !node.isUp());
@@ -87,7 +87,7 @@ public final class OrderingFleet {
     private void hear() {
         List<SimulatedOrderer> up = up();
         Map<SimulatedOrderer, NodeCertificateOrderStatus> told = new HashMap<>();
-        up.forEach(node -> told.put(node, node.book.report()));
+        up.forEach(node -> told.put(node, node.planner.report()));
         for (SimulatedOrderer node : up) {
             List<SimulatedOrderer> peers = up.stream()
                     .filter(peer -> peer != node && peer.side == node.side)

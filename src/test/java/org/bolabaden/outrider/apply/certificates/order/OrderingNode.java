@@ -47,7 +47,7 @@ final class OrderingNode implements AutoCloseable, PeerCertificateSource {
     /** Where the node finds the zone's public name server. */
     int dnsPort;
 
-    Duration patience = Duration.ofSeconds(2);
+    Duration timeout = Duration.ofSeconds(2);
     /** How long a first order waits for a TXT record that no name server shows. */
     Duration blind = Duration.ZERO;
 
@@ -92,9 +92,9 @@ final class OrderingNode implements AutoCloseable, PeerCertificateSource {
     }
 
     private Configuration configuration() throws ConfigurationException {
-        ConfigurationDirectory files = new ConfigurationDirectory(directory, Map.of());
-        NodeSettings settings = files.settings();
-        return new Configuration(settings, files.registry(settings), Instant.now());
+        ConfigurationDirectory configDirectory = new ConfigurationDirectory(directory, Map.of());
+        NodeSettings settings = configDirectory.settings();
+        return new Configuration(settings, configDirectory.registry(settings), Instant.now());
     }
 
     OrderingNode start() throws ConfigurationException {
@@ -128,12 +128,12 @@ final class OrderingNode implements AutoCloseable, PeerCertificateSource {
     }
 
     private ChallengeSolverDependencies challengeTypes() {
-        VertxHttpClient web = new VertxHttpClient(vertx, Duration.ofSeconds(5), 4_096);
+        VertxHttpClient http = new VertxHttpClient(vertx, Duration.ofSeconds(5), 4_096);
 
         return new ChallengeSolverDependencies(
-                new Http01TokenFetcher(web, host -> dns.of(host), httpPort, patience),
+                new Http01TokenFetcher(http, host -> dns.of(host), httpPort, timeout),
                 new TxtPropagationWait(dnsPort, Duration.ofSeconds(30), blind, margins),
-                web,
+                http,
                 Map.of());
     }
 

@@ -18,18 +18,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** When the fleet asks again after the authority has refused a challenge. */
+/** When the fleet asks again after the CA has refused a challenge. */
 @Tag("untimed")
 class RetriesTest {
     private static final InetAddress LIVE = InetAddress.ofLiteral("198.51.100.1");
     private static final InetAddress DEAD = InetAddress.ofLiteral("198.51.100.3");
 
     private final OrderingFleet fleet = new OrderingFleet(2, Duration.ofDays(45), 1);
-    private final LetsEncryptModel authority = fleet.authority;
+    private final LetsEncryptModel ca = fleet.ca;
 
     @AfterEach
     void noLimitWasMet() {
-        assertThat(authority.limitsMet).isEmpty();
+        assertThat(ca.limitsMet).isEmpty();
     }
 
     private void nodesSee(List<InetAddress> addresses, Http01TokenFetcher.Miss... misses) {
@@ -37,12 +37,12 @@ class RetriesTest {
     }
 
     private void refuse(String problem) {
-        authority.problem = problem;
-        authority.failsValidation = names -> true;
+        ca.problem = problem;
+        ca.failsValidation = names -> true;
     }
 
     private CertificateOrderService.Failure shownBy(SimulatedOrderer node) {
-        return OrderStatusList.of(node.book, fleet.now).getFirst().failure().orElseThrow();
+        return OrderStatusList.of(node.planner, fleet.now).getFirst().failure().orElseThrow();
     }
 
     @Test
@@ -51,17 +51,17 @@ class RetriesTest {
         refuse("connection");
 
         fleet.run(Duration.ofMinutes(3));
-        assertThat(authority.failedValidations).hasSize(4);
+        assertThat(ca.failedValidations).hasSize(4);
         fleet.run(Duration.ofMinutes(60));
-        assertThat(authority.failedValidations).hasSize(9);
+        assertThat(ca.failedValidations).hasSize(9);
         assertThat(fleet.nodes)
                 .allSatisfy(node -> assertThat(shownBy(node).remedy())
                         .contains("198.51.100.3")
                         .doesNotContain("198.51.100.1"));
 
-        authority.failsValidation = names -> false;
+        ca.failsValidation = names -> false;
         fleet.run(Duration.ofMinutes(13));
-        assertThat(authority.issues).hasSize(1);
+        assertThat(ca.issues).hasSize(1);
     }
 
     /** Let's Encrypt blocks a name after 1,152 failures in a row, and forgives one a day. */
@@ -72,7 +72,7 @@ class RetriesTest {
 
         fleet.run(Duration.ofDays(11));
 
-        assertThat(authority.failedValidations).hasSizeBetween(33, 32 + 11);
+        assertThat(ca.failedValidations).hasSizeBetween(33, 32 + 11);
     }
 
     @ParameterizedTest
@@ -82,14 +82,14 @@ class RetriesTest {
         refuse("dns");
         fleet.run(Duration.ofMinutes(minutes));
         assertThat(shownBy(fleet.nodes.getFirst()).remedy()).startsWith("shop.example.org has no address in DNS");
-        assertThat(authority.failedValidations).hasSizeLessThan(5);
+        assertThat(ca.failedValidations).hasSizeLessThan(5);
 
         nodesSee(List.of(LIVE));
-        authority.failsValidation = names -> false;
-        fleet.nodes.forEach(node -> node.book.moved(OrderingFleet.SHOP));
+        ca.failsValidation = names -> false;
+        fleet.nodes.forEach(node -> node.planner.moved(OrderingFleet.SHOP));
         fleet.run(Duration.ofSeconds(10));
 
-        assertThat(authority.issues).hasSize(1);
+        assertThat(ca.issues).hasSize(1);
     }
 
     @Test
@@ -100,39 +100,39 @@ class RetriesTest {
         fleet.nodes.forEach(SimulatedOrderer::die);
         fleet.nodes.forEach(node -> node.start(fleet.now));
         fleet.run(Duration.ofHours(1));
-        assertThat(authority.failedValidations).hasSize(4);
+        assertThat(ca.failedValidations).hasSize(4);
 
         nodesSee(List.of(LIVE));
-        authority.failsValidation = names -> false;
+        ca.failsValidation = names -> false;
         fleet.run(Duration.ofMinutes(11));
 
-        assertThat(authority.issues).hasSize(1);
+        assertThat(ca.issues).hasSize(1);
     }
 
     @Test
     void addressesThatChangeAtEveryLookMeetNoLimit() {
         refuse("unauthorized");
         fleet.nodes.forEach(node -> node.selfTest = host -> {
-            InetAddress next = InetAddress.ofLiteral("203.0.113." + authority.failedValidations.size() % 250);
+            InetAddress next = InetAddress.ofLiteral("203.0.113." + ca.failedValidations.size() % 250);
             return new Http01SelfTestResult(
                     host, List.of(next), List.of(new Http01TokenFetcher.Miss(next, 403, false)));
         });
 
         fleet.run(Duration.ofDays(3));
 
-        assertThat(authority.failedValidations).hasSizeBetween(32, 33 + 3 * 6);
+        assertThat(ca.failedValidations).hasSizeBetween(32, 33 + 3 * 6);
     }
 
     @Test
     void anOperatorWhoRenewsIsNotMadeToWait() {
         refuse("caa");
         fleet.run(Duration.ofHours(2));
-        assertThat(authority.failedValidations).hasSize(4);
+        assertThat(ca.failedValidations).hasSize(4);
 
-        fleet.nodes.getFirst().book.force(names -> true);
+        fleet.nodes.getFirst().planner.force(names -> true);
         fleet.run(Duration.ofSeconds(10));
 
-        assertThat(authority.failedValidations).hasSize(5);
+        assertThat(ca.failedValidations).hasSize(5);
     }
 
     @Test
@@ -141,8 +141,8 @@ class RetriesTest {
         fleet.wanted = IntStream.range(0, 40)
                 .mapToObj(n -> new RequiredCertificate(CertificateNames.of("old" + n + ".example.org"), false))
                 .toList();
-        authority.problem = "connection";
-        authority.failsValidation = names -> !names.equals(OrderingFleet.SHOP);
+        ca.problem = "connection";
+        ca.failsValidation = names -> !names.equals(OrderingFleet.SHOP);
         fleet.run(Duration.ofMinutes(20));
 
         fleet.wanted = Stream.concat(
@@ -150,7 +150,7 @@ class RetriesTest {
                 .toList();
         fleet.run(Duration.ofSeconds(10));
 
-        assertThat(authority.issues).hasSize(1);
+        assertThat(ca.issues).hasSize(1);
     }
 
     @Test
@@ -159,10 +159,10 @@ class RetriesTest {
         fleet.run(Duration.ofSeconds(20));
         SimulatedOrderer other = fleet.nodes.getFirst();
 
-        other.see(List.of(), List.of(), List.of(fleet.nodes.getLast().book.report()), fleet.now);
+        other.see(List.of(), List.of(), List.of(fleet.nodes.getLast().planner.report()), fleet.now);
 
         assertThat(shownBy(other).reason()).isEqualTo("the validation failed");
-        assertThat(OrderStatusList.of(other.book, fleet.now).getFirst().state())
+        assertThat(OrderStatusList.of(other.planner, fleet.now).getFirst().state())
                 .startsWith("node2 will request it, but the fleet is backing off");
     }
 }

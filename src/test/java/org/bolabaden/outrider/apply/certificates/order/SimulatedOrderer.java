@@ -17,10 +17,13 @@ import org.bolabaden.outrider.apply.certificates.order.acme.RenewalWindow;
 import org.bolabaden.outrider.apply.certificates.order.acme.TimeMinMax;
 import org.bolabaden.outrider.apply.certificates.order.required.RequiredCertificate;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
+import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 
-/** A node of the {@link OrderingFleet}: the real {@link OrderPlanner}, with a disk, a clock and what {@link OrderRunner} does in between. */
+/**
+ * A node of the {@link OrderingFleet}: the real {@link OrderPlanner}, with a disk, a clock and what {@link OrderRunner}
+ * does in between.
+ */
 final class SimulatedOrderer {
     private static final Duration QUESTIONS = Duration.ofHours(6);
 
@@ -33,21 +36,21 @@ final class SimulatedOrderer {
     boolean diesAfterIssue;
     boolean cannotFetch;
     Optional<Instant> upSince = Optional.empty();
-    OrderPlanner book;
+    OrderPlanner planner;
     /** What its self-test of a name sees. */
     Function<String, Http01SelfTestResult> selfTest =
             host -> new Http01SelfTestResult(host, List.of(InetAddress.getLoopbackAddress()), List.of());
 
-    private final LetsEncryptModel authority;
+    private final LetsEncryptModel ca;
     private final Map<String, RenewalWindow> windows = new HashMap<>();
     private String disk;
     private Duration clockError = Duration.ZERO;
     private Duration correction = Duration.ZERO;
     private Instant nextQuestion = Instant.EPOCH;
 
-    SimulatedOrderer(String name, LetsEncryptModel authority) {
+    SimulatedOrderer(String name, LetsEncryptModel ca) {
         this.name = new NodeName(name);
-        this.authority = authority;
+        this.ca = ca;
         disk = NodeCertificateOrderStatusJson.write(
                 NodeCertificateOrderStatus.empty(this.name, LetsEncryptModel.DIRECTORY, "t".repeat(43)));
     }
@@ -57,7 +60,7 @@ final class SimulatedOrderer {
     }
 
     void start(Instant now) {
-        book = new OrderPlanner(NodeCertificateOrderStatusJson.read(disk).orElseThrow());
+        planner = new OrderPlanner(NodeCertificateOrderStatusJson.read(disk).orElseThrow());
         upSince = Optional.of(now);
         correction = Duration.ZERO;
         nextQuestion = now;
@@ -66,12 +69,12 @@ final class SimulatedOrderer {
 
     void die() {
         if (isUp()) {
-            disk = NodeCertificateOrderStatusJson.write(book.toKeep());
+            disk = NodeCertificateOrderStatusJson.write(planner.toKeep());
             upSince = Optional.empty();
         }
     }
 
-    /** Its clock jumps, which has it ask the authority for the time. */
+    /** Its clock jumps, which has it ask the CA for the time. */
     void clockIsOffBy(Duration error) {
         clockError = error;
         nextQuestion = Instant.EPOCH;
@@ -93,59 +96,62 @@ final class SimulatedOrderer {
         if (!cannotFetch) {
             ofPeers.forEach(certificate -> take(certificate, now));
         }
-        if (!authority.down) {
-            held.values().forEach(one -> windows.computeIfAbsent(one.fingerprint(), any -> authority.window(one)));
+        if (!ca.down) {
+            held.values().forEach(one -> windows.computeIfAbsent(one.fingerprint(), any -> ca.window(one)));
         }
-        book.see(new OrderPlannerInput(wanted, Map.copyOf(held), ofPeers, peers, Map.copyOf(windows)), time(now));
+        planner.see(new OrderPlannerInput(wanted, Map.copyOf(held), ofPeers, peers, Map.copyOf(windows)), time(now));
     }
 
-    /** Asks the authority for its time and its windows, before an order and every six hours. Returns true if it has answered. */
+    /**
+     * Asks the CA for its time and its windows, before an order and every six hours. Returns true if it has answered.
+     */
     boolean ask(Instant now) {
-        List<RequiredCertificate> ready = book.ready(time(now));
+        List<RequiredCertificate> ready = planner.ready(time(now));
         if (ready.isEmpty() && now.isBefore(nextQuestion)) {
             return false;
         }
-        nextQuestion = now.plus(authority.down ? Duration.ofMinutes(30) : QUESTIONS);
-        if (authority.down) {
-            ready.forEach(set -> book.failed(set.names(), OrderException.local("no authority", "wait"), time(now)));
+        nextQuestion = now.plus(ca.down ? Duration.ofMinutes(30) : QUESTIONS);
+        if (ca.down) {
+            ready.forEach(set -> planner.failed(set.names(), OrderException.local("no authority", "wait"), time(now)));
         } else {
             correction = clockError.negated();
             windows.clear();
-            book.confirmed(time(now));
+            planner.confirmed(time(now));
         }
-        return !authority.down;
+        return !ca.down;
     }
 
     void order(CertificateNames names, Instant now) {
         Optional<CertificateMetadata> before = Optional.ofNullable(held.get(names));
         Http01SelfTestResult test = selfTest.apply(names.names().getFirst());
-        if (!book.tested(names, test.digest(), time(now))) {
+        if (!planner.tested(names, test.digest(), time(now))) {
             return;
         }
         try {
             if (cannotProve) {
                 throw OrderException.local("no way to prove it", "mend it");
             }
-            book.placing(names, time(now));
+            planner.placing(names, time(now));
             Optional<CertificateMetadata> replaces =
                     before.filter(old -> old.origin().node().equals(name));
-            CertificateMetadata issued = authority.order(name, names, replaces, now);
-            book.asking(names);
+            CertificateMetadata issued = ca.order(name, names, replaces, now);
+            planner.asking(names);
             if (diesAfterIssue) {
                 diesAfterIssue = false;
                 die();
                 return;
             }
             take(issued, now);
-            book.issued(names, before, replaces.isPresent(), time(now));
+            planner.issued(names, before, replaces.isPresent(), time(now));
         } catch (OrderException failure) {
-            book.failed(names, new Http01Solver(test, Optional.empty(), Optional.empty()).explain(failure), time(now));
+            planner.failed(
+                    names, new Http01Solver(test, Optional.empty(), Optional.empty()).explain(failure), time(now));
         }
     }
 
     /** When it has something to do next, by the true time. */
     Instant next(Instant now) {
-        return book.work(time(now)).values().stream()
+        return planner.work(time(now)).values().stream()
                 .map(at -> now.plus(Duration.between(time(now), at)))
                 .reduce(nextQuestion, TimeMinMax::least);
     }

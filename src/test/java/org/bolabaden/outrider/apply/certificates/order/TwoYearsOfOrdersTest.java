@@ -14,8 +14,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Five nodes order for two years, while nodes die, the fleet is cut in two, clocks go wrong, and the authority is down or refuses.
- * {@code -Doutrider.order-seeds=200} runs more histories.
+ * Five nodes order for two years, while nodes die, the fleet is cut in two, clocks go wrong, and the CA is down or
+ * refuses. {@code -Doutrider.order-seeds=200} runs more histories.
  */
 @Tag("untimed")
 class TwoYearsOfOrdersTest {
@@ -44,11 +44,9 @@ class TwoYearsOfOrdersTest {
             assertThat(expired.stream().limit(5))
                     .as("expired, with seed " + seed)
                     .isEmpty();
-            assertThat(fleet.authority.limitsMet)
-                    .as("limits, with seed " + seed)
-                    .isEmpty();
+            assertThat(fleet.ca.limitsMet).as("limits, with seed " + seed).isEmpty();
             long needed = 2 * TWO_YEARS.toHours() / (hours < 240 ? hours / 2 : hours * 2 / 3);
-            assertThat(fleet.authority.issues)
+            assertThat(fleet.ca.issues)
                     .as("orders, with seed " + seed)
                     .hasSizeBetween((int) needed * 3 / 4, (int) needed * 2);
         }
@@ -60,7 +58,7 @@ class TwoYearsOfOrdersTest {
                 .flatMap(node -> node.held.values().stream()
                         .filter(held -> held.isExpired(fleet.now))
                         .map(held -> fleet.now + ": " + node.name + " serves " + held + ", and waits for "
-                                + node.book.turns(node.time(fleet.now))))
+                                + node.planner.turns(node.time(fleet.now))))
                 .toList();
     }
 
@@ -77,10 +75,10 @@ class TwoYearsOfOrdersTest {
             case 5 -> node.clockIsOffBy(Duration.ofHours(random.nextInt(-100 * 24, 100 * 24)));
             case 6 -> node.clockIsOffBy(Duration.ZERO);
             case 7 -> node.diesAfterIssue = true;
-            case 8 -> outage(fleet, random, down -> fleet.authority.down = down);
+            case 8 -> outage(fleet, random, down -> fleet.ca.down = down);
             case 9 -> {
-                fleet.authority.problem = fleet.authority.issues.size() % 2 == 0 ? "connection" : "caa";
-                outage(fleet, random, failing -> fleet.authority.failsValidation = names -> failing);
+                fleet.ca.problem = fleet.ca.issues.size() % 2 == 0 ? "connection" : "caa";
+                outage(fleet, random, failing -> fleet.ca.failsValidation = names -> failing);
             }
             case 10 -> outage(fleet, random, broken -> node.cannotProve = broken);
             default -> fleet.nodes.stream().filter(each -> !each.isUp()).forEach(each -> each.start(fleet.now));

@@ -27,8 +27,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
- * Imitates Cloudflare's published API for example.org and the zones that a test adds: tokens, paging, errors and the rate limit. A test can also stop and
- * restart it, make it fail, and hold a call before or after it takes effect.
+ * Imitates Cloudflare's published API for example.org and the zones that a test adds: tokens, paging, errors and the
+ * rate limit. A test can also stop and restart it, make it fail, and hold a call before or after it takes effect.
  */
 public final class CloudflareStandIn implements AutoCloseable {
     public static final String TOKEN = "tok-Abc123_xyz-secret";
@@ -381,24 +381,24 @@ public final class CloudflareStandIn implements AutoCloseable {
     }
 
     private static ObjectNode success(JsonNode result, ObjectNode page) {
-        ObjectNode answer = JSON.createObjectNode();
-        answer.set("result", result);
-        answer.put("success", true);
-        answer.putArray("errors");
-        answer.putArray("messages");
+        ObjectNode response = JSON.createObjectNode();
+        response.set("result", result);
+        response.put("success", true);
+        response.putArray("errors");
+        response.putArray("messages");
         if (page != null) {
-            answer.set("result_info", page);
+            response.set("result_info", page);
         }
-        return answer;
+        return response;
     }
 
     private static ObjectNode error(int code, String message) {
-        ObjectNode answer = JSON.createObjectNode();
-        answer.putNull("result");
-        answer.put("success", false);
-        answer.putArray("errors").addObject().put("code", code).put("message", message);
-        answer.putArray("messages");
-        return answer;
+        ObjectNode response = JSON.createObjectNode();
+        response.putNull("result");
+        response.put("success", false);
+        response.putArray("errors").addObject().put("code", code).put("message", message);
+        response.putArray("messages");
+        return response;
     }
 
     private static Map<String, String> query(String raw) {

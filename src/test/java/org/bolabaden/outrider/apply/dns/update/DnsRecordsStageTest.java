@@ -43,7 +43,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Tag("slow")
 class DnsRecordsStageTest {
     private static final String NAME = "www.example.org";
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final Vertx vertx = Vertx.vertx();
     private final List<Event> events = new CopyOnWriteArrayList<>();
@@ -101,11 +101,11 @@ class DnsRecordsStageTest {
     }
 
     private void awaitRecords(String... expected) {
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(api.of(NAME)).containsExactlyInAnyOrder(expected));
+        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(api.of(NAME)).containsExactlyInAnyOrder(expected));
     }
 
     private void awaitEvent(String name) {
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .until(() -> events.stream().anyMatch(event -> event.name().equals(name)));
     }
 
@@ -120,9 +120,9 @@ class DnsRecordsStageTest {
         api.put(NAME, "A", "203.0.113.2", "outrider node=node2");
         records.follow(Optional.of(settings(written(), Withdrawal.DEFAULT)));
 
-        await().atMost(PATIENCE).until(() -> asked.get() > 5);
+        await().atMost(TIMEOUT).until(() -> asked.get() > 5);
         unserved.set(Optional.of(Map.of(NAME, "it has expired")));
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .until(() -> records.status().flatMap(DnsStatus::looked).isPresent());
         assertThat(api.changes()).isEmpty();
 
@@ -143,9 +143,9 @@ class DnsRecordsStageTest {
         api.put(NAME, "A", "203.0.113.2", "outrider node=node2");
         records.follow(Optional.of(settings(written(), Withdrawal.DEFAULT)));
 
-        await().atMost(PATIENCE).until(() -> asked.get() > 5);
+        await().atMost(TIMEOUT).until(() -> asked.get() > 5);
         belonging.set(DnsRecordsStage.Belonging.REMOVED);
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .until(() -> records.status().flatMap(DnsStatus::looked).isPresent());
         assertThat(api.changes()).isEmpty();
 
@@ -155,10 +155,10 @@ class DnsRecordsStageTest {
         awaitRecords("203.0.113.2 outrider node=node2");
     }
 
-    private URI echo(AtomicReference<String> answer) throws Exception {
+    private URI echo(AtomicReference<String> response) throws Exception {
         HttpServer echo = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 10);
         echo.createContext("/", exchange -> {
-            byte[] body = answer.get().getBytes(StandardCharsets.UTF_8);
+            byte[] body = response.get().getBytes(StandardCharsets.UTF_8);
             exchange.sendResponseHeaders(200, body.length);
             exchange.getResponseBody().write(body);
             exchange.close();
@@ -211,7 +211,7 @@ class DnsRecordsStageTest {
         assertThat(meters.get("outrider.dns.out.of.step").gauge().value()).isEqualTo(1);
         three.set("203.0.113.1");
         awaitRecords("203.0.113.1 outrider node=node1");
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .until(() -> records.status().map(DnsStatus::isRight).orElse(false));
         assertThat(meters.get("outrider.dns.out.of.step").gauge().value()).isZero();
         two.set("203.0.113.77");
@@ -230,7 +230,7 @@ class DnsRecordsStageTest {
         awaitRecords("127.0.0.1 outrider node=node1");
         AtomicReference<String> inside = new AtomicReference<>("10.1.2.3");
         records.follow(Optional.of(settings(new AddressSource.Echo(List.of(echo(inside)), 1), Withdrawal.DEFAULT)));
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .until(() -> events.stream()
                         .anyMatch(event -> event.reason().orElse("").contains("10.1.2.3 is not a public address")));
         assertThat(api.of(NAME)).containsExactly("127.0.0.1 outrider node=node1");
@@ -244,7 +244,7 @@ class DnsRecordsStageTest {
         int asked = api.calls().size();
 
         await().during(Duration.ofSeconds(1))
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .until(() -> api.calls().size() - asked <= 1);
         assertThat(records.status()).isEmpty();
         assertThat(meters.find("outrider.dns.updates").meters()).isEmpty();
@@ -269,7 +269,7 @@ class DnsRecordsStageTest {
     }
 
     private void awaitComplaint(String words) {
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .until(() -> records.status()
                         .flatMap(DnsStatus::complaint)
                         .orElse("")
@@ -298,7 +298,7 @@ class DnsRecordsStageTest {
         assertThat(api.of(NAME)).hasSize(2);
 
         api.proxy(other, false);
-        await().atMost(PATIENCE).until(() -> records.status().orElseThrow().isRight());
+        await().atMost(TIMEOUT).until(() -> records.status().orElseThrow().isRight());
     }
 
     @Test
@@ -306,7 +306,7 @@ class DnsRecordsStageTest {
         IntStream.rangeClosed(2, 100)
                 .forEach(node -> api.put(NAME, "A", "203.0.113." + node, "outrider node=node" + node));
         records.follow(Optional.of(settings(written(), Withdrawal.DEFAULT)));
-        await().atMost(PATIENCE).until(() -> records.status().orElseThrow().isRight());
+        await().atMost(TIMEOUT).until(() -> records.status().orElseThrow().isRight());
         int asked = api.calls().size();
 
         await().during(Duration.ofSeconds(3)).until(() -> api.calls().size() == asked);
@@ -319,7 +319,7 @@ class DnsRecordsStageTest {
         records.follow(Optional.of(settings(written(), Withdrawal.DEFAULT, true)));
 
         awaitRecords("203.0.113.1 outrider node=node1 preserve behind the firewall");
-        await().atMost(PATIENCE).until(() -> records.status().orElseThrow().isRight());
+        await().atMost(TIMEOUT).until(() -> records.status().orElseThrow().isRight());
         assertThat(api.records()).allMatch(record -> record.path("proxied").asBoolean());
         assertThat(api.changes()).hasSize(1);
     }

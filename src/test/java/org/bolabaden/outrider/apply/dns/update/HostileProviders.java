@@ -61,27 +61,27 @@ public final class HostileProviders {
         int status =
                 input.length == 0 ? 200 : List.of(200, 200, 404, 429, 500, 403).get(input.length % 6);
         String body = new String(input, StandardCharsets.UTF_8);
-        JsonNode answer =
+        JsonNode response =
                 CloudflareResponseParser.judge(new VertxHttpClient.Answer(status, Optional.of(body), body), SECRETS);
         List<String> told = new ArrayList<>();
-        for (JsonNode one : answer.path("result")) {
+        for (JsonNode one : response.path("result")) {
             CloudflareResponseParser.record(one).map(ZoneRecord::toString).ifPresent(told::add);
         }
         return Reading.taken().telling(told.subList(0, Math.min(told.size(), 100)));
     }
 
     private static Reading message(TsigKey own, byte[] input) throws IOException {
-        DnsMessageCodec.Answer answer = DnsMessageCodec.read(input);
-        for (DnsResourceRecord record : answer.answers()) {
+        DnsMessageCodec.Answer response = DnsMessageCodec.read(input);
+        for (DnsResourceRecord record : response.answers()) {
             RecordOwnerComment.read(record.text());
         }
         try {
-            own.verify(answer, new ImmutableByteArray(""), 1);
+            own.verify(response, new ImmutableByteArray(""), 1);
             return Reading.taken();
         } catch (IOException unsigned) {
             return Reading.taken().telling(String.valueOf(unsigned.getMessage()));
         } catch (BufferUnderflowException cut) {
-            // NameServerClient, which is between the two, takes it for an answer that is cut off.
+            // NameServerClient, which is between the two, takes it for a response that is cut off.
             return Reading.of(false);
         }
     }

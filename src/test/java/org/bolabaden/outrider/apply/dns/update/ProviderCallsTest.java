@@ -40,7 +40,7 @@ class ProviderCallsTest {
     Path directory;
 
     private final Vertx vertx = Vertx.vertx();
-    private final VertxHttpClient web = DnsRecordsStage.caller(vertx);
+    private final VertxHttpClient http = DnsRecordsStage.caller(vertx);
     private final List<String> hosts = new CopyOnWriteArrayList<>();
     private HttpsServer server;
     private URI url;
@@ -82,7 +82,7 @@ class ProviderCallsTest {
         return LocalProxyHealthCheck.fault(
                 new EdgeCheck(Optional.of(url), Optional.of("www.example.org"), status, Duration.ofSeconds(30)),
                 Optional::empty,
-                web);
+                http);
     }
 
     @Test
@@ -97,7 +97,7 @@ class ProviderCallsTest {
     @Test
     void aProviderIsNotSpokenToWhoseCertificateNobodyTrusts() {
         assertThat(catchThrowableOfType(
-                        IOException.class, () -> web.call(VertxHttpClient.request(HttpMethod.GET, url), "")))
+                        IOException.class, () -> http.call(VertxHttpClient.request(HttpMethod.GET, url), "")))
                 .isNotNull();
         assertThat(hosts).isEmpty();
     }

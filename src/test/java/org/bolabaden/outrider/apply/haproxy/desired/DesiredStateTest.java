@@ -72,11 +72,11 @@ class DesiredStateTest {
                                 false)));
     }
 
-    private DesiredState desired(Plan plan, ServiceToHaproxyMapping binding, Set<ServerRef> backups) {
+    private DesiredState desired(Plan plan, ServiceToHaproxyMapping mapping, Set<ServerRef> backups) {
         ActualState state = new ActualState(new WorkerInfo(1, "3.2", 1), actual, Map.of(), Map.of());
         return DesiredState.of(
                 plan,
-                binding,
+                mapping,
                 state,
                 backups::contains,
                 RuntimeFacts.NONE,
@@ -206,20 +206,20 @@ class DesiredStateTest {
         Backend written = TestBackends.peer("redis", "10.0.0.1", 6_379);
         ServerRef ref = new ServerRef("redis", "by-hand");
         InetAddress moved = InetAddress.ofLiteral("10.0.0.2");
-        ServiceToHaproxyMapping binding =
+        ServiceToHaproxyMapping mapping =
                 new ServiceToHaproxyMapping(Map.of(REDIS, "redis"), Map.of(written.id(), ref));
 
         actual.put(
                 ref,
                 new ServerState(ref, Optional.of(moved), 6_379, 2, 0, 100, 100, Optional.of("db.internal"), 6, 0, 0));
-        assertThat(desired(plan(false, written), binding, Set.of())
+        assertThat(desired(plan(false, written), mapping, Set.of())
                         .byRef()
                         .get(ref)
                         .address())
                 .isEmpty();
 
         actual.put(ref, new ServerState(ref, Optional.of(moved), 6_379, 2, 0, 100, 100, Optional.empty(), 6, 0, 0));
-        assertThat(desired(plan(false, written), binding, Set.of())
+        assertThat(desired(plan(false, written), mapping, Set.of())
                         .byRef()
                         .get(ref)
                         .address())
@@ -241,16 +241,16 @@ class DesiredStateTest {
     void aServerThatSpeaksTlsIsAmongThoseThatAreReachedByAUrl() {
         Plan plan =
                 Plans.service("site").http().ready("node1", 80).tls("edge.org").plan();
-        ServiceToHaproxyMapping binding =
+        ServiceToHaproxyMapping mapping =
                 new ServiceToHaproxyMapping(Map.of(new ServiceName("site"), "site"), Map.of());
 
         found("site", "by-hand");
-        assertThat(desired(plan, binding, Set.of()).pools().getFirst().servers())
+        assertThat(desired(plan, mapping, Set.of()).pools().getFirst().servers())
                 .extracting(server -> server.ref().backend())
                 .containsExactly("site", "site");
 
         found("site:edge", "by-hand");
-        assertThat(desired(plan, binding, Set.of()).pools().getFirst().servers())
+        assertThat(desired(plan, mapping, Set.of()).pools().getFirst().servers())
                 .extracting(server -> server.ref().backend())
                 .containsExactly("site", "site:edge");
     }

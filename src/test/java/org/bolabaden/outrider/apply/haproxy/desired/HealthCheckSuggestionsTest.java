@@ -40,7 +40,7 @@ class HealthCheckSuggestionsTest {
                 checkPort);
     }
 
-    private static List<String> advice(ServerState... servers) {
+    private static List<String> remedy(ServerState... servers) {
         Map<ServerRef, ServerState> states = new LinkedHashMap<>();
         for (ServerState server : servers) {
             states.put(server.ref(), server);
@@ -51,7 +51,7 @@ class HealthCheckSuggestionsTest {
 
     @Test
     void theServiceAndTheLineToWriteAreNamed() {
-        assertThat(advice(server("one", 1, UP, 8008), server("two", 2, DOWN, 8008)))
+        assertThat(remedy(server("one", 1, UP, 8008), server("two", 2, DOWN, 8008)))
                 .singleElement()
                 .asString()
                 .startsWith("postgres: HAProxy's own check marks postgres/two down")
@@ -59,15 +59,15 @@ class HealthCheckSuggestionsTest {
     }
 
     @Test
-    void aServerThatIsSimplyDeadGetsNoAdvice() {
-        assertThat(advice(server("one", 1, UP, 0), server("two", 2, DOWN, 0))).isEmpty();
+    void aServerThatIsSimplyDeadGetsNoRemedy() {
+        assertThat(remedy(server("one", 1, UP, 0), server("two", 2, DOWN, 0))).isEmpty();
     }
 
     @Test
     void nothingIsSaidWhileEverybodyIsUpNorOfServersOfOurs() {
-        assertThat(advice(server("one", 1, UP, 8008), server("two", 2, UP, 8008)))
+        assertThat(remedy(server("one", 1, UP, 8008), server("two", 2, UP, 8008)))
                 .isEmpty();
-        assertThat(advice(server("10.0.0.1:5433", 1, UP, 8008), server("10.0.0.2:5433", 2, DOWN, 8008)))
+        assertThat(remedy(server("10.0.0.1:5433", 1, UP, 8008), server("10.0.0.2:5433", 2, DOWN, 8008)))
                 .isEmpty();
     }
 }

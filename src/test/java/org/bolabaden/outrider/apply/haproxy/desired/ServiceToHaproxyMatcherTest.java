@@ -61,11 +61,11 @@ class ServiceToHaproxyMatcherTest {
         haproxy("mixed", "one", "10.0.0.1", 6379);
         haproxy("mixed", "other", "10.0.0.9", 80);
 
-        ServiceToHaproxyMapping binding =
+        ServiceToHaproxyMapping mapping =
                 bind(Plans.service("redis-main").ready("10.0.0.1", 6379).ready("10.0.0.2", 6379));
 
-        assertThat(binding.backends()).containsExactly(Map.entry(new ServiceName("redis-main"), "cache"));
-        assertThat(binding.servers()).containsEntry(id("redis-main", "10.0.0.2", 6379), new ServerRef("cache", "two"));
+        assertThat(mapping.backends()).containsExactly(Map.entry(new ServiceName("redis-main"), "cache"));
+        assertThat(mapping.servers()).containsEntry(id("redis-main", "10.0.0.2", 6379), new ServerRef("cache", "two"));
     }
 
     @Test
@@ -124,7 +124,7 @@ class ServiceToHaproxyMatcherTest {
         haproxy("pool", "label", "10.9.9.9", 9);
         haproxy("pool", "twice", "10.9.9.9", 9);
 
-        ServiceToHaproxyMapping binding = bind(Plans.service("pool")
+        ServiceToHaproxyMapping mapping = bind(Plans.service("pool")
                 .ready("exact.org", 1)
                 .ready("10.0.0.2", 2)
                 .ready("named.org", 3)
@@ -133,7 +133,7 @@ class ServiceToHaproxyMatcherTest {
                 .ready("twice.org", 6)
                 .ready("twice.net", 6));
 
-        assertThat(binding.servers())
+        assertThat(mapping.servers())
                 .containsExactlyInAnyOrderEntriesOf(Map.of(
                         id("pool", "exact.org", 1), new ServerRef("pool", "exact.org:1"),
                         id("pool", "10.0.0.2", 2), new ServerRef("pool", "s2"),
@@ -166,9 +166,9 @@ class ServiceToHaproxyMatcherTest {
         haproxy("pool", "by-hand", "10.0.0.3", 80);
         haproxy("other", "gone.org:80", "10.0.0.1", 80);
 
-        ServiceToHaproxyMapping binding = bind(Plans.service("pool").ready("stays.org", 80));
+        ServiceToHaproxyMapping mapping = bind(Plans.service("pool").ready("stays.org", 80));
 
-        assertThat(binding.surplus(actual()))
+        assertThat(mapping.surplus(actual()))
                 .containsExactly(Map.entry("pool", List.of(new ServerRef("pool", "gone.org:80"))));
     }
 
@@ -187,10 +187,10 @@ class ServiceToHaproxyMatcherTest {
         haproxy("site:edge", "edge.org:443", "10.0.0.1", 443);
         haproxy("site:edge", "node1:80", "10.0.0.2", 80);
 
-        ServiceToHaproxyMapping binding =
+        ServiceToHaproxyMapping mapping =
                 bind(Plans.service("site").http().ready("node1", 80).tls("edge.org"));
 
-        assertThat(binding.servers())
+        assertThat(mapping.servers())
                 .containsExactly(Map.entry(id("site", "edge.org", 443), new ServerRef("site:edge", "edge.org:443")));
     }
 
@@ -198,13 +198,13 @@ class ServiceToHaproxyMatcherTest {
     void anAddressThatTheRegistryGivesAsALiteralNeedsNoLookUp() {
         haproxy("cache", "one", "10.0.0.1", 6379);
 
-        ServiceToHaproxyMapping binding = ServiceToHaproxyMatcher.bind(
+        ServiceToHaproxyMapping mapping = ServiceToHaproxyMatcher.bind(
                 Plans.service("redis-main").ready("10.0.0.1", 6379).registry(),
                 backend -> Optional.empty(),
                 actual(),
                 ServiceToHaproxyMapping.NONE);
 
-        assertThat(binding.servers())
+        assertThat(mapping.servers())
                 .containsExactly(Map.entry(id("redis-main", "10.0.0.1", 6379), new ServerRef("cache", "one")));
     }
 
@@ -214,10 +214,10 @@ class ServiceToHaproxyMatcherTest {
         ServiceToHaproxyMapping before =
                 new ServiceToHaproxyMapping(Map.of(), Map.of(id("pool", "node", 80), new ServerRef("old", "one")));
 
-        ServiceToHaproxyMapping binding = ServiceToHaproxyMatcher.bind(
+        ServiceToHaproxyMapping mapping = ServiceToHaproxyMatcher.bind(
                 Plans.service("pool").ready("node", 80).registry(), ServiceToHaproxyMatcher::literal, actual(), before);
 
-        assertThat(binding.servers()).isEmpty();
+        assertThat(mapping.servers()).isEmpty();
     }
 
     private ServiceToHaproxyMapping bind(Plans plans) {

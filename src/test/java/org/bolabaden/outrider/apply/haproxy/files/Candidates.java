@@ -28,8 +28,7 @@ record Candidates(Path directory) {
     private CandidateOutput of(String input, String output, String text, List<String> validate) {
         try {
             Path file = Files.writeString(directory.resolve("." + output + ".candidate"), text);
-            return new CandidateOutput(
-                    new Template(input, directory.resolve(output), validate, List.of()), file, text);
+            return new CandidateOutput(new Template(input, directory.resolve(output), validate, List.of()), file, text);
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }

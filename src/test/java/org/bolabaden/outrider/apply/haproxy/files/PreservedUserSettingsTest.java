@@ -112,7 +112,7 @@ class PreservedUserSettingsTest {
     }
 
     @Test
-    void whatServesVisitorsIsNoSettingAndNeitherIsOurOwn() {
+    void whatServesClientsIsNoSettingAndNeitherIsOurOwn() {
         String text = "global\n"
                 + " user x\n"
                 + "frontend a\n"

@@ -139,8 +139,7 @@ class TemplateEnvironmentTest {
                 MaintenancePagesModel.NONE);
         return new TemplateEnvironment(OptionalLong::empty, event -> {})
                 .complete(
-                        model,
-                        new PreviousOutput(input, Path.of("/nowhere/a.cfg"), Optional.of(file), List::of, force))
+                        model, new PreviousOutput(input, Path.of("/nowhere/a.cfg"), Optional.of(file), List::of, force))
                 .haproxy();
     }
 }

@@ -7,7 +7,8 @@ import java.util.stream.Stream;
  * One way to write a health check in haproxy.cfg.
  *
  * @param since the first version of HAProxy that takes it
- * @param lines separated by semicolons; BACKEND begins the backend if other sections come first, and PORT is the server's port
+ * @param lines separated by semicolons; BACKEND begins the backend if other sections come first, and PORT is the
+ *     server's port
  */
 record CheckForm(boolean copied, String since, String lines, String options) {
     private static final String COPIED = """

@@ -39,7 +39,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A copy of a health check sends what the real HAProxy sends, and comes to the same result. Any other check is not copied. */
+/**
+ * A copy of a health check sends what the real HAProxy sends, and comes to the same result. Any other check is not
+ * copied.
+ */
 @Tag("slow")
 class CopiedChecksTest {
     @TempDir
@@ -81,9 +84,10 @@ class CopiedChecksTest {
     }
 
     private HaproxyBackendDiscovery follow() throws ConfigurationException {
-        ConfigurationDirectory files =
+        ConfigurationDirectory configDirectory =
                 new ConfigurationFiles(directory, Map.of("OUTRIDER_HAPROXY_FOLLOW", haproxy.socket())).read();
-        Configuration written = new Configuration(files.settings(), files.registry(files.settings()), Instant.EPOCH);
+        Configuration written = new Configuration(
+                configDirectory.settings(), configDirectory.registry(configDirectory.settings()), Instant.EPOCH);
         HaproxyBackendDiscovery source = new HaproxyBackendDiscovery(() -> written);
         source.take(haproxy.read());
         return source;
@@ -152,7 +156,10 @@ class CopiedChecksTest {
         return all;
     }
 
-    /** HAProxy has judged the present response once it asks a second time. A check that has timed out on a busy machine is awaited again. */
+    /**
+     * HAProxy has judged the present response once it asks a second time. A check that has timed out on a busy machine
+     * is awaited again.
+     */
     private List<Compared> passingInHaproxy(List<Compared> all) {
         for (int round = 0; round < 2; round++) {
             all.forEach(one -> one.server.fromHaproxy.clear());
@@ -161,15 +168,15 @@ class CopiedChecksTest {
         ActualState judged = await().atMost(Duration.ofMinutes(1))
                 .until(
                         haproxy::read,
-                        now -> all.stream()
-                                .allMatch(one -> result(now, one.backend).matches("L7(OK|STS|RSP)")));
+                        actual -> all.stream()
+                                .allMatch(one -> result(actual, one.backend).matches("L7(OK|STS|RSP)")));
         return all.stream()
                 .filter(one -> result(judged, one.backend).equals("L7OK"))
                 .toList();
     }
 
-    private static String result(ActualState now, String backend) {
-        return now.serverStats()
+    private static String result(ActualState actual, String backend) {
+        return actual.serverStats()
                 .get(new ServerRef(backend, "one"))
                 .checkStatus()
                 .replace("* ", "");

@@ -46,9 +46,9 @@ class FollowedRegistryTest {
         try (HaproxyProcess haproxy = HaproxyProcess.of(HaproxyVersion.V2_6)
                 .section("frontend in\n bind " + directory.resolve("in.sock") + "\n" + sections, List.of())
                 .start()) {
-            ConfigurationDirectory files = files(haproxy.socket()).read();
+            ConfigurationDirectory directory = files(haproxy.socket()).read();
             Configuration written =
-                    new Configuration(files.settings(), files.registry(files.settings()), Instant.EPOCH);
+                    new Configuration(directory.settings(), directory.registry(directory.settings()), Instant.EPOCH);
             HaproxyBackendDiscovery source = new HaproxyBackendDiscovery(() -> written);
             source.take(haproxy.read());
             return source;
@@ -109,9 +109,9 @@ class FollowedRegistryTest {
                 .map(backend -> backend.check().schedule().interval().toSeconds())
                 .containsExactly(9L, 5L);
         assertThat(backends)
-                .map(backend -> backend.check().tls().orElseThrow().wanted())
+                .map(backend -> backend.check().tls().orElseThrow().desired())
                 .containsExactly(true, false);
-        assertThat(backends.getFirst().wire().proxyProtocol()).isEqualTo(2);
+        assertThat(backends.getFirst().protocol().proxyProtocol()).isEqualTo(2);
         assertThat(backends.getLast().check().common().address()).contains("127.0.0.3");
     }
 
@@ -124,7 +124,7 @@ class FollowedRegistryTest {
           server-template web 1 127.0.0.1:83 send-proxy
           server-template web2- 1 127.0.0.1:84
         """).backends())
-                .map(backend -> backend.wire().proxyProtocol())
+                .map(backend -> backend.protocol().proxyProtocol())
                 .containsExactly(1, 0, 1, 0);
     }
 
@@ -151,8 +151,8 @@ class FollowedRegistryTest {
         option httpchk; http-check send hdr Host master.example.org       | http  | REGULARLY | false
         option tcp-check; tcp-check expect string role:master             | tcp   | IN_DOUBT  | true
         """)
-    void aCheckIsCopiedOnlyIfItIsUnderstood(
-            String lines, String type, FollowedServer.Checking checking, boolean byRole) throws Exception {
+    void aCheckIsCopiedOnlyIfItIsUnderstood(String lines, String type, FollowedServer.Checking checking, boolean byRole)
+            throws Exception {
         Service service = followed(atFreePort(
                         "backend app\n " + lines.replace(';', '\n') + "\n server one 127.0.0.1:PORT check\n"))
                 .service(new ServiceName("app"))
@@ -186,7 +186,7 @@ class FollowedRegistryTest {
     }
 
     @Test
-    void whatBelongsIntoHaproxysFileIsAMistakeInAnEntry() {
+    void whatBelongsIntoHaproxysFileIsAnErrorInAnEntry() {
         assertThat(files("admin.sock")
                         .with("services.yaml", "tcp: {db: {balance: leastconn}}")
                         .with("watcher.yaml", "discovery: {}")

@@ -20,7 +20,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("slow")
 class HaproxyServerReportFactoryTest {
-    /** The server takes the connection and never says the expected text, so each check of HAProxy's runs into its timeout. */
+    /**
+     * The server takes the connection and never says the expected text, so each check of HAProxy's runs into its
+     * timeout.
+     */
     @ParameterizedTest
     @CsvSource({
         "V2_6, string role:master, DECLINED, ROLE",
@@ -33,8 +36,8 @@ class HaproxyServerReportFactoryTest {
     void aReportStaysTheSameWhileTheNextCheckRuns(
             HaproxyVersion version,
             String expected,
-            HaproxyServerReport.Answer answer,
-            HaproxyServerReport.Question question)
+            HaproxyServerReport.Answer response,
+            HaproxyServerReport.Question request)
             throws IOException {
         ServerRef ref = new ServerRef("redis", "one");
         try (ServerSocket server = new ServerSocket(0, 1_000, InetAddress.getLoopbackAddress());
@@ -51,8 +54,8 @@ class HaproxyServerReportFactoryTest {
                     .of(ref, Optional.empty())
                     .orElseThrow();
 
-            assertThat(between.answer()).isEqualTo(answer);
-            assertThat(between.question()).isEqualTo(question);
+            assertThat(between.response()).isEqualTo(response);
+            assertThat(between.request()).isEqualTo(request);
             assertThat(new HaproxyServerReportFactory(when(haproxy, ref, "* L7TOUT"), HaproxyCheckTimings.NONE)
                             .of(ref, Optional.of(between)))
                     .contains(between);

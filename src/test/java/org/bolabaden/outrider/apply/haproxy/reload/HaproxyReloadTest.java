@@ -42,13 +42,13 @@ class HaproxyReloadTest {
     private static final Duration LIMIT = Duration.ofSeconds(15);
 
     private final List<Outcome> told = new CopyOnWriteArrayList<>();
-    private final ProcessRunner commands = new ProcessRunner();
+    private final ProcessRunner runner = new ProcessRunner();
     private HaproxyProcess haproxy;
     private DrivenHaproxy driven;
 
     @AfterEach
     void stop() {
-        commands.close();
+        runner.close();
         if (driven != null) {
             driven.close();
         }
@@ -219,7 +219,7 @@ class HaproxyReloadTest {
                 () -> reload.reload(template("sh", "-c", "sleep 300 & echo $$ $! > " + pids + "; wait")));
         eventually(() -> assertThat(pids).isNotEmptyFile());
 
-        commands.close();
+        runner.close();
 
         assertThat(outcome.get(5, TimeUnit.SECONDS)).isEqualTo(new Outcome.Cut());
         for (String pid : Files.readString(pids).strip().split(" ", -1)) {
@@ -237,7 +237,7 @@ class HaproxyReloadTest {
                 CompletableFuture.supplyAsync(() -> reload.reload(template("sh", "-c", "echo done > " + mark)));
         eventually(() -> assertThat(mark).isNotEmptyFile());
 
-        commands.close();
+        runner.close();
 
         assertThat(outcome.get(5, TimeUnit.SECONDS)).isEqualTo(new Outcome.Cut());
         Files.delete(mark);
@@ -267,11 +267,11 @@ class HaproxyReloadTest {
                 Optional.of(new RuntimeSocket(absent.toString())),
                 Optional.of(new MasterSocket(absent.toString(), LIMIT)),
                 Optional.empty(),
-                commands,
+                runner,
                 told::add,
                 LIMIT);
         HaproxyReload noWay =
-                new HaproxyReload(Optional.empty(), Optional.empty(), Optional.empty(), commands, told::add, LIMIT);
+                new HaproxyReload(Optional.empty(), Optional.empty(), Optional.empty(), runner, told::add, LIMIT);
 
         assertThat(nobody.reload(template()))
                 .isEqualTo(new Outcome.Idle("HAProxy does not run; it reads the file when it starts"));
@@ -317,7 +317,7 @@ class HaproxyReloadTest {
                 Optional.of(haproxy.runtime()),
                 Optional.of(new MasterSocket(haproxy.masterSocket(), LIMIT)),
                 Optional.empty(),
-                commands,
+                runner,
                 told::add,
                 LIMIT);
         haproxy.kill();
@@ -347,7 +347,7 @@ class HaproxyReloadTest {
 
     private HaproxyReload reload(Optional<MasterSocket> master, Duration limit) {
         return new HaproxyReload(
-                Optional.of(haproxy.runtime()), master, Optional.of(driven.applier), commands, told::add, limit);
+                Optional.of(haproxy.runtime()), master, Optional.of(driven.applier), runner, told::add, limit);
     }
 
     private static Template template(String... reload) {

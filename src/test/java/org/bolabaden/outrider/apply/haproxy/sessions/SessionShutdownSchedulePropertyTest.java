@@ -197,7 +197,7 @@ class SessionShutdownSchedulePropertyTest {
 
         assertThat(reports).singleElement().isInstanceOfSatisfying(Report.Late.class, late -> {
             assertThat(late.whole()).isEqualTo(whole);
-            assertThat(late.since()).isGreaterThanOrEqualTo(SessionShutdownSchedule.PATIENCE);
+            assertThat(late.since()).isGreaterThanOrEqualTo(SessionShutdownSchedule.TIMEOUT);
         });
     }
 

@@ -26,7 +26,7 @@ class SessionShutdownScheduleTest {
     private static final ServerRef BY_HAND = new ServerRef("redis", "by-hand");
     private static final Look NOTHING = new Look(Map.of(), Map.of(), true);
     private static final long SETTLED = SessionShutdownSchedule.SETTLED.toMillis();
-    private static final long PATIENCE = SessionShutdownSchedule.PATIENCE.toMillis();
+    private static final long TIMEOUT = SessionShutdownSchedule.TIMEOUT.toMillis();
 
     private final SessionShutdownSchedule cuts = new SessionShutdownSchedule();
 
@@ -235,10 +235,10 @@ class SessionShutdownScheduleTest {
         switchedAndTold();
         Look left = new Look(Map.of(A, 2), Map.of(A, Set.of("x")), true);
 
-        assertThat(looked(left, PATIENCE - 1, PATIENCE - 0.000001)).isEmpty();
-        assertThat(looked(left, PATIENCE, PATIENCE))
-                .containsExactly(new Report.Late(SERVICE, "a", 3, true, SessionShutdownSchedule.PATIENCE));
-        assertThat(looked(left, PATIENCE + 1, PATIENCE + 1)).isEmpty();
+        assertThat(looked(left, TIMEOUT - 1, TIMEOUT - 0.000001)).isEmpty();
+        assertThat(looked(left, TIMEOUT, TIMEOUT))
+                .containsExactly(new Report.Late(SERVICE, "a", 3, true, SessionShutdownSchedule.TIMEOUT));
+        assertThat(looked(left, TIMEOUT + 1, TIMEOUT + 1)).isEmpty();
 
         assertThat(looked(NOTHING, 60_000, 60_000))
                 .as("the end is told all the same")
@@ -251,8 +251,8 @@ class SessionShutdownScheduleTest {
         Look partly = new Look(Map.of(), Map.of(), false);
 
         assertThat(looked(partly, SETTLED, SETTLED)).isEmpty();
-        assertThat(looked(partly, PATIENCE, PATIENCE))
-                .containsExactly(new Report.Late(SERVICE, "a", 0, false, SessionShutdownSchedule.PATIENCE));
+        assertThat(looked(partly, TIMEOUT, TIMEOUT))
+                .containsExactly(new Report.Late(SERVICE, "a", 0, false, SessionShutdownSchedule.TIMEOUT));
     }
 
     @Test

@@ -16,9 +16,9 @@ import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
 import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.apply.haproxy.desired.HaproxyConfigLocator;
-import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
 import org.bolabaden.outrider.apply.haproxy.socket.MasterSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
+import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
 import org.bolabaden.outrider.apply.haproxy.sync.HaproxyReconcileLoop;
 import org.bolabaden.outrider.apply.haproxy.sync.ReconcileMetricsListener;
 import org.bolabaden.outrider.apply.haproxy.sync.ServerOverridesBeforeRestart;
@@ -63,7 +63,7 @@ final class SwitchedHaproxy implements AutoCloseable {
                 ServerOverridesBeforeRestart.NONE,
                 events::add,
                 listener,
-                found -> 0,
+                actual -> 0,
                 cutter,
                 Ticker.SYSTEM);
         cutter.start();
@@ -104,10 +104,13 @@ final class SwitchedHaproxy implements AutoCloseable {
         awaitReloaded(haproxy, before);
     }
 
-    /** Waits until a new worker answers, and the master too. Until then the master would lose the signal for another reload. */
+    /**
+     * Waits until a new worker answers, and the master too. Until then the master would lose the signal for another
+     * reload.
+     */
     static void awaitReloaded(HaproxyProcess haproxy, long before) {
         MasterSocket master = new MasterSocket(haproxy.masterSocket(), Duration.ofSeconds(1));
-        // A question in the moment of a reload may get no answer at all.
+        // A request in the moment of a reload may get no response at all.
         Awaitility.await()
                 .ignoreExceptionsMatching(
                         silence -> silence instanceof IOException || silence instanceof UncheckedIOException)

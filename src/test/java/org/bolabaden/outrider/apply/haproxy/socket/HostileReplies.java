@@ -69,9 +69,9 @@ public final class HostileReplies {
     }
 
     private static Reading stat(byte[] input) throws UnreadableReplyException {
-        String answer = text(input);
-        List<ProxyStats> rows = ProxyStats.parse(answer);
-        CurrentWorkerSessions.count(answer);
+        String response = text(input);
+        List<ProxyStats> rows = ProxyStats.parse(response);
+        CurrentWorkerSessions.count(response);
         return Reading.of(!rows.isEmpty());
     }
 

@@ -10,8 +10,8 @@ class ResponseLineBufferTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 1_365, 1_366, 11_000, 100_000})
     void linesComeOutWholeAlthoughTheirLettersLieAcrossBuffers(int letters) {
-        String answer = ("€".repeat(letters) + "\n\nshort\n").repeat(1 + 20_000 / (letters + 1)) + "no line feed";
-        byte[] sent = answer.getBytes(StandardCharsets.UTF_8);
+        String response = ("€".repeat(letters) + "\n\nshort\n").repeat(1 + 20_000 / (letters + 1)) + "no line feed";
+        byte[] sent = response.getBytes(StandardCharsets.UTF_8);
         ResponseLineBuffer received = new ResponseLineBuffer();
 
         for (byte one : sent) {
@@ -19,6 +19,6 @@ class ResponseLineBufferTest {
         }
 
         assertThat(received.size()).isEqualTo(sent.length);
-        assertThat(received.lines()).isEqualTo(answer.lines().toList());
+        assertThat(received.lines()).isEqualTo(response.lines().toList());
     }
 }

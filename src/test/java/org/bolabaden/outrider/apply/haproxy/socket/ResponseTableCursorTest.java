@@ -37,11 +37,11 @@ class ResponseTableCursorTest {
         for (int server = 0; server < 30_000; server++) {
             table.append("s%d,n%d:80,0,7,UP,100%s,2\n".formatted(server / 3, server % 3, ",0".repeat(200)));
         }
-        List<String> answer = table.toString().lines().toList();
+        List<String> response = table.toString().lines().toList();
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         long before = threads.getCurrentThreadAllocatedBytes();
 
-        assertThat(ProxyStats.parse(answer).size()).isEqualTo(30_000);
+        assertThat(ProxyStats.parse(response).size()).isEqualTo(30_000);
 
         assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(50_000_000);
     }

@@ -158,10 +158,10 @@ class RuntimeSocketTest {
         }
     }
 
-    private static void answerAfterTheLine(ServerSocket server, String answer) {
+    private static void answerAfterTheLine(ServerSocket server, String response) {
         try (Socket socket = server.accept()) {
             new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII)).readLine();
-            socket.getOutputStream().write(answer.getBytes(StandardCharsets.US_ASCII));
+            socket.getOutputStream().write(response.getBytes(StandardCharsets.US_ASCII));
         } catch (IOException ended) {
             // The test has closed the server.
         }

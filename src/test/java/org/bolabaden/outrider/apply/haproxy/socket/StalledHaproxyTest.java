@@ -22,7 +22,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** HAProxy 3.2.26 crashes after two hang-ups in the middle of {@code show servers state}. Outrider causes none, dead or alive. */
+/**
+ * HAProxy 3.2.26 crashes after two hang-ups in the middle of {@code show servers state}. Outrider causes none, dead or
+ * alive.
+ */
 @Tag("slow")
 class StalledHaproxyTest {
     private static final String WHOLE_TABLE = "show servers state";

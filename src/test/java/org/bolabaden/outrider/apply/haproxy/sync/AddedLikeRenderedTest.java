@@ -56,9 +56,9 @@ class AddedLikeRenderedTest {
         Files.writeString(
                 directory.resolve("services.yaml"),
                 "version: 1\n%s:\n  %s: {%sbackends: [%s]}\n".formatted(section, service, port, backends));
-        ConfigurationDirectory files = new ConfigurationDirectory(directory, Map.of());
-        NodeSettings settings = files.settings();
-        Plan plan = RenderedHaproxy.plan(files.registry(settings));
+        ConfigurationDirectory configDirectory = new ConfigurationDirectory(directory, Map.of());
+        NodeSettings settings = configDirectory.settings();
+        Plan plan = RenderedHaproxy.plan(configDirectory.registry(settings));
         plan.services()
                 .values()
                 .forEach(one -> one.service()

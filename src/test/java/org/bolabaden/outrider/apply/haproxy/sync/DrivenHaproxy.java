@@ -12,8 +12,8 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
 import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.apply.haproxy.desired.HaproxyConfigLocator;
-import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
+import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
@@ -28,7 +28,7 @@ public final class DrivenHaproxy implements AutoCloseable {
     private final AtomicLong skipped = new AtomicLong();
 
     public DrivenHaproxy(HaproxyProcess haproxy) {
-        this(haproxy, found -> 0);
+        this(haproxy, actual -> 0);
     }
 
     DrivenHaproxy(HaproxyProcess haproxy, HaproxyReconcileLoop.FirstMeeting meeting) {
@@ -78,7 +78,7 @@ public final class DrivenHaproxy implements AutoCloseable {
             EventSink events,
             ReconcileMetricsListener listener,
             HaproxyReconcileLoop.FirstMeeting meeting,
-            Ticker ticks) {
+            Ticker ticker) {
         return new HaproxyReconcileLoop(
                 socket,
                 new HaproxyConfigLocator(Optional.empty(), List.of()),
@@ -87,7 +87,7 @@ public final class DrivenHaproxy implements AutoCloseable {
                 listener,
                 meeting,
                 PrimaryFailoverListener.NONE,
-                ticks);
+                ticker);
     }
 
     /** Moves the applier's clock forward. */

@@ -504,10 +504,10 @@ class HaproxyReconcileLoopTest {
                 .backend(REDIS, "server a:1 127.0.0.1:1 weight 50", "server b:2 127.0.0.1:2 weight 50")
                 .start();
         List<String> met = new CopyOnWriteArrayList<>();
-        driven = new DrivenHaproxy(haproxy, found -> {
-            met.add(found.server(new ServerRef(REDIS, "a:1")).orElseThrow().admin()
+        driven = new DrivenHaproxy(haproxy, actual -> {
+            met.add(actual.server(new ServerRef(REDIS, "a:1")).orElseThrow().admin()
                     + " "
-                    + found.server(new ServerRef(REDIS, "a:1")).orElseThrow().weight());
+                    + actual.server(new ServerRef(REDIS, "a:1")).orElseThrow().weight());
             return 2;
         });
         driven.applier.submit(Plans.service(REDIS).maint("a", 1).maint("b", 2).plan(1));

@@ -40,8 +40,8 @@ import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
 import org.bolabaden.outrider.plan.ServicePlan;
 
 /**
- * Whatever a plan says, the servers that HAProxy has up, ready and with a weight never become none by us, unless all of them
- * are proven to be dead, or forced out.
+ * Whatever a plan says, the servers that HAProxy has up, ready and with a weight never become none by us, unless all of
+ * them are proven to be dead, or forced out.
  */
 class LastServerGuardPropertyTest {
     private static final String POOL = "pool";
@@ -96,22 +96,22 @@ class LastServerGuardPropertyTest {
                 new HaproxyModel(new ActualState(new WorkerInfo(1, "3.2", 1), states, stats, Map.of()), Set.of());
 
         for (int round = 0; round < 3; round++) {
-            ActualState now = model.state();
-            ServiceToHaproxyMapping binding = ServiceToHaproxyMatcher.bind(
+            ActualState actual = model.state();
+            ServiceToHaproxyMapping mapping = ServiceToHaproxyMatcher.bind(
                     List.of(TestBackends.service(backends)),
                     ServiceToHaproxyMatcher::literal,
-                    now,
+                    actual,
                     ServiceToHaproxyMapping.NONE);
             ServerDiff.difference(
                             DesiredState.of(
                                     plan,
-                                    binding,
-                                    now,
-                                    now::backup,
+                                    mapping,
+                                    actual,
+                                    actual::backup,
                                     RuntimeFacts.NONE,
                                     new HealthCheckTypeDetector(),
                                     UserHaproxyConfig.NONE),
-                            now,
+                            actual,
                             new ServerChangeConstraints(
                                     Set.of(),
                                     ref -> sure,

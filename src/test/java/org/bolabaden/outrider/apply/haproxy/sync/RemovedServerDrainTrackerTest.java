@@ -21,7 +21,10 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A server with an open session leaves the registry, in a real HAProxy that cuts sessions as the built-in templates have it. */
+/**
+ * A server with an open session leaves the registry, in a real HAProxy that cuts sessions as the built-in templates
+ * have it.
+ */
 @Execution(ExecutionMode.CONCURRENT)
 @Tag("slow")
 class RemovedServerDrainTrackerTest {

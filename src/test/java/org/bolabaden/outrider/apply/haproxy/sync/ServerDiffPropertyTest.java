@@ -180,12 +180,12 @@ class ServerDiffPropertyTest {
         List<Service> services = plan.services().values().stream()
                 .map(service -> service.service())
                 .toList();
-        ServiceToHaproxyMapping binding = ServiceToHaproxyMatcher.bind(
+        ServiceToHaproxyMapping mapping = ServiceToHaproxyMatcher.bind(
                 services, ServiceToHaproxyMatcher::literal, actual, ServiceToHaproxyMapping.NONE);
         return ServerDiff.difference(
                 DesiredState.of(
                         plan,
-                        binding,
+                        mapping,
                         actual,
                         actual::backup,
                         RuntimeFacts.NONE,

@@ -28,7 +28,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 class ServersAtStartTest {
     private static final String EARLIER = "172.18.0.9";
 
-    /** The file was rendered while the name had another address. The server is disabled, so HAProxy connects to neither. */
+    /**
+     * The file was rendered while the name had another address. The server is disabled, so HAProxy connects to neither.
+     */
     private static String backend() throws TemplateException {
         ServerModel server = new ServerModel(
                 "app",
@@ -165,7 +167,7 @@ class ServersAtStartTest {
         return !answer(haproxy).isEmpty();
     }
 
-    /** Returns the beginning of the answer; empty if the client is refused. */
+    /** Returns the beginning of the response; empty if the client is refused. */
     private static String answer(HaproxyProcess haproxy) {
         try (Socket client = new Socket("127.0.0.1", haproxy.port("clients"))) {
             client.setSoTimeout(10_000);

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What a visitor gets, as HAProxy tells it. */
+/** What a client gets, as HAProxy tells it. */
 @Tag("slow")
 class ServersInRotationTest {
     private static final Plan TWO =
@@ -156,13 +156,13 @@ class ServersInRotationTest {
     }
 
     private BackendsReceivingTraffic view(Plan plan) {
-        ActualState now = haproxy.read();
+        ActualState actual = haproxy.read();
         List<Service> services =
                 plan.services().values().stream().map(ServicePlan::service).toList();
         return new ServersInRotation(
-                Optional.of(now),
+                Optional.of(actual),
                 ServiceToHaproxyMatcher.bind(
-                        services, ServiceToHaproxyMatcher::literal, now, ServiceToHaproxyMapping.NONE),
+                        services, ServiceToHaproxyMatcher::literal, actual, ServiceToHaproxyMapping.NONE),
                 true);
     }
 

@@ -16,9 +16,9 @@ import org.bolabaden.outrider.apply.haproxy.desired.UnresolvedAddressFallback;
 import org.bolabaden.outrider.apply.haproxy.reload.HaproxyReload;
 import org.bolabaden.outrider.apply.haproxy.sessions.NonPrimarySessionCloser;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
-import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
 import org.bolabaden.outrider.apply.haproxy.socket.MasterSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
+import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
 import org.bolabaden.outrider.apply.render.ReloadStrategy;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.values.BackendId;
@@ -37,7 +37,7 @@ public final class SimulatedDriver {
     /** One of HAProxy's sockets. */
     @FunctionalInterface
     public interface Wire {
-        /** Says a line, and has the whole answer. */
+        /** Says a line, and has the whole response. */
         String say(String line) throws IOException;
     }
 
@@ -61,10 +61,10 @@ public final class SimulatedDriver {
     public SimulatedDriver(
             Surroundings around,
             HaproxyReconcileLoop.FirstMeeting meeting,
-            ProcessRunner commands,
+            ProcessRunner runner,
             boolean proves,
             Consumer<ReloadStrategy.Outcome> reloaded) {
-        Ticker ticks = new Ticker() {
+        Ticker ticker = new Ticker() {
             @Override
             public long nanos() {
                 return around.nanos().getAsLong();
@@ -84,7 +84,7 @@ public final class SimulatedDriver {
                 around.events(),
                 (service, kind, at, detail) -> {},
                 around.clock(),
-                ticks);
+                ticker);
         applier = new HaproxyReconcileLoop(
                 socket,
                 new HaproxyConfigLocator(Optional.of(around.configuration()), List.of(around.configuration())),
@@ -93,15 +93,15 @@ public final class SimulatedDriver {
                 ReconcileMetricsListener.NONE,
                 meeting,
                 cutter,
-                ticks);
+                ticker);
         reload = new HaproxyReload(
                 Optional.of(socket),
                 Optional.of(master),
                 proves ? Optional.of(applier) : Optional.empty(),
-                commands,
+                runner,
                 reloaded,
                 HaproxyReload.DEFAULT_LIMIT,
-                ticks);
+                ticker);
     }
 
     /** What plans are submitted to. */
@@ -136,8 +136,8 @@ public final class SimulatedDriver {
     }
 
     /** Which of these services' backends HAProxy serves. */
-    public static ServersUpAtStartup adoption(ActualState found, Collection<Service> services) {
-        return ServersUpAtStartup.of(found, services);
+    public static ServersUpAtStartup adoption(ActualState actual, Collection<Service> services) {
+        return ServersUpAtStartup.of(actual, services);
     }
 
     /** The plan, with the addresses that HAProxy has. */

@@ -15,11 +15,14 @@ import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.apply.haproxy.Plans;
 import org.bolabaden.outrider.apply.haproxy.desired.HaproxyConfigLocator;
-import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
+import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
 import org.bolabaden.outrider.support.cause.Cause;
 
-/** A real HAProxy with the backend {@code pool} and a {@code server-state-file}, to which a test applies plans step by step. */
+/**
+ * A real HAProxy with the backend {@code pool} and a {@code server-state-file}, to which a test applies plans step by
+ * step.
+ */
 final class SteppedSync implements AutoCloseable {
     final HaproxyProcess haproxy;
     Runnable afterNextCommands = () -> {};

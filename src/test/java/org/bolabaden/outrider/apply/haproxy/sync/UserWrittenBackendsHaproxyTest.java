@@ -139,7 +139,7 @@ class UserWrittenBackendsHaproxyTest {
         driven.haproxy.byHand("set server database/one state maint");
         driven.haproxy.byHand("set server database/two state maint");
         driven.applier.close();
-        driven = new DrivenHaproxy(driven.haproxy, found -> 0, true);
+        driven = new DrivenHaproxy(driven.haproxy, actual -> 0, true);
 
         driven.apply(database().ready("127.0.0.1", 11).ready("127.0.0.1", 12).plan());
 

@@ -65,12 +65,12 @@ class WrittenWeightsTest {
         "balance source;hash-type consistent, '', 1 1 1, 1 1 1"
     })
     void theOthersKeepTheirProportionsAndAStopLeavesTheFilesWeights(
-            String balance, String third, String written, String steered) {
+            String balance, String third, String written, String managed) {
         start(balance, third);
         assertThat(weights()).isEqualTo(written);
 
         lowerTheFirst(10);
-        assertThat(weights()).isEqualTo(steered);
+        assertThat(weights()).isEqualTo(managed);
 
         driven.applier.close();
         assertThat(weights()).isEqualTo(written);

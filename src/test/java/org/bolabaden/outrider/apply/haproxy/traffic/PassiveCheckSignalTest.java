@@ -145,13 +145,13 @@ class PassiveCheckSignalTest {
 
     @Test
     void countersAreReadByTheirNamesFromTheFirstColumns() throws UnreadableReplyException {
-        String answer = """
+        String response = """
                 # pxname,svname,qcur,qmax,scur,smax,slim,stot,bin,bout,dreq,dresp,ereq,econ,eresp,wretr,wredis,last_chk
                 web,a:1,0,0,2,3,,10,1000,5000,,0,,1,4,2,0,"Layer7, ok"
                 web,short
                 """;
 
-        assertThat(ServerCounters.parse(answer.lines().toList())).isEqualTo(Map.of("web/a:1", BEFORE));
+        assertThat(ServerCounters.parse(response.lines().toList())).isEqualTo(Map.of("web/a:1", BEFORE));
     }
 
     @Test

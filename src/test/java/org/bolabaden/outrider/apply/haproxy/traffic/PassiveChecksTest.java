@@ -161,7 +161,7 @@ class PassiveChecksTest {
     }
 
     private Map<String, ServerCounters> counters() throws IOException {
-        return ServerCounters.parse(PatientSocket.ask(haproxy.socket(), ServerCounters.QUESTION)
+        return ServerCounters.parse(PatientSocket.ask(haproxy.socket(), ServerCounters.REQUEST)
                 .lines()
                 .toList());
     }
@@ -172,7 +172,7 @@ class PassiveChecksTest {
                 .backend(WEB, "retries 0", "server 127.0.0.1:" + port + " 127.0.0.1:" + port)
                 .start());
         HaproxyReconcileLoop applier = opened(
-                DrivenHaproxy.applier(haproxy.runtime(), event -> {}, ReconcileMetricsListener.NONE, found -> 0));
+                DrivenHaproxy.applier(haproxy.runtime(), event -> {}, ReconcileMetricsListener.NONE, actual -> 0));
         PassiveChecks watch = opened(new PassiveChecks(haproxy.runtime(), applier, suspected::put, event -> {}));
         applier.submit(Plans.service(WEB).ready("127.0.0.1", port).plan(1));
         applier.start();

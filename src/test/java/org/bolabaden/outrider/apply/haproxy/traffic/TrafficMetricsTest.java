@@ -48,7 +48,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Execution(ExecutionMode.CONCURRENT)
 @Tag("slow")
 class TrafficMetricsTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     private final List<AutoCloseable> open = new ArrayList<>();
     private final AtomicReference<Plan> plan = new AtomicReference<>(Plan.EMPTY);
@@ -72,11 +72,11 @@ class TrafficMetricsTest {
     private void drive(HaproxyProcess.Builder builder, Plan wanted) {
         haproxy = opened(builder.start());
         applier = opened(
-                DrivenHaproxy.applier(haproxy.runtime(), event -> {}, ReconcileMetricsListener.NONE, found -> 0));
+                DrivenHaproxy.applier(haproxy.runtime(), event -> {}, ReconcileMetricsListener.NONE, actual -> 0));
         requests = new HaproxyRequestCounter(haproxy.runtime(), applier);
         want(wanted);
         applier.start();
-        Awaitility.await().atMost(PATIENCE).until(() -> applier.proven().isPresent());
+        Awaitility.await().atMost(TIMEOUT).until(() -> applier.proven().isPresent());
     }
 
     private void want(Plan wanted) {
@@ -107,7 +107,7 @@ class TrafficMetricsTest {
 
     private void awaitSeries(String... lines) {
         Awaitility.await()
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(scraped().lines()).contains(lines));
     }
 
@@ -185,7 +185,7 @@ class TrafficMetricsTest {
         requests.read();
         haproxy.reload();
         Awaitility.await()
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .until(() -> applier.proven()
                         .filter(proof -> proof.workerPid() != first)
                         .isPresent());
@@ -212,7 +212,7 @@ class TrafficMetricsTest {
         assertThat(scraped())
                 .contains("outrider_upstream_errors_total{service=\"db\",backend=\"127.0.0.1:" + closed
                         + "\",node=\"127.0.0.1\",kind=\"connect\"} 1.0")
-                // Sessions without HTTP have no classes of answers, and no time of an answer.
+                // Sessions without HTTP have no classes of responses, and no time of a response.
                 .doesNotContain("http_5xx", "outrider_upstream_response_seconds{");
     }
 
@@ -254,7 +254,7 @@ class TrafficMetricsTest {
 
         haproxy.kill();
 
-        Awaitility.await().atMost(PATIENCE).until(() -> scraped().isEmpty());
+        Awaitility.await().atMost(TIMEOUT).until(() -> scraped().isEmpty());
     }
 
     @Test
@@ -266,10 +266,10 @@ class TrafficMetricsTest {
                     web:edge,BACKEND,0,1,9,1,1,UP,1,1,http,20
                     web:local,BACKEND,0,1,9,0,1,UP,1,1,http,40
                     """));
-        ServiceToHaproxyMapping binding = new ServiceToHaproxyMapping(Map.of(new ServiceName("web"), "web"), Map.of());
+        ServiceToHaproxyMapping mapping = new ServiceToHaproxyMapping(Map.of(new ServiceName("web"), "web"), Map.of());
 
         String written = written(new TrafficMetrics(
-                () -> Optional.of(new HaproxyStats(state, binding, 0)),
+                () -> Optional.of(new HaproxyStats(state, mapping, 0)),
                 () -> Plans.service("web").http().plan(),
                 () -> 0));
 
@@ -277,7 +277,7 @@ class TrafficMetricsTest {
                 .contains(
                         "outrider_service_sessions{service=\"web\"} 3.0",
                         "outrider_upstream_queue{service=\"web\"} 1.0");
-        assertThat(new HaproxyStats(state, binding, 0)
+        assertThat(new HaproxyStats(state, mapping, 0)
                         .of(new ServiceName("web"))
                         .orElseThrow())
                 .returns(30L, TrafficTotals::requests)
@@ -291,10 +291,10 @@ class TrafficMetricsTest {
                 Map.of(),
                 Map.of(),
                 backends("# pxname,svname,stot,type,status,weight,bck\nweb,BACKEND,9,1,UP,1,1\n"));
-        ServiceToHaproxyMapping binding = new ServiceToHaproxyMapping(Map.of(new ServiceName("web"), "web"), Map.of());
+        ServiceToHaproxyMapping mapping = new ServiceToHaproxyMapping(Map.of(new ServiceName("web"), "web"), Map.of());
 
         assertThat(written(new TrafficMetrics(
-                        () -> Optional.of(new HaproxyStats(state, binding, 0)),
+                        () -> Optional.of(new HaproxyStats(state, mapping, 0)),
                         () -> Plans.service("web").plan(),
                         () -> Duration.ofSeconds(11).toNanos())))
                 .isEmpty();

@@ -12,28 +12,28 @@ class RenderLimitTrackerTest {
     private static final Origin AT =
             Engine.builder().build().parse("text").getNodes().getFirst().getOrigin();
 
-    private final RenderLimitTracker budget = new RenderLimitTracker(new RenderLimits(1024, Duration.ofMillis(200)));
+    private final RenderLimitTracker limits = new RenderLimitTracker(new RenderLimits(1024, Duration.ofMillis(200)));
 
     @Test
     void timeWithoutAProcessorDoesNotCount() throws InterruptedException {
         // Awaits nothing: it is the time that must not count, and more of it does no harm.
         Thread.sleep(400);
 
-        assertThatCode(() -> budget.step(AT)).doesNotThrowAnyException();
+        assertThatCode(() -> limits.step(AT)).doesNotThrowAnyException();
     }
 
     @Test
     void theNextRenderingHasTheWholeLimitsAgain() {
-        budget.make(AT, 2048);
-        budget.hold(AT, 1024);
+        limits.make(AT, 2048);
+        limits.hold(AT, 1024);
         workWithoutEndIsEnded();
 
-        budget.renew();
+        limits.renew();
 
         assertThatCode(() -> {
-                    budget.step(AT);
-                    budget.make(AT, 1);
-                    budget.text(AT).append("more");
+                    limits.step(AT);
+                    limits.make(AT, 1);
+                    limits.text(AT).append("more");
                 })
                 .doesNotThrowAnyException();
     }
@@ -42,7 +42,7 @@ class RenderLimitTrackerTest {
     void workWithoutEndIsEnded() {
         assertThatThrownBy(() -> {
                     while (true) {
-                        budget.step(AT);
+                        limits.step(AT);
                     }
                 })
                 .hasMessageContaining("longer than 0.2 s");

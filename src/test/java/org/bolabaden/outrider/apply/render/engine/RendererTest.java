@@ -140,8 +140,8 @@ class RendererTest {
                         + "maintenance, node, ownTls, registry, s, services, severalEdges, sites, tcp, traefik, version",
                 "{#for x in s}{/for}| `s` is a service, which a loop cannot go through; expected a list"
             })
-    void whatDoesNotExistIsToldInTheWordsOfTheAuthor(String mistake, String words) throws IOException {
-        String line = "  " + mistake.strip();
+    void whatDoesNotExistIsToldInTheWordsOfTheAuthor(String error, String words) throws IOException {
+        String line = "  " + error.strip();
 
         TemplateException fault = fault("{#for s in tcp}\n" + line + "\n{/for}");
 
@@ -164,8 +164,8 @@ class RendererTest {
                 "{#foo}{/foo}",
                 "{@java.util.List x}{x}"
             })
-    void noMessageNamesAClassOfJava(String mistake) throws IOException {
-        assertThat(fault(mistake))
+    void noMessageNamesAClassOfJava(String error) throws IOException {
+        assertThat(fault(error))
                 .hasMessageStartingWith(directory.resolve("t.tmpl") + ":")
                 .message()
                 .doesNotContainPattern("org\\.bolabaden|io\\.quarkus|java\\.lang|Exception|@[0-9a-f]{6}|: null$");
@@ -257,7 +257,7 @@ class RendererTest {
     }
 
     @Test
-    void aMistakeInAnIncludedFileWithParametersIsNotLost() throws IOException {
+    void anErrorInAnIncludedFileWithParametersIsNotLost() throws IOException {
         Path included = file("parts/server.tmpl", "server {v.name}{#include end /}");
         file("parts/end.tmpl", "{#insert more /};\n");
 

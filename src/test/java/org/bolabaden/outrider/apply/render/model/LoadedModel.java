@@ -28,9 +28,14 @@ public record LoadedModel(Path directory, String watcher, String keys) {
         Files.writeString(
                 directory.resolve("services.yaml"),
                 "version: 1\nhttp: {shop.example.org: {backends: ['node1:8080'], " + keys + "}}");
-        ConfigurationDirectory files = new ConfigurationDirectory(directory, Map.of());
-        NodeSettings settings = files.settings();
-        Service shop = files.registry(settings).services().values().iterator().next();
+        ConfigurationDirectory configDirectory = new ConfigurationDirectory(directory, Map.of());
+        NodeSettings settings = configDirectory.settings();
+        Service shop = configDirectory
+                .registry(settings)
+                .services()
+                .values()
+                .iterator()
+                .next();
         Backend backend = shop.backends().getFirst();
         ServerPlan server = ServerPlans.of(
                 backend, ServerPlan.Admin.READY, backend.weight(), ServerPlan.Role.ACTIVE, Optional.empty(), "up");

@@ -12,19 +12,19 @@ class RateLimitWarningsTest {
     @TempDir
     Path directory;
 
-    private List<String> advice(String traefik, String keys) throws Exception {
+    private List<String> remedy(String traefik, String keys) throws Exception {
         return RateLimitWarnings.of(new LoadedModel(directory, "traefik: {" + traefik + "}", keys).model());
     }
 
     @Test
     void aTraefikWithChildRoutersNeedsNone() throws Exception {
-        assertThat(advice("version: 3.6.2", "rate_limit: 5/s, max_body: 1MB, cache: 1m"))
+        assertThat(remedy("version: 3.6.2", "rate_limit: 5/s, max_body: 1MB, cache: 1m"))
                 .isEmpty();
     }
 
     @Test
     void anUnknownReleaseHasOneRouterAndAnotherForTheDirectName() throws Exception {
-        assertThat(advice("", "rate_limit: 5/s, max_body: 1MB, cache: 1m"))
+        assertThat(remedy("", "rate_limit: 5/s, max_body: 1MB, cache: 1m"))
                 .satisfiesExactly(
                         line -> assertThat(line)
                                 .startsWith("http.shop.example.org.rate_limit: ")
@@ -38,7 +38,7 @@ class RateLimitWarningsTest {
 
     @Test
     void plainHttpIsCountedApart() throws Exception {
-        assertThat(advice(
+        assertThat(remedy(
                         "version: 3.6.2, http_entrypoint: web, https_entrypoint: websecure",
                         "rate_limit: 5/s, https: {required: false}"))
                 .singleElement()

@@ -28,15 +28,15 @@ class StickyPoolTest {
         Files.writeString(
                 home.resolve("services.yaml"),
                 "version: 1\nhttp: {shop.example.org: {sticky: true, backends: ['node1:80', 'node2:80']}}");
-        ConfigurationDirectory files = new ConfigurationDirectory(home, Map.of());
-        Registry registry = files.registry(files.settings());
+        ConfigurationDirectory directory = new ConfigurationDirectory(home, Map.of());
+        Registry registry = directory.registry(directory.settings());
         BackendVerdict up = new BackendVerdict(Status.UP, Instant.EPOCH, "up", Optional.empty());
         Map<BackendId, BackendVerdict> verdicts =
                 registry.backends().stream().collect(Collectors.toMap(Backend::id, _ -> up));
         Plan plan = Planner.plan(1, PlanInput.judged(registry, LoadBalancingSettings.DEFAULT, verdicts, Instant.EPOCH))
                 .plan();
 
-        PoolModel pool = TemplateModelBuilder.of("1", "1", files.settings(), plan, true)
+        PoolModel pool = TemplateModelBuilder.of("1", "1", directory.settings(), plan, true)
                 .http()
                 .getFirst()
                 .first();

@@ -40,13 +40,13 @@ class OutputStateStoreTest {
     void whatIsSavedIsReadByTheNextProcess() {
         OutputText text = rendered("text", "structure");
         OutputStateStore store = store();
-        OutputState record = store.keep(OutputState.NONE, text)
+        OutputState state = store.keep(OutputState.NONE, text)
                 .wrote(text, Instant.EPOCH)
                 .aboutToWrite(rendered("next", "structure"))
                 .live(Optional.of("mark"));
-        store.save(OUTPUT, record);
+        store.save(OUTPUT, state);
 
-        assertThat(store().record(OUTPUT)).isEqualTo(record);
+        assertThat(store().record(OUTPUT)).isEqualTo(state);
         assertThat(store().history(OUTPUT))
                 .singleElement()
                 .satisfies(file -> assertThat(file)
@@ -69,25 +69,25 @@ class OutputStateStoreTest {
         Path home = store.history(OUTPUT).getFirst().getParent();
         Files.writeString(home.resolve("record.json"), "{half");
 
-        OutputState record = store().record(OUTPUT);
+        OutputState state = store().record(OUTPUT);
 
-        assertThat(record.known()).isFalse();
-        assertThat(record.history())
+        assertThat(state.known()).isFalse();
+        assertThat(state.history())
                 .extracting(OutputHistoryEntry::file)
                 .containsExactly("0001-2026-11-22T21-00-00Z.cfg");
         assertThat(events).extracting(Event::name).containsExactly("state_unreadable");
-        assertThat(store().keep(record, rendered("new", "structure")).history()).hasSize(2);
+        assertThat(store().keep(state, rendered("new", "structure")).history()).hasSize(2);
     }
 
     @Test
     void aDamagedHistoryFileIsNotTakenForTheLastGoodOne() throws IOException {
         OutputStateStore store = store();
-        OutputState record = store.keep(OutputState.NONE, rendered("one", "first"));
-        record = store.keep(record, rendered("two", "second"));
-        store.save(OUTPUT, record);
+        OutputState state = store.keep(OutputState.NONE, rendered("one", "first"));
+        state = store.keep(state, rendered("two", "second"));
+        store.save(OUTPUT, state);
         Files.writeString(store.history(OUTPUT).getFirst(), "tw");
 
-        assertThat(store.newest(OUTPUT, record, OutputHistoryEntry::ours)
+        assertThat(store.newest(OUTPUT, state, OutputHistoryEntry::ours)
                         .orElseThrow()
                         .content()
                         .text())
@@ -97,15 +97,15 @@ class OutputStateStoreTest {
     @Test
     void ourNewestIsNotPushedOutByEditsOfOthers() {
         OutputStateStore store = store();
-        OutputState record = store.keep(OutputState.NONE, rendered("ours", "structure"));
+        OutputState state = store.keep(OutputState.NONE, rendered("ours", "structure"));
         for (int i = 0; i < 20; i++) {
-            record = store.keep(record, OUTPUT, FileContent.of("edit " + i));
-            record = store.keep(record, OUTPUT, FileContent.of("edit " + i));
+            state = store.keep(state, OUTPUT, FileContent.of("edit " + i));
+            state = store.keep(state, OUTPUT, FileContent.of("edit " + i));
         }
 
-        assertThat(record.history()).hasSize(OutputHistory.MAX);
-        assertThat(record.history().getFirst().ours()).isTrue();
-        assertThat(record.history().getLast().file()).startsWith("0021-");
+        assertThat(state.history()).hasSize(OutputHistory.MAX);
+        assertThat(state.history().getFirst().ours()).isTrue();
+        assertThat(state.history().getLast().file()).startsWith("0021-");
     }
 
     @Test
@@ -131,9 +131,9 @@ class OutputStateStoreTest {
     void aFailedWriteIsRepeatedOnceTheDirectoryIsWritable() throws IOException {
         Path late = Files.writeString(directory.resolve("file"), "");
         OutputStateStore store = new OutputStateStore(late, events::add, Instant::now);
-        OutputState record = OutputState.NONE.live(Optional.of("mark"));
+        OutputState state = OutputState.NONE.live(Optional.of("mark"));
         store.withLock(() -> {
-            store.save(OUTPUT, record);
+            store.save(OUTPUT, state);
             return "";
         });
         Files.delete(late);
@@ -142,24 +142,24 @@ class OutputStateStoreTest {
         store.withLock(() -> "");
 
         assertThat(new OutputStateStore(late, events::add, Instant::now).record(OUTPUT))
-                .isEqualTo(record);
+                .isEqualTo(state);
         assertThat(events).extracting(Event::name).containsExactly("state_not_written", "state_written");
     }
 
     @Test
     void whatACrashLeftOfAnyContentIsCleanedAwayByTheNext() throws IOException {
         OutputStateStore store = store();
-        OutputState record = store.keep(OutputState.NONE, rendered("one", "structure"));
-        Path left = Files.writeString(homeOf(record).resolve(".0009-x.cfg.outrider-123.new"), "half");
+        OutputState state = store.keep(OutputState.NONE, rendered("one", "structure"));
+        Path left = Files.writeString(homeOf(state).resolve(".0009-x.cfg.outrider-123.new"), "half");
 
-        store.keep(record, rendered("two", "other"));
+        store.keep(state, rendered("two", "other"));
 
         assertThat(left).doesNotExist();
     }
 
-    private Path homeOf(OutputState record) throws IOException {
+    private Path homeOf(OutputState state) throws IOException {
         try (Stream<Path> all = Files.walk(directory)) {
-            return all.filter(file -> file.endsWith(record.history().getFirst().file()))
+            return all.filter(file -> file.endsWith(state.history().getFirst().file()))
                     .findFirst()
                     .orElseThrow()
                     .getParent();

@@ -42,8 +42,8 @@ class ChangedServicesExtractorTest {
 
     private List<String> problems(DynamicConfigurationCheck check, String text) {
         Path output = directory.resolve("dynamic/http.yaml");
-        return check.problems(List.of(new CandidateOutput(
-                new Template("builtin:traefik-http", output, List.of(), List.of()), output, text)));
+        return check.problems(List.of(
+                new CandidateOutput(new Template("builtin:traefik-http", output, List.of(), List.of()), output, text)));
     }
 
     private static String services(String... names) {

@@ -74,7 +74,7 @@ class HopRouterFactoryTest {
     }
 
     @Test
-    void whileTheContainerHereIsSickOrDrainedVisitorsGoToAHealthyNodeAndChecksStillFindIt() {
+    void whileTheContainerHereIsSickOrDrainedClientsGoToAHealthyNodeAndChecksStillFindIt() {
         DiscoveredServices service =
                 DiscoveredServices.of(SHOP).here("node1", "https://10.8.0.1").at("node2", "https://10.8.0.2");
         int label = "Host(`shop.example.org`)".length();
@@ -87,7 +87,7 @@ class HopRouterFactoryTest {
     }
 
     @Test
-    void aBusyCopySharesOnlyRequestsWithoutAHopAndOnlyWhileItAndATwinServe() {
+    void aBusyCopySharesOnlyRequestsWithoutAHopAndOnlyWhileItAndACopyServe() {
         DiscoveredServices service =
                 DiscoveredServices.of(SHOP).here("node1", "https://10.8.0.1").at("node2", "https://10.8.0.2");
         Supplier<Renderings> busy = () -> Renderings.on("node1").version("3.6").sharing(SHOP, "https://10.8.0.1");

@@ -41,10 +41,10 @@ class ReferenceTest {
     }
 
     private static List<String> ours(List<String> text) {
-        ConfigFileErrors findings = new ConfigFileErrors(Path.of("reference.yaml"));
-        TraefikYamlReader.read(String.join("\n", text), findings)
-                .ifPresent(root -> ValueTypeCheck.check(root, TraefikDialect.USUAL.version(), findings));
-        return findings.lines();
+        ConfigFileErrors errors = new ConfigFileErrors(Path.of("reference.yaml"));
+        TraefikYamlReader.read(String.join("\n", text), errors)
+                .ifPresent(root -> ValueTypeCheck.check(root, TraefikDialect.USUAL.version(), errors));
+        return errors.lines();
     }
 
     private static boolean theirs(List<String> text) {

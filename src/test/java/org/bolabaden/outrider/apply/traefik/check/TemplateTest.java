@@ -11,9 +11,9 @@ import org.bolabaden.outrider.apply.render.check.CandidateOutput;
 import org.bolabaden.outrider.apply.traefik.Renderings;
 import org.bolabaden.outrider.apply.traefik.Renderings.ServiceBuilder;
 import org.bolabaden.outrider.apply.traefik.check.YamlValue.Table;
+import org.bolabaden.outrider.config.registry.BackendTls;
 import org.bolabaden.outrider.config.registry.BalanceAlgorithm;
 import org.bolabaden.outrider.config.registry.CachePolicy;
-import org.bolabaden.outrider.config.registry.BackendTls;
 import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.checks.HttpStatusRanges;
 import org.bolabaden.outrider.config.registry.checks.HttpVersion;
@@ -34,8 +34,8 @@ class TemplateTest {
         assertThat(new DynamicConfigurationCheck()
                         .problems(List.of(new CandidateOutput(template, Path.of("nowhere", ".x"), text))))
                 .isEmpty();
-        ConfigFileErrors findings = new ConfigFileErrors(template.output());
-        return TraefikYamlReader.read(text, findings)
+        ConfigFileErrors errors = new ConfigFileErrors(template.output());
+        return TraefikYamlReader.read(text, errors)
                 .flatMap(root -> root.table("http"))
                 .orElseThrow();
     }
@@ -130,7 +130,7 @@ class TemplateTest {
 
         Table first = balancer(http, "app.example.org:peers");
         assertThat(first.tables("servers")).hasSize(1);
-        // So that it is asked within one visitor's patience.
+        // So that it is asked within one client's patience.
         assertThat(first.table("passiveHealthCheck")).isPresent();
         assertThat(balancer(http, "app.example.org:unchecked").tables("servers"))
                 .extracting(server -> text(server, "url") + " " + text(server, "weight"))

@@ -24,9 +24,7 @@ class VersionsTest {
     private static List<String> problems(String version, String text, List<String> validate, String input) {
         Template template = new Template(input, Path.of("traefik", "out.yaml"), validate, List.of());
         return new DynamicConfigurationCheck(
-                        () -> new TraefikDialect(
-                                TraefikVersion.parse(version).orElseThrow(), false),
-                        Set::of)
+                        () -> new TraefikDialect(TraefikVersion.parse(version).orElseThrow(), false), Set::of)
                 .problems(List.of(new CandidateOutput(template, Path.of("traefik", ".x"), text)));
     }
 

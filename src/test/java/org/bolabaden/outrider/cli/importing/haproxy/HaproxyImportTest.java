@@ -12,7 +12,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the import makes of single habits of a haproxy.cfg, above all of those that no comparison of answers can see. */
+/**
+ * What the import makes of single habits of a haproxy.cfg, above all of those that no comparison of responses can see.
+ */
 class HaproxyImportTest {
     private static final String CLOSED = "allow: [\"0.0.0.0/32\"]";
     private static final String BACKENDS = "backend shop\n server one shop:80\nbackend api\n server one api:80\n";

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What keeps a visitor out in Traefik's labels and files keeps him out after the import. */
+/** What keeps a client out in Traefik's labels and files keeps him out after the import. */
 class TraefikConfigImporterTest {
     private static final String CLOSED = "allow: [\"0.0.0.0/32\"]";
     private static final String SHOP = """
@@ -104,7 +104,7 @@ class TraefikConfigImporterTest {
 
     @ParameterizedTest
     @CsvSource({"443:8443, false", "10.8.0.1:443:8443, true", "8443:8443, true", "80:80, true"})
-    void anEntryPointThatNotEveryVisitorReachesCloses(String port, boolean closed) throws Exception {
+    void anEntryPointThatNotEveryClientReachesCloses(String port, boolean closed) throws Exception {
         String text = imported(SHOP + "  edge: {image: traefik, ports: ['" + port
                 + "'], command: ['--entrypoints.in.address=:8443']}");
 

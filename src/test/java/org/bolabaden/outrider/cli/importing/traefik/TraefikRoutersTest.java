@@ -37,7 +37,8 @@ class TraefikRoutersTest {
         RunningTraefikConfig running =
                 RunningTraefikConfig.read(path -> api.path(path).valueStream().toList());
 
-        assertThat(ImportedRegistryWriter.of(new ServiceImporter("node1", running).ofContainers(List.of()), Registry.EMPTY))
+        assertThat(ImportedRegistryWriter.of(
+                        new ServiceImporter("node1", running).ofContainers(List.of()), Registry.EMPTY))
                 .contains("Traefik has disabled it")
                 .doesNotContain("backends:");
     }

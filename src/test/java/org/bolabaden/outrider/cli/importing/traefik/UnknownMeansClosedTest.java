@@ -18,7 +18,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A key, label or middleware that is planted anywhere in what a reader of Traefik or Compose reads is named, and closes the service. */
+/**
+ * A key, label or middleware that is planted anywhere in what a reader of Traefik or Compose reads is named, and closes
+ * the service.
+ */
 class UnknownMeansClosedTest {
     private static final String CLOSED = "allow: [\"0.0.0.0/32\"]";
     private static final String PLANTED = "planted";
@@ -163,7 +166,9 @@ class UnknownMeansClosedTest {
                 .contains(CLOSED, "again@file, which is defined twice");
     }
 
-    /** Tries each mapping of the text in turn, but for those whose keys the user names, and those that nothing reads. */
+    /**
+     * Tries each mapping of the text in turn, but for those whose keys the user names, and those that nothing reads.
+     */
     private static void plantEverywhere(String yaml, Reader reader) throws Exception {
         JsonNode tree = TraefikOriginal.YAML.readTree(yaml);
         assertThat(reader.imported(tree)).contains("backends:").doesNotContain(CLOSED);

@@ -101,7 +101,7 @@ class ClosedFilesTest {
         RegistryVersionBundle sent = RegistryVersionCodec.read(alder.replica().text());
 
         birch.accept(RegistryVersionCodec.write(
-                new RegistryVersionBundle(sent.edition(), sent.lineage(), sent.source(), sent.contents(), Map.of())));
+                new RegistryVersionBundle(sent.version(), sent.lineage(), sent.source(), sent.contents(), Map.of())));
         birch.replica().finish(birch.settings());
 
         assertThat(mode(birch, INCLUDE)).isEqualTo("rw-r-----");

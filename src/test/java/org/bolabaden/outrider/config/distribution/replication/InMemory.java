@@ -7,7 +7,10 @@ import org.junit.jupiter.api.extension.AnnotatedElementContext;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.io.TempDirFactory;
 
-/** Makes a test's directory in memory where the machine has such a place, since each of its thousands of writes is flushed. */
+/**
+ * Makes a test's directory in memory where the machine has such a place, since each of its thousands of writes is
+ * flushed.
+ */
 final class InMemory implements TempDirFactory {
     private static final Path MEMORY = Path.of("/dev/shm");
 

@@ -38,8 +38,8 @@ import org.bolabaden.outrider.support.files.DirectoryListing;
 import org.bolabaden.outrider.support.observe.Event;
 
 /**
- * A node with real files, and with the product's stages for the registry, the editions and the membership. Calls between two such nodes
- * stand in for HTTP, and {@link #round} for the threads.
+ * A node with real files, and with the product's stages for the registry, the editions and the membership. Calls
+ * between two such nodes stand in for HTTP, and {@link #round} for the threads.
  */
 final class ListedNode implements ReplicationPeers {
     final NodeName name;
@@ -83,10 +83,10 @@ final class ListedNode implements ReplicationPeers {
                     new FleetMembershipManager.Inputs(() -> peers, () -> Set.of(address), Runnable::run, () -> {}),
                     events::add,
                     fleet::now);
-            LocalRegistryVersion replica = new LocalRegistryVersion(files, state);
+            LocalRegistryVersion localVersion = new LocalRegistryVersion(files, state);
             RegistryChangeGuard guard = earlier || fleet.has(Planted.NOTHING_IS_HELD)
                     ? RegistryChangeGuard.NONE
-                    : new HarmfulRegistryEditGuard(replica, () -> true, membership::known);
+                    : new HarmfulRegistryEditGuard(localVersion, () -> true, membership::known);
             registry = new RegistryReloader(
                     files,
                     new RegistryHistory(files, state, events::add),
@@ -95,7 +95,13 @@ final class ListedNode implements ReplicationPeers {
                     new RegistryReloader.Start(settings, Optional.empty(), false, guard),
                     Runnable::run);
             editions = new RegistryReplicationStage(
-                    files, replica, registry, () -> true, this, write -> reload(write.getAsBoolean()), events::add);
+                    files,
+                    localVersion,
+                    registry,
+                    () -> true,
+                    this,
+                    write -> reload(write.getAsBoolean()),
+                    events::add);
             running = true;
             configure(registry.running());
         } catch (ConfigurationException nothingToRun) {
@@ -206,9 +212,10 @@ final class ListedNode implements ReplicationPeers {
 
     @Override
     public String fetchEdition(NodeName peer) throws IOException {
-        PeerRequestSender call = membership.fetchable().get(peer);
+        PeerRequestSender sender = membership.fetchable().get(peer);
         ListedNode asked = fleet.reached(
-                        this, call == null ? peers.of(peer).orElseThrow().url().getHost() : call.source())
+                        this,
+                        sender == null ? peers.of(peer).orElseThrow().url().getHost() : sender.source())
                 .orElseThrow(() -> new IOException("no answer"));
         PeerAdmission admission = admissionAt(asked);
         if (admission != PeerAdmission.LISTED) {
@@ -224,7 +231,7 @@ final class ListedNode implements ReplicationPeers {
                 ? new RegistryVersionAncestry(own.lineage().ancestors(), Optional.empty(), false)
                 : own.lineage();
         return RegistryVersionCodec.write(
-                new RegistryVersionBundle(own.edition(), lineage, own.source(), own.contents(), own.readers()));
+                new RegistryVersionBundle(own.version(), lineage, own.source(), own.contents(), own.readers()));
     }
 
     Registry inForce() {

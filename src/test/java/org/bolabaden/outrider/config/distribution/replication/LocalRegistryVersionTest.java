@@ -63,7 +63,7 @@ class LocalRegistryVersionTest {
     }
 
     @Test
-    void filesWithAMistakeAreNotPassedOnAndAreKeptWhenAnEditionComes() throws IOException {
+    void filesWithAnErrorAreNotPassedOnAndAreKeptWhenAnEditionComes() throws IOException {
         birch.append("services.yaml", "  half: [\n");
         birch.note();
         assertThat(alder.pull(birch)).isEmpty();

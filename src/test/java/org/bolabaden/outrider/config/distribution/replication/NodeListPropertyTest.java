@@ -19,8 +19,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Two to five nodes get random edits of their node lists, die, lose their state and are cut off. Then the right list is saved on one node,
- * amid further deaths and partitions. {@code -Doutrider.node-lists=5000} runs more histories.
+ * Two to five nodes get random edits of their node lists, die, lose their state and are cut off. Then the right list is
+ * saved on one node, amid further deaths and partitions. {@code -Doutrider.node-lists=5000} runs more histories.
  */
 @Tag("slow")
 @Tag("untimed")

@@ -20,7 +20,7 @@ final class ReplicaNode {
     final Path etc;
     private final Path state;
     private final ConfigurationDirectory files;
-    private LocalRegistryVersion replica;
+    private LocalRegistryVersion localVersion;
 
     ReplicaNode(Path directory, String services) throws IOException {
         etc = Files.createDirectories(directory.resolve("etc"));
@@ -37,18 +37,18 @@ final class ReplicaNode {
     }
 
     void restart() {
-        replica = new LocalRegistryVersion(files, state);
+        localVersion = new LocalRegistryVersion(files, state);
     }
 
     LocalRegistryVersion replica() {
-        return replica;
+        return localVersion;
     }
 
     NodeSettings settings() {
         try {
             return files.settings();
-        } catch (ConfigurationException mistake) {
-            throw new AssertionError(mistake);
+        } catch (ConfigurationException error) {
+            throw new AssertionError(error);
         }
     }
 
@@ -59,25 +59,25 @@ final class ReplicaNode {
 
     /** Completes what a crash has left, and makes an edition of the files if they load. */
     void note() throws IOException {
-        replica.finish(settings());
+        localVersion.finish(settings());
         try {
-            replica.note(files.load(settings()), settings(), 0, false);
+            localVersion.note(files.load(settings()), settings(), 0, false);
         } catch (ConfigurationException broken) {
-            // Files with a mistake are not passed on.
+            // Files with an error are not passed on.
         }
     }
 
     void accept(String text) throws IOException {
-        Optional<LocalRegistryVersion.Offer> offer = replica.tryOut(text, settings());
+        Optional<LocalRegistryVersion.Offer> offer = localVersion.tryOut(text, settings());
         if (offer.isPresent()) {
-            replica.accept(offer.get());
+            localVersion.accept(offer.get());
         }
     }
 
     Optional<PeerRegistryOverwriteResult> pull(ReplicaNode from) throws IOException {
-        replica.finish(settings());
-        accept(from.replica.text());
-        return replica.finish(settings());
+        localVersion.finish(settings());
+        accept(from.localVersion.text());
+        return localVersion.finish(settings());
     }
 
     /** All that its files say, conflict copies or the others. */

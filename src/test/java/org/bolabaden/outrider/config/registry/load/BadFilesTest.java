@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Every mistake that a file can have, one file each under {@code registry/bad}; beside it, in {@code .expected}, the
+ * Every error that a file can have, one file each under {@code registry/bad}; beside it, in {@code .expected}, the
  * lines that the user reads. A first line {@code schema: silent} there marks what only the loader can know.
  */
 class BadFilesTest {

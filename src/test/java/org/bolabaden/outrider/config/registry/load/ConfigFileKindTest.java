@@ -25,13 +25,13 @@ class ConfigFileKindTest {
                 "draft.yaml | {method: post} | syncthing",
                 "draft.yaml | {tcp: {db: {port: 0, backends: ['a:1']}}} | tcp.db.port"
             })
-    void onlyItsRealMistakeIsReported(String name, String text, String mistake) throws IOException {
+    void onlyItsRealErrorIsReported(String name, String text, String error) throws IOException {
         Path file = Files.writeString(directory.resolve(name), text);
 
         assertThat(ConfigurationDirectory.ofFile(file, Map.of()).lint())
                 .singleElement()
                 .asString()
                 .startsWith(file + ":1:")
-                .contains(mistake);
+                .contains(error);
     }
 }

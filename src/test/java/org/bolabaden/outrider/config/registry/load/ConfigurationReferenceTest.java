@@ -9,8 +9,8 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 /**
- * docs/reference/configuration.md lists every key with type, default and meaning, as the schemas have them. After a change of a key:
- * {@code ./mvnw test -Dtest=ConfigurationReferenceTest -Doutrider.update-docs=true}.
+ * docs/reference/configuration.md lists every key with type, default and meaning, as the schemas have them. After a
+ * change of a key: {@code ./mvnw test -Dtest=ConfigurationReferenceTest -Doutrider.update-docs=true}.
  */
 class ConfigurationReferenceTest {
     private static final Path PAGE = Path.of("docs/reference/configuration.md");

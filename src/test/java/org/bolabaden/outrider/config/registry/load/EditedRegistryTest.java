@@ -20,7 +20,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A running node decodes only the edited part of its registry. A node that starts on the same files decides what must come of it. */
+/**
+ * A running node decodes only the edited part of its registry. A node that starts on the same files decides what must
+ * come of it.
+ */
 @Tag("untimed")
 class EditedRegistryTest {
     private static final List<String> LINES = List.of(
@@ -54,7 +57,7 @@ class EditedRegistryTest {
     Path directory;
 
     @Test
-    void afterAnyEditsARunningNodeHasTheRegistryOrTheMistakesOfOneThatStarts() throws IOException {
+    void afterAnyEditsARunningNodeHasTheRegistryOrTheErrorsOfOneThatStarts() throws IOException {
         int taken = 0;
         for (long seed = 0; seed < Long.getLong("outrider.registries", 150); seed++) {
             Random random = new Random(seed);
@@ -118,20 +121,20 @@ class EditedRegistryTest {
     /** A registry, with its services also in their order. */
     private record Loaded(Registry registry, List<Service> services) {}
 
-    private static Object outcome(ConfigurationDirectory files) {
+    private static Object outcome(ConfigurationDirectory directory) {
         List<Registry> found = new ArrayList<>();
-        List<ConfigurationError> mistakes = files.lint(found::add);
+        List<ConfigurationError> errors = directory.lint(found::add);
         return found.isEmpty()
-                ? mistakes
+                ? errors
                 : new Loaded(
                         found.getFirst(),
                         List.copyOf(found.getFirst().services().values()));
     }
 
-    private static long allocatedByALoad(ConfigurationDirectory files) throws ConfigurationException {
+    private static long allocatedByALoad(ConfigurationDirectory directory) throws ConfigurationException {
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         long before = threads.getCurrentThreadAllocatedBytes();
-        files.registry(files.settings());
+        directory.registry(directory.settings());
         return threads.getCurrentThreadAllocatedBytes() - before;
     }
 

@@ -31,8 +31,8 @@ import org.bolabaden.outrider.plan.PlanInput;
 import org.bolabaden.outrider.plan.Planner;
 
 /**
- * Registries that a careless or hostile hand could write, by seed: each is written as YAML and read by the real reader, so
- * that what it lets through is what the proxies must be able to take.
+ * Registries that a careless or hostile hand could write, by seed: each is written as YAML and read by the real reader,
+ * so that what it lets through is what the proxies must be able to take.
  */
 public final class GeneratedRegistries {
     /** The node to render for; some registries call it otherwise, and then nothing is local. */
@@ -62,7 +62,7 @@ public final class GeneratedRegistries {
         try {
             Files.writeString(directory.resolve("503.html"), "<p>Sorry");
             Path file = Files.writeString(directory.resolve("services.yaml"), yaml(seed));
-            ConfigurationDirectory files = new ConfigurationDirectory(directory, Map.of());
+            ConfigurationDirectory configDirectory = new ConfigurationDirectory(directory, Map.of());
             NodeSettings here = new NodeSettings(
                     settings.node(),
                     true,
@@ -83,7 +83,7 @@ public final class GeneratedRegistries {
                     Optional.empty(),
                     Optional.empty(),
                     Optional.empty());
-            return Optional.of(files.registry(here));
+            return Optional.of(configDirectory.registry(here));
         } catch (ConfigurationException refused) {
             return Optional.empty();
         } catch (IOException failed) {

@@ -17,8 +17,9 @@ import org.bolabaden.outrider.config.registry.load.checks.CheckKind;
 import org.bolabaden.outrider.config.registry.load.checks.CheckKinds;
 
 /**
- * The keys of a file for docs/reference/configuration.md, made of its schema and indented as in the file. Nothing is told twice: a
- * mapping that may stand in several places has a section of its own, and keys that neighbours share are listed once.
+ * The keys of a file for docs/reference/configuration.md, made of its schema and indented as in the file. Nothing is
+ * told twice: a mapping that may stand in several places has a section of its own, and keys that neighbours share are
+ * listed once.
  */
 final class KeyReference {
     /** The headings of the mappings that may stand in several places, by the key that they stand under. */

@@ -73,7 +73,7 @@ class MistakesKeepSecretsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"http:\n\tb: {}\n", "{\"http\": {\"b\": 1}}", "nodes: {n: {addres: x}}\n", "tcp\n  b: 1\n"})
-    void anIncludedRegistryWithAMistakeKeepsItsOwnMessage(String text) throws IOException {
+    void anIncludedRegistryWithAnErrorKeepsItsOwnMessage(String text) throws IOException {
         Files.writeString(directory.resolve("services.yaml"), "version: 1\ninclude: [more.yaml]\n");
         Files.writeString(directory.resolve("more.yaml"), text);
 

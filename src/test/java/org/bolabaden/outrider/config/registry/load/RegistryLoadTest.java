@@ -12,9 +12,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.BackendTls;
 import org.bolabaden.outrider.config.registry.CachePolicy;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.BackendTls;
 import org.bolabaden.outrider.config.registry.checks.EscapedBytes;
 import org.bolabaden.outrider.config.registry.checks.ExpectedHeaderValue;
 import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
@@ -169,7 +169,7 @@ class RegistryLoadTest {
                 "  b.example.org: {check: {path: /_healthz}, backends: [{host: node1, port: 80}]}",
                 "  c.example.org: {check: {expect: {body: ok}}, backends: [{host: node1, port: 80}]}");
 
-        assertThat(status("a.example.org")).isEqualTo(HttpStatusRanges.ANY_ANSWER);
+        assertThat(status("a.example.org")).isEqualTo(HttpStatusRanges.ANY_RESPONSE);
         assertThat(status("b.example.org")).isEqualTo(HttpStatusRanges.DEFAULT);
         assertThat(status("c.example.org")).isEqualTo(HttpStatusRanges.DEFAULT);
     }

@@ -147,10 +147,10 @@ class RegistryWatcherTest {
     void whatATransferWritesIsNotLoadedBeforeItIsStill() throws Exception {
         watcher.close();
         AtomicInteger seen = new AtomicInteger();
-        RegistryWatcher.Patience patience =
+        RegistryWatcher.Patience timeout =
                 new RegistryWatcher.Patience(Duration.ofMillis(600), Duration.ofSeconds(30), Duration.ofSeconds(3));
-        try (RegistryWatcher patient = new RegistryWatcher(
-                directory::watched, () -> false, seen::incrementAndGet, () -> patience, told::set)) {
+        try (RegistryWatcher patient =
+                new RegistryWatcher(directory::watched, () -> false, seen::incrementAndGet, () -> timeout, told::set)) {
             patient.start();
             await().until(() -> seen.get() == 1);
             for (int i = 0; i < 8; i++) {

@@ -83,7 +83,10 @@ public final class HostileFiles {
                 .by(HostileFiles::registry);
     }
 
-    /** What a careless hand could write, nearly always accepted; or one of the corpus; each with something hostile in it. */
+    /**
+     * What a careless hand could write, nearly always accepted; or one of the corpus; each with something hostile in
+     * it.
+     */
     private static byte[] registry(RandomGenerator random, Corpus corpus) {
         if (random.nextInt(4) == 0) {
             return new YamlGrammar().write(random, corpus);
@@ -104,20 +107,20 @@ public final class HostileFiles {
     }
 
     private static Reading loaded(Path directory, Checks judges, byte[] input) throws Exception {
-        ConfigurationDirectory files = new ConfigurationDirectory(directory, Map.of());
-        List<String> faults = faults(files);
+        ConfigurationDirectory configDirectory = new ConfigurationDirectory(directory, Map.of());
+        List<String> faults = faults(configDirectory);
         if (!faults.isEmpty()) {
             return Reading.refused(faults);
         }
-        NodeSettings settings = files.settings();
-        Registry registry = files.registry(settings);
+        NodeSettings settings = configDirectory.settings();
+        Registry registry = configDirectory.registry(settings);
         return Reading.taken()
                 .telling(ConfigurationWarnings.of(settings, registry))
                 .with(judges.rendered(registry, settings, Arrays.hashCode(input)));
     }
 
-    private static List<String> faults(ConfigurationDirectory files) {
-        return files.lint().stream().map(ConfigurationError::toString).toList();
+    private static List<String> faults(ConfigurationDirectory directory) {
+        return directory.lint().stream().map(ConfigurationError::toString).toList();
     }
 
     private static Target watcher(Path directory) {
@@ -128,15 +131,15 @@ public final class HostileFiles {
                 .by(new YamlGrammar());
     }
 
-    private static Reading settings(ConfigurationDirectory files, Path directory) throws Exception {
-        List<String> faults = faults(files).stream()
+    private static Reading settings(ConfigurationDirectory configDirectory, Path directory) throws Exception {
+        List<String> faults = faults(configDirectory).stream()
                 // What source: names is another file's business.
                 .filter(line -> !line.startsWith(directory.resolve("registry").toString()))
                 .toList();
         if (!faults.isEmpty()) {
             return Reading.refused(faults);
         }
-        files.settings();
+        configDirectory.settings();
         return Reading.taken();
     }
 
@@ -194,10 +197,10 @@ public final class HostileFiles {
     private static Target distribution(Path directory) {
         return Target.answering("distribution", input -> {
                     Files.write(directory.resolve("distribution.yaml"), input);
-                    ConfigurationDirectory files = new ConfigurationDirectory(directory, Map.of());
-                    List<String> faults = faults(files);
+                    ConfigurationDirectory configDirectory = new ConfigurationDirectory(directory, Map.of());
+                    List<String> faults = faults(configDirectory);
                     if (faults.isEmpty()) {
-                        files.distribution();
+                        configDirectory.distribution();
                     }
                     return faults.isEmpty() ? Reading.taken() : Reading.refused(faults);
                 })

@@ -100,8 +100,8 @@ final class RegistryFixture {
     SavedRegistry rollback(int steps) throws RollbackException {
         try {
             return history().rollback(steps, files.settings());
-        } catch (ConfigurationException mistake) {
-            throw new IllegalStateException(mistake);
+        } catch (ConfigurationException error) {
+            throw new IllegalStateException(error);
         }
     }
 

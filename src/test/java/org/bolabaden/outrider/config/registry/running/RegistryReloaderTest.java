@@ -303,14 +303,14 @@ class RegistryReloaderTest {
 
     @Test
     void itIsKeptByAThreadOfItsOwn() throws ConfigurationException {
-        ConfigurationDirectory files = new ConfigurationDirectory(directory, Map.of());
+        ConfigurationDirectory configDirectory = new ConfigurationDirectory(directory, Map.of());
 
         new RegistryReloader(
-                files,
+                configDirectory,
                 fixture.history(),
                 () -> fixture.now,
                 fixture.events::add,
-                new RegistryReloader.Start(files.settings(), Optional.empty(), false));
+                new RegistryReloader.Start(configDirectory.settings(), Optional.empty(), false));
 
         Awaitility.await().until(() -> !fixture.history().generations().isEmpty());
     }

@@ -49,9 +49,9 @@ class StoredRegistryTest {
         Path release = Released.release("0946195");
         SavedRegistryStore.Stored first =
                 new SavedRegistryStore(release.resolve("state/registry")).list().getLast();
-        ConfigurationDirectory files = new ConfigurationDirectory(first.at(), Map.of());
+        ConfigurationDirectory directory = new ConfigurationDirectory(first.at(), Map.of());
 
-        new SavedRegistryStore(scratch).add(files.load(files.settings()), first.since(), first.configuration());
+        new SavedRegistryStore(scratch).add(directory.load(directory.settings()), first.since(), first.configuration());
 
         assertThat(scratch.resolve("0001/generation.json"))
                 .hasSameBinaryContentAs(first.at().resolve("generation.json"));

@@ -18,9 +18,9 @@ import org.bolabaden.outrider.config.registry.yaml.DictionarySchema;
 import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.ListSchema;
 import org.bolabaden.outrider.config.registry.yaml.PositionAwareSchema;
-import org.bolabaden.outrider.config.registry.yaml.ShorthandSchema;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
+import org.bolabaden.outrider.config.registry.yaml.ShorthandSchema;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a registry names and may not on this node is a mistake at its place; without {@code registry_may} it may all. */
+/** What a registry names and may not on this node is an error at its place; without {@code registry_may} it may all. */
 @Timeout(20)
 @Tag("slow")
 class RegistryRightsTest {
@@ -186,7 +186,7 @@ class RegistryRightsTest {
 
     @ParameterizedTest
     @CsvSource({"something, one of nothing", "{read_files_in: no}, name a directory", "{run: no}, run_commands"})
-    void aMistakeInItIsToldAsAnyOther(String may, String expected) {
+    void anErrorInItIsToldAsAnyOther(String may, String expected) {
         assertThat(lint(may))
                 .singleElement()
                 .asString()

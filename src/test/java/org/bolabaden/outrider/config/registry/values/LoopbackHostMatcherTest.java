@@ -74,16 +74,14 @@ class LoopbackHostMatcherTest {
     })
     void aNameThatLeadsHereIsNobodysButThisNodesOwn(boolean own, String found, String used) {
         assertThat(WITHOUT.mayUse(own, addresses(found))).isEqualTo(addresses(used));
-        assertThat(RegistryRights.EVERYTHING.mayUse(own, addresses(found)))
-                .isEqualTo(addresses(found));
+        assertThat(RegistryRights.EVERYTHING.mayUse(own, addresses(found))).isEqualTo(addresses(found));
     }
 
     @ParameterizedTest
     @CsvSource({"10.8.0.1, true", "127.0.1.1, true", "10.8.0.1 127.0.0.1, false", "::1, false"})
     void aProxyThatTakesAnyOfThemMustMeetNoneThatMayNotBeUsed(String found, boolean fit) {
         assertThat(WITHOUT.mayBeTaken(addresses(found))).isEqualTo(fit);
-        assertThat(RegistryRights.EVERYTHING.mayBeTaken(addresses(found)))
-                .isTrue();
+        assertThat(RegistryRights.EVERYTHING.mayBeTaken(addresses(found))).isTrue();
     }
 
     private static List<InetAddress> addresses(String words) {

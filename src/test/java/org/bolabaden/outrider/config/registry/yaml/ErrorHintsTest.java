@@ -20,7 +20,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What people are used to from Compose, Traefik and HAProxy is taken where it has one meaning, and else answered with the remedy. */
+/**
+ * What people are used to from Compose, Traefik and HAProxy is taken where it has one meaning, and else answered with
+ * the remedy.
+ */
 class ErrorHintsTest {
     @TempDir
     Path directory;
@@ -34,7 +37,7 @@ class ErrorHintsTest {
         return new ConfigurationFiles(directory).with("services.yaml", all);
     }
 
-    private String mistake(String... lines) {
+    private String error(String... lines) {
         return String.join("\n", service(lines).lint());
     }
 
@@ -104,14 +107,14 @@ class ErrorHintsTest {
                 "{host: node1, port: 80, weight: 1\u00a0}|no-break space"
             })
     void whatHasNoMeaningHereIsAnsweredWithTheRemedy(String backend, String remedy) {
-        assertThat(mistake("    backends:", "      - " + backend))
+        assertThat(error("    backends:", "      - " + backend))
                 .startsWith("services.yaml:5:")
                 .contains(remedy);
     }
 
     @Test
     void aVariableIsToldWithWhatBelongsThere() {
-        assertThat(mistake("    backends:", "      - host: node1", "        port: ${APP_PORT}"))
+        assertThat(error("    backends:", "      - host: node1", "        port: ${APP_PORT}"))
                 .isEqualTo(
                         "services.yaml:6:15: http.a.example.org.backends[0].port: the variable ${APP_PORT} is not expanded,"
                                 + " expected a whole number from 1 to 65535; write the value itself, or substitute variables first,"
@@ -120,8 +123,8 @@ class ErrorHintsTest {
 
     @Test
     void aTabIsToldAsOne() {
-        assertThat(mistake("\tbackends: [node1:80]")).contains("indented with a tab, expected spaces");
-        assertThat(mistake("    backends:", "\t- node1:80")).contains("indented with a tab, expected spaces");
+        assertThat(error("\tbackends: [node1:80]")).contains("indented with a tab, expected spaces");
+        assertThat(error("    backends:", "\t- node1:80")).contains("indented with a tab, expected spaces");
     }
 
     @ParameterizedTest
@@ -140,27 +143,27 @@ class ErrorHintsTest {
                 "backends: [node1:80|what begins with [ in line 4 is not closed"
             })
     void brokenYamlIsToldByWhatItsWriterDid(String lines, String remedy) {
-        assertThat(mistake(("    " + lines.replace("~", "\n    ")).split("\n")))
+        assertThat(error(("    " + lines.replace("~", "\n    ")).split("\n")))
                 .contains("not valid YAML: ")
                 .contains(remedy);
     }
 
     @Test
     void keysThatRanIntoTheirValuesAreToldAsSuch() {
-        assertThat(mistake("    backends: [{host:node1, port: 80}]")).contains("there is no space after 'host:'");
-        assertThat(mistake("    backends", "      - node1:80")).contains("a colon is missing after 'backends'");
+        assertThat(error("    backends: [{host:node1, port: 80}]")).contains("there is no space after 'host:'");
+        assertThat(error("    backends", "      - node1:80")).contains("a colon is missing after 'backends'");
     }
 
     @Test
     void aPatternWhereOneHostIsMeantIsToldToBeOneName() {
-        assertThat(mistake("    backends: [node1:80]", "    check: {host: '*.example.org'}"))
+        assertThat(error("    backends: [node1:80]", "    check: {host: '*.example.org'}"))
                 .startsWith("services.yaml:5:")
                 .endsWith("this key takes no wildcard, unlike a service's hosts: write one name here");
     }
 
     @Test
     void whatHasAColonInsideIsNotTakenForAKey() {
-        assertThat(mistake("    backends:", "      - node1:80", "      - http://node1:80", "     }"))
+        assertThat(error("    backends:", "      - node1:80", "      - http://node1:80", "     }"))
                 .doesNotContain("no space after");
     }
 
@@ -186,14 +189,14 @@ class ErrorHintsTest {
 
     @Test
     void anAddressInBracketsIsToldToGoWithoutThem() {
-        assertThat(mistake("    backends:", "      - {host: '[fd00::1]', port: 80}"))
+        assertThat(error("    backends:", "      - {host: '[fd00::1]', port: 80}"))
                 .contains("write it without the brackets");
     }
 
     @Test
     void whatCopyingLeavesIsNamed() {
-        assertThat(mistake("    backends:\u00a0", "      - node1:80")).contains("it has a no-break space");
-        assertThat(mistake("    balance:\u00a0leastconn", "    backends: [node1:80]"))
+        assertThat(error("    backends:\u00a0", "      - node1:80")).contains("it has a no-break space");
+        assertThat(error("    balance:\u00a0leastconn", "    backends: [node1:80]"))
                 .contains("line 4 has a no-break space");
         assertThat(new ConfigurationFiles(directory)
                         .with("services.yaml", "```yaml", "version: 1", "```")
@@ -206,7 +209,7 @@ class ErrorHintsTest {
 
     @Test
     void aVariableInALoginIsNotSentAsItStands() {
-        assertThat(mistake(
+        assertThat(error(
                         "    check: {headers: {Authorization: 'Bearer ${TOKEN:-s3cret}'}}", "    backends: [node1:80]"))
                 .contains("the variable ${TOKEN} is not expanded")
                 .doesNotContain("s3cret");
@@ -224,7 +227,7 @@ class ErrorHintsTest {
 
     @Test
     void aDurationWithoutAUnitIsAskedForIt() {
-        assertThat(mistake("    check: {interval: 2}", "    backends: [node1:80]"))
+        assertThat(error("    check: {interval: 2}", "    backends: [node1:80]"))
                 .endsWith("it has no unit: write 2s for seconds, 2ms for milliseconds");
     }
 
@@ -290,7 +293,7 @@ class ErrorHintsTest {
     }
 
     @Test
-    void aMistakeInWhatIsMergedIsToldWhereItStands() {
+    void anErrorInWhatIsMergedIsToldWhereItStands() {
         assertThat(new ConfigurationFiles(directory)
                         .with(
                                 "services.yaml",

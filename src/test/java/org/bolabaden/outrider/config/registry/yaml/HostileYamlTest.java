@@ -101,7 +101,7 @@ class HostileYamlTest {
     }
 
     @Test
-    void thousandsOfMistakesAreCutShort(@TempDir Path directory) throws IOException {
+    void thousandsOfErrorsAreCutShort(@TempDir Path directory) throws IOException {
         StringBuilder text = new StringBuilder("version: 1\n");
         for (int i = 0; i < 5_000; i++) {
             text.append("unknown").append(i).append(": x\n");

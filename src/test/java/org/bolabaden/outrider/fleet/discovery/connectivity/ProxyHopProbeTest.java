@@ -46,8 +46,7 @@ class ProxyHopProbeTest {
     }
 
     private static Optional<HopProbeResult> test(int port) {
-        return new ProxyHopProbe(
-                        new Endpoint("127.0.0.1", port), new TraefikProbeRateLimiter(System::nanoTime))
+        return new ProxyHopProbe(new Endpoint("127.0.0.1", port), new TraefikProbeRateLimiter(System::nanoTime))
                 .ofEntryPoint(true);
     }
 

@@ -74,7 +74,7 @@ class TraefikReachabilityMonitorTest {
         edges.greet((_, _) -> SECOND, Map.of(edge.address, PATIENT));
         edges.connectTo((_, _) -> OFTEN, Set.of(edge.address));
 
-        await().until(() -> edges.state(edge.address).greetings().failures() >= 3 && running.connections.get() >= 3);
+        await().until(() -> edges.state(edge.address).failures().failures() >= 3 && running.connections.get() >= 3);
 
         assertThat(edges.state(edge.address).connection()).contains(ConnectOutcome.ACCEPTED);
         assertThat(edges.state(edge.address).isDown()).isFalse();
@@ -122,7 +122,7 @@ class TraefikReachabilityMonitorTest {
     }
 
     @Test
-    void aPassedPortWithATwinFallsSilentAndReturnsByTheWatchersGreetings() throws IOException {
+    void aPassedPortWithACopyFallsSilentAndReturnsByTheWatchersGreetings() throws IOException {
         PassthroughPortProber.Port port = new PassthroughPortProber.Port(edge.address, 443);
         Map<PassthroughPortProber.Port, PassthroughPortProber.Request> wanted =
                 Map.of(port, new PassthroughPortProber.Request("settings", true, true));

@@ -24,7 +24,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Challenges that come in at a real Traefik, for another node. Certificates of a real authority: {@code ContainersWithLabels}. */
+/**
+ * Challenges that come in at a real Traefik, for another node. Certificates of a real CA: {@code ContainersWithLabels}.
+ */
 @Tag("slow")
 class AcmeChallengeRelayTest {
     private static final String TOKEN = "t".repeat(43);

@@ -1,14 +1,14 @@
 package org.bolabaden.outrider.fleet.discovery.hops;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.NOW;
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.at;
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.entryPoint;
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.route;
 import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.NODES;
 import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.http;
 import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.https;
 import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.node;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.NOW;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.at;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.entryPoint;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.route;
 
 import java.net.InetAddress;
 import java.net.URI;
@@ -18,17 +18,17 @@ import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
-import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
-import org.bolabaden.outrider.fleet.discovery.routes.OwnerRouter;
-import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
-import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
-import org.bolabaden.outrider.fleet.discovery.routes.HeaderHopRequirements;
 import org.bolabaden.outrider.fleet.discovery.connectivity.BrokenPeerLinkDetector;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HaproxyHopProber;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeResult;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
 import org.bolabaden.outrider.fleet.discovery.connectivity.PeerEntryPointProber;
+import org.bolabaden.outrider.fleet.discovery.routes.HeaderHopRequirements;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
+import org.bolabaden.outrider.fleet.discovery.routes.OwnerRouter;
+import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.Test;
 
@@ -52,11 +52,11 @@ class ForwardingMethodSelectorQuestionsTest {
     }
 
     private Map<NodeEntryPoint, PeerEntryPointProber.Request> questions() {
-        return new HopProbeTargets(fleet.choices()).ownerQuestions();
+        return new HopProbeTargets(fleet.choices()).ownerRequests();
     }
 
     private HaproxyHopProber.Request listenerQuestion() {
-        return new HopProbeTargets(fleet.choices()).listenerQuestion(BIND, fleet.proofs);
+        return new HopProbeTargets(fleet.choices()).listenerRequest(BIND, fleet.proofs);
     }
 
     @Test
@@ -66,7 +66,7 @@ class ForwardingMethodSelectorQuestionsTest {
 
         assertThat(fleet.choices().entryPoints()).containsExactly(https(2), http(2), https(3));
         assertThat(questions().values())
-                .extracting(question -> question.address().toString())
+                .extracting(request -> request.address().toString())
                 .containsExactly("10.8.0.2:443", "10.8.0.2:80", "10.8.0.3:443");
     }
 
@@ -154,8 +154,7 @@ class ForwardingMethodSelectorQuestionsTest {
                 .with(EntryPointScheme.HTTP, new OwnerRouter(9, 9, "", HeaderHopRequirements.NONE));
         fleet.has(
                 2,
-                new TraefikCapabilities(
-                        true, true, true, List.of(), List.of(), entryPoints, NodeLinkReport.WHOLE),
+                new TraefikCapabilities(true, true, true, List.of(), List.of(), entryPoints, NodeLinkReport.WHOLE),
                 SHOP,
                 blog);
         fleet.proofs.put(http(2), new HopProbeResult(new Endpoint("10.8.0.2", 80), true, true, true));

@@ -1,24 +1,24 @@
 package org.bolabaden.outrider.fleet.discovery.hops;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.at;
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.entryPoint;
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.route;
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.telling;
 import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.NODES;
 import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.http;
 import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.https;
 import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.node;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.at;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.entryPoint;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.route;
+import static org.bolabaden.outrider.fleet.discovery.routes.Offers.telling;
 
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
-import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeResult;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
+import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -38,7 +38,7 @@ class ForwardingMethodSelectorReasonsTest {
         return fleet.choices().to(https(2));
     }
 
-    private void goesByHeadersWithoutAlarm(String reason) {
+    private void goesByHeadersWithoutAlert(String reason) {
         assertThat(hop().kind()).isEqualTo(HopToPeerEntryPoint.Kind.HEADERS);
         assertThat(hop().reason()).contains(reason);
         assertThat(hop().broken()).isFalse();
@@ -55,10 +55,10 @@ class ForwardingMethodSelectorReasonsTest {
 
     @Test
     void aHopThatIsStillBeingProvenIsNotBroken() {
-        goesByHeadersWithoutAlarm("forwarding to node2 has not passed a probe yet");
+        goesByHeadersWithoutAlert("forwarding to node2 has not passed a probe yet");
 
         fleet.proven(2, true, true, true);
-        goesByHeadersWithoutAlarm("forwarding through HAProxy has not passed a probe yet");
+        goesByHeadersWithoutAlert("forwarding through HAProxy has not passed a probe yet");
     }
 
     @Test
@@ -85,8 +85,7 @@ class ForwardingMethodSelectorReasonsTest {
                 Map.of(EntryPointScheme.HTTPS, entryPoint(NODES), EntryPointScheme.HTTP, entryPoint(NODES));
         fleet.has(
                 2,
-                new TraefikCapabilities(
-                        true, true, true, List.of(), List.of(), entryPoints, NodeLinkReport.WHOLE),
+                new TraefikCapabilities(true, true, true, List.of(), List.of(), entryPoints, NodeLinkReport.WHOLE),
                 SHOP);
         fleet.proofs.put(http(2), new HopProbeResult(new Endpoint("10.8.0.2", 80), true, false, false));
 
@@ -101,14 +100,14 @@ class ForwardingMethodSelectorReasonsTest {
         fleet.has(2, entryPoint(), SHOP);
         fleet.isMasqueradedAt(2);
 
-        goesByHeadersWithoutAlarm("masquerades");
+        goesByHeadersWithoutAlert("masquerades");
     }
 
     @Test
     void anOwnerThatReportsNoSettingsIsCalledAnEarlierRelease() {
         fleet.offers.put(node(2), at("10.8.0.2", SHOP));
 
-        goesByHeadersWithoutAlarm("node2 runs an earlier release");
+        goesByHeadersWithoutAlert("node2 runs an earlier release");
     }
 
     @Test
@@ -116,7 +115,7 @@ class ForwardingMethodSelectorReasonsTest {
         fleet.reachesByProxy(2);
         fleet.offers.put(node(1), telling(at("10.8.0.1"), false, entryPoint()));
 
-        goesByHeadersWithoutAlarm("this node needs a HAProxy");
+        goesByHeadersWithoutAlert("this node needs a HAProxy");
     }
 
     @Test
@@ -124,28 +123,28 @@ class ForwardingMethodSelectorReasonsTest {
         fleet.reachesByProxy(2);
         fleet.key = "";
 
-        goesByHeadersWithoutAlarm("this node needs a HAProxy");
+        goesByHeadersWithoutAlert("this node needs a HAProxy");
     }
 
     @Test
     void anOwnerWithoutTheProxyLineIsGivenItBeforeAnyProof() {
         fleet.has(2, entryPoint(), SHOP);
 
-        goesByHeadersWithoutAlarm("--entryPoints.websecure.proxyProtocol.trustedIPs=10.8.0.1,10.8.0.2,10.8.0.3");
+        goesByHeadersWithoutAlert("--entryPoints.websecure.proxyProtocol.trustedIPs=10.8.0.1,10.8.0.2,10.8.0.3");
     }
 
     @Test
     void anOwnerThatIgnoresTheProxyHeaderIsGivenTheLine() {
         fleet.reaches(2);
 
-        goesByHeadersWithoutAlarm("node2 does not accept the PROXY protocol from this node");
+        goesByHeadersWithoutAlert("node2 does not accept the PROXY protocol from this node");
     }
 
     @Test
     void anAddressThatLeadsToAnotherEntryPointIsNamed() {
         fleet.proven(2, false, false, false);
 
-        goesByHeadersWithoutAlarm("https://10.8.0.2:443 does not lead to the entry point websecure of node2");
+        goesByHeadersWithoutAlert("https://10.8.0.2:443 does not lead to the entry point websecure of node2");
     }
 
     @Test

@@ -13,7 +13,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** When node1 may pass a login that reads X-Forwarded-For on to node3 by headers, so that no visitor can forge an address. */
+/**
+ * When node1 may pass a login that reads X-Forwarded-For on to node3 by headers, so that no client can forge an
+ * address.
+ */
 class ForwardingMethodSelectorTrustTest {
     private static final String CDN = "198.51.100.0/24";
     private static final HeaderHopRequirements LOGIN =
@@ -56,7 +59,7 @@ class ForwardingMethodSelectorTrustTest {
     }
 
     @Test
-    void aNodeOnTheWayThatBelievesAllNodesKeepsTheVisitorsAddress() {
+    void aNodeOnTheWayThatBelievesAllNodesKeepsTheClientsAddress() {
         fleet.has(2, believing(NODES));
         fleet.reaches(2);
         fleet.reachesNode3ByWayOfNode2();

@@ -14,17 +14,19 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
-import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
-import org.bolabaden.outrider.fleet.discovery.routes.NodeAddresses;
-import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeResult;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeAddresses;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
+import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
 import org.bolabaden.outrider.support.names.Endpoint;
 
-/** Three nodes at 10.8.0.1 to 10.8.0.3 as node1 knows them. At first node1 has a HAProxy, and has heard no other node. */
+/**
+ * Three nodes at 10.8.0.1 to 10.8.0.3 as node1 knows them. At first node1 has a HAProxy, and has heard no other node.
+ */
 public final class HopChoicesFleet {
     public static final String NODES = "10.8.0.0/24";
 
@@ -73,7 +75,9 @@ public final class HopChoicesFleet {
                         Optional.of(facts)));
     }
 
-    /** The node's address leads to its entry point for visitors, which sees node1's address and takes no PROXY header. */
+    /**
+     * The node's address leads to its entry point for clients, which sees node1's address and takes no PROXY header.
+     */
     void reaches(int node) {
         proven(node, true, true, false);
     }
@@ -84,7 +88,7 @@ public final class HopChoicesFleet {
         through.add(https(node));
     }
 
-    /** The node's entry point for visitors sees a gateway's address in place of node1's. */
+    /** The node's entry point for clients sees a gateway's address in place of node1's. */
     void isMasqueradedAt(int node) {
         proven(node, true, false, false);
     }
@@ -99,7 +103,7 @@ public final class HopChoicesFleet {
     }
 
     void reports(int node, NodeLinkReport links) {
-        offers.computeIfPresent(node(node), (_, said) -> said.with(links));
+        offers.computeIfPresent(node(node), (_, routes) -> routes.with(links));
     }
 
     public HopChoices choices() {

@@ -20,14 +20,14 @@ import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.HopRouterSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
-import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
-import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
-import org.bolabaden.outrider.fleet.discovery.routes.Offers;
-import org.bolabaden.outrider.fleet.discovery.routes.HeaderHopRequirements;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeResult;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
+import org.bolabaden.outrider.fleet.discovery.routes.HeaderHopRequirements;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
+import org.bolabaden.outrider.fleet.discovery.routes.Offers;
+import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredServicesMergeResult;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture;
 import org.bolabaden.outrider.fleet.ownership.AbsentNodes;
@@ -72,11 +72,11 @@ class HopChoicesTest {
         Files.writeString(
                 directory.resolve("services.yaml"),
                 "version: 1\nnodes: {node1: {address: 10.8.0.1}, node2: {address: 10.8.0.2}, node3: {address: 10.8.0.3}}\n");
-        ConfigurationDirectory files = new ConfigurationDirectory(directory, Map.of());
+        ConfigurationDirectory configDirectory = new ConfigurationDirectory(directory, Map.of());
         HopProbeSnapshot known = new HopProbeSnapshot("k", Map.of(), proofs, "", through, Map.of());
         return SharedServicesFixture.shared(
-                files.settings(),
-                files.registry(files.settings()),
+                configDirectory.settings(),
+                configDirectory.registry(configDirectory.settings()),
                 new DiscoveredServicesMergeResult.Input(offers, Map.of(), known, "", AbsentNodes.ALL_ALIVE),
                 Offers.NOW);
     }
@@ -92,7 +92,7 @@ class HopChoicesTest {
 
     private void isRefused(String... reason) throws Exception {
         assertThat(shared().registry().services()).isEmpty();
-        assertThat(shared().registry().forwarding().closed())
+        assertThat(shared().registry().hopConfig().closed())
                 .extracting(one -> one.host().text())
                 .containsExactly(SHOP);
         assertThat(shared().unserved())
@@ -112,7 +112,7 @@ class HopChoicesTest {
         proven(2, true, true, true);
         through.clear();
         isRefused("not passed a probe yet");
-        assertThat(shared().registry().forwarding().listener()).isPresent();
+        assertThat(shared().registry().hopConfig().listener()).isPresent();
 
         through.add(https(2));
         assertThat(variant().hopKind()).isEqualTo(HopRouterSettings.HopKind.PROXY);
@@ -128,11 +128,11 @@ class HopChoicesTest {
         proven(2, true, true, true);
         offers.put(Offers.OTHER, telling(at("10.8.0.2", route(SHOP)), true, entryPoint()));
         assertThat(variant().hopKind()).isEqualTo(HopRouterSettings.HopKind.HEADERS);
-        assertThat(shared().registry().forwarding().listener()).isEmpty();
+        assertThat(shared().registry().hopConfig().listener()).isEmpty();
     }
 
     @Test
-    void twinsAreAPoolAndStayOneWhileOneOfThemRestarts() throws Exception {
+    void copiesAreAPoolAndStayOneWhileOneOfThemRestarts() throws Exception {
         has(2, route(SHOP));
         has(3, route(SHOP));
         proven(2, true, true, true);
@@ -145,7 +145,7 @@ class HopChoicesTest {
     }
 
     @Test
-    void twinsOfWhichOneTakesNoProxyGoByHeadersIfTheyMayAndElseToTheOtherAlone() throws Exception {
+    void copiesOfWhichOneTakesNoProxyGoByHeadersIfTheyMayAndElseToTheOtherAlone() throws Exception {
         has(2, route(SHOP));
         has(3, route(SHOP));
         proven(2, true, true, true);
@@ -192,8 +192,7 @@ class HopChoicesTest {
                 telling(
                         at("10.8.0.1"),
                         true,
-                        new TraefikCapabilities.OfEntryPoint(
-                                List.of(), List.of(), List.of("ab12"), List.of(), "")));
+                        new TraefikCapabilities.OfEntryPoint(List.of(), List.of(), List.of("ab12"), List.of(), "")));
         assertThat(variant().hopKind()).isEqualTo(HopRouterSettings.HopKind.HEADERS);
     }
 
@@ -211,13 +210,13 @@ class HopChoicesTest {
     void requestsForARouterThatStaysAtHomeDoNotFallToAnotherNodesContainer() throws Exception {
         String api = "Host(`" + SHOP + "`) && PathPrefix(`/api`)";
         offers.put(Offers.OTHER, Offers.keeping(at("10.8.0.2", route(SHOP)), SHOP, api, api.length()));
-        assertThat(shared().registry().forwarding().closed())
+        assertThat(shared().registry().hopConfig().closed())
                 .as("the owner gets all of the host")
                 .isEmpty();
 
         offers.put(Offers.OTHER, Offers.keeping(at("10.8.0.2"), SHOP, api, api.length()));
         has(3, route(SHOP));
-        assertThat(shared().registry().forwarding().closed()).singleElement().satisfies(closed -> {
+        assertThat(shared().registry().hopConfig().closed()).singleElement().satisfies(closed -> {
             assertThat(closed.rule()).isEqualTo(api);
             assertThat(closed.priority()).isGreaterThan(Offers.priority(route(SHOP)));
         });
@@ -242,7 +241,7 @@ class HopChoicesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"127.0.0.1", "localhost", "[::1]", "10.8.0.1", "10.8.0.3", "192.168.1.1", "0.0.0.0"})
-    void aPeerThatNamesAnEdgeWhichIsNotItsOwnGetsNoVisitors(String edge) throws Exception {
+    void aPeerThatNamesAnEdgeWhichIsNotItsOwnGetsNoClients(String edge) throws Exception {
         offers.put(Offers.OTHER, at(edge, route(SHOP)));
 
         assertThat(shared().registry().services()).isEmpty();

@@ -15,11 +15,11 @@ import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
-import org.bolabaden.outrider.fleet.discovery.routes.Offers;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeResult;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
+import org.bolabaden.outrider.fleet.discovery.routes.Offers;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -51,16 +51,15 @@ class NodeMovesTest {
     }
 
     /** After that step: the nodes that get the shop's requests, each with its address. */
-    private String servedFrom(String entry, Map<NodeName, NodeRoutes> said, HopProbeSnapshot hops)
-            throws Exception {
+    private String servedFrom(String entry, Map<NodeName, NodeRoutes> said, HopProbeSnapshot hops) throws Exception {
         Files.writeString(directory.resolve("watcher.yaml"), "node: node1\ndiscovery: {}\n");
         Files.writeString(
                 directory.resolve("services.yaml"), "version: 1\nnodes: {node1: {address: 10.8.0.1}, " + entry + "}\n");
         ConfigurationDirectory read = new ConfigurationDirectory(directory, Map.of());
-        Configuration files = new Configuration(read.settings(), read.registry(read.settings()), now);
-        moves = moves.after(files, said, hops, now);
+        Configuration configured = new Configuration(read.settings(), read.registry(read.settings()), now);
+        moves = moves.after(configured, said, hops, now);
         Map<NodeName, String> serving = new TreeMap<>();
-        HopChoices.of(files.settings(), files.registry(), moves.offers(), moves.hops())
+        HopChoices.of(configured.settings(), configured.registry(), moves.offers(), moves.hops())
                 .offers()
                 .forEach((node, word) -> word.routes()
                         .forEach(route -> serving.put(node, word.edge().getHost())));

@@ -10,11 +10,11 @@ import java.util.Optional;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
 import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
-import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
-import org.bolabaden.outrider.fleet.discovery.routes.Offers;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.localroutes.HopSensitiveSettings;
 import org.bolabaden.outrider.fleet.discovery.localroutes.TraefikCapabilitiesReader;
+import org.bolabaden.outrider.fleet.discovery.routes.Offers;
+import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
 import org.bolabaden.outrider.fleet.traefik.TraefikApi;
 import org.bolabaden.outrider.fleet.traefik.TraefikApiListReader;
 import org.bolabaden.outrider.fleet.traefik.TraefikProcess;
@@ -31,7 +31,7 @@ class TraefikHopRemediesTest {
     @TempDir
     Path directory;
 
-    private List<String> advice(String entryPoint, String challenges, String limit, boolean hasResolver)
+    private List<String> remedy(String entryPoint, String challenges, String limit, boolean hasResolver)
             throws IOException {
         try (TraefikProcess traefik = TraefikProcess.traefik()
                 .options("web", entryPoint)
@@ -73,7 +73,7 @@ class TraefikHopRemediesTest {
     void whatWorksOnOneHostAloneIsNamedWithWhatToWrite() throws IOException {
         assertThat(String.join(
                         "\n",
-                        advice(
+                        remedy(
                                 "asDefault: true",
                                 "httpChallenge: {entryPoint: web}, tlsChallenge: {}",
                                 "average: 5",
@@ -92,7 +92,7 @@ class TraefikHopRemediesTest {
 
     @Test
     void aNodeWithTheProxyHopAloneIsToldWhatADeadHaproxyWouldCost() throws IOException {
-        assertThat(advice(
+        assertThat(remedy(
                         "allowACMEByPass: true, proxyProtocol: {trustedIPs: [10.8.0.0/24]}, transport: {respondingTimeouts: {readTimeout: 0s}}",
                         "httpChallenge: {entryPoint: web}",
                         "average: 5",
@@ -104,7 +104,7 @@ class TraefikHopRemediesTest {
 
     @Test
     void whoHasFollowedItHearsNoMore() throws IOException {
-        assertThat(advice(
+        assertThat(remedy(
                         "allowACMEByPass: true, proxyProtocol: {trustedIPs: [10.8.0.0/24]}, forwardedHeaders: {trustedIPs: [10.8.0.0/24]},"
                                 + " transport: {respondingTimeouts: {readTimeout: 0s}}",
                         "httpChallenge: {entryPoint: web}",

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.tuple;
 import static org.bolabaden.outrider.fleet.discovery.localroutes.JudgedTraefik.HOST;
 
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
 import org.bolabaden.outrider.fleet.discovery.routes.LocalOnlyRouter;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes.HomeRouter;
 import org.bolabaden.outrider.fleet.discovery.routes.Offers;
 import org.junit.jupiter.api.Test;
@@ -14,7 +14,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which routers stay at home for their entry point or their rule, and what the operator and the other nodes are told. */
+/**
+ * Which routers stay at home for their entry point or their rule, and what the operator and the other nodes are told.
+ */
 class AdvertisedRouteCollectorHomeTest {
     private static final String REDIRECTING =
             "address: ':80', http: {redirections: {entryPoint: {to: websecure, priority: 100}}}";
@@ -45,9 +47,7 @@ class AdvertisedRouteCollectorHomeTest {
     void anEntryPointsMiddlewareThatMayRunTwiceKeepsNoRouterAtHome(String middleware) {
         secureEntryPointHas(middleware);
 
-        assertThat(traefik.judged().offered())
-                .extracting(NodeRoute::router)
-                .containsExactly("app@docker");
+        assertThat(traefik.judged().offered()).extracting(NodeRoute::router).containsExactly("app@docker");
     }
 
     @ParameterizedTest
@@ -57,7 +57,7 @@ class AdvertisedRouteCollectorHomeTest {
             websecure | false | websecure without TLS | web
             web       | true  | web with TLS          | websecure
             """)
-    void aRouterThatVisitorsDoNotReachIsToldWhereItShouldListen(
+    void aRouterThatClientsDoNotReachIsToldWhereItShouldListen(
             String entryPoint, boolean tls, String found, String expected) {
         traefik.entryPoint("web", REDIRECTING)
                 .router("app", HOST, "service: app, entryPoints: [" + entryPoint + "]" + (tls ? ", tls: {}" : ""));
@@ -69,7 +69,7 @@ class AdvertisedRouteCollectorHomeTest {
 
     @ParameterizedTest
     @CsvSource({"true, traefik.https_entrypoint", "false, traefik.http_entrypoint"})
-    void withoutAnEntryPointForVisitorsTheReasonNamesTheSetting(boolean tls, String setting) {
+    void withoutAnEntryPointForClientsTheReasonNamesTheSetting(boolean tls, String setting) {
         JudgedTraefik unusual = new JudgedTraefik()
                 .entryPoint("intern", "address: ':8080'")
                 .router("app", HOST, "service: app, entryPoints: [intern]" + (tls ? ", tls: {}" : ""));
@@ -120,9 +120,7 @@ class AdvertisedRouteCollectorHomeTest {
         traefik.secure("app", HOST, "middlewares: []")
                 .router("child", "PathPrefix(`/x`)", "parentRefs: [app], service: app");
 
-        assertThat(traefik.judged().offered())
-                .extracting(NodeRoute::router)
-                .containsExactly("app@docker");
+        assertThat(traefik.judged().offered()).extracting(NodeRoute::router).containsExactly("app@docker");
         assertThat(traefik.judged().home()).isEmpty();
     }
 
@@ -131,9 +129,7 @@ class AdvertisedRouteCollectorHomeTest {
         traefik.secure("websecure-app", HOST, "service: app")
                 .router("intern-app", HOST, "service: app, tls: {}, entryPoints: [intern]");
 
-        assertThat(traefik.judged().offered())
-                .extracting(NodeRoute::router)
-                .containsExactly("app@docker");
+        assertThat(traefik.judged().offered()).extracting(NodeRoute::router).containsExactly("app@docker");
         assertThat(traefik.judged().home()).isEmpty();
     }
 }

@@ -6,8 +6,8 @@ import static org.bolabaden.outrider.fleet.discovery.localroutes.JudgedTraefik.H
 
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
-import org.bolabaden.outrider.fleet.discovery.routes.OwnerRouter;
 import org.bolabaden.outrider.fleet.discovery.routes.Offers;
+import org.bolabaden.outrider.fleet.discovery.routes.OwnerRouter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,7 +37,7 @@ class AdvertisedRouteCollectorRoutesTest {
         OwnerRouter plain = traefik.app().variant(EntryPointScheme.HTTP).orElseThrow();
 
         assertThat(plain.priority()).isEqualTo(priority);
-        assertThat(plain.needs().terms().matter()).isTrue();
+        assertThat(plain.requirements().terms().matter()).isTrue();
     }
 
     @Test

@@ -34,8 +34,8 @@ class ConflictingTlsOptionsTest {
         NodePublicEntryPoints edge = NodePublicEntryPoints.find(
                 URI.create("https://10.8.0.1"), NodeSettings.Traefik.DEFAULT, config.entryPoints());
 
-        RouterSharingRules.Judged judged = new RouterSharingRules(Offers.HERE, DiscoveryRules.ALL, Offers.NODES)
-                .judge(config, edge, Offers.NOW);
+        RouterSharingRules.Judged judged =
+                new RouterSharingRules(Offers.HERE, DiscoveryRules.ALL, Offers.NODES).judge(config, edge, Offers.NOW);
 
         assertThat(judged.offered())
                 .filteredOn(route -> route.host().text().equals("a.example.org"))

@@ -12,10 +12,10 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
 import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.fleet.discovery.localroutes.RouterSharingRules.Judged;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
 import org.bolabaden.outrider.fleet.discovery.routes.Offers;
 import org.bolabaden.outrider.fleet.discovery.routes.RouteJson;
-import org.bolabaden.outrider.fleet.discovery.localroutes.RouterSharingRules.Judged;
 import org.bolabaden.outrider.fleet.traefik.model.Configs;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.junit.jupiter.api.Test;
@@ -42,8 +42,7 @@ class CopyLabelsTest {
                 List.of(),
                 DiscoveryRules.ALL.schedule(),
                 Map.of(),
-                Stream.of(ownRouters)
-                        .collect(Collectors.toMap(router -> router, _ -> CopyPolicy.THIS_NODE_ONLY)));
+                Stream.of(ownRouters).collect(Collectors.toMap(router -> router, _ -> CopyPolicy.THIS_NODE_ONLY)));
         return new RouterSharingRules(Offers.HERE, rules, Offers.NODES)
                 .judge(
                         traefik,
@@ -58,7 +57,7 @@ class CopyLabelsTest {
 
         assertThat(offered)
                 .hasSize(3)
-                .allMatch(route -> (route.copies() == CopyPolicy.ONE_AT_A_TIME)
+                .allMatch(route -> (route.copyPolicy() == CopyPolicy.ONE_AT_A_TIME)
                         == route.host().text().equals("a.example.org"));
         for (NodeRoute route : offered) {
             ObjectNode json = JsonNodeFactory.instance.objectNode();

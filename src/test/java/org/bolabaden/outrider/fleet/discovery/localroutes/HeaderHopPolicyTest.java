@@ -8,9 +8,9 @@ import java.util.Map;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.fleet.discovery.routes.HeaderHopRequirements;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
 import org.bolabaden.outrider.fleet.discovery.routes.Offers;
-import org.bolabaden.outrider.fleet.discovery.routes.HeaderHopRequirements;
 import org.bolabaden.outrider.fleet.traefik.model.Configs;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.junit.jupiter.api.Test;
@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a route needs of a hop on which its owner sees a node in place of the visitor. */
+/** What a route needs of a hop on which its owner sees a node in place of the client. */
 class HeaderHopPolicyTest {
     private static final String HOST = "Host(`a.example.org`)";
     private static final String TRUSTING = "forwardedHeaders: {trustedIPs: [10.8.0.0/24]}";
@@ -127,12 +127,12 @@ class HeaderHopPolicyTest {
                 "office         | true  | does not allow all nodes",
                 "nodes, private | true  | not the same for all"
             })
-    void whatMayJudgeByAddressNeedsTheVisitorsOwnAndIsNamed(String middlewares, boolean certain, String cause) {
-        HeaderHopRequirements needs = behind(middlewares);
+    void whatMayJudgeByAddressNeedsTheClientsOwnAndIsNamed(String middlewares, boolean certain, String cause) {
+        HeaderHopRequirements requirements = behind(middlewares);
 
-        assertThat(needs.ownerOnly()).isTrue();
-        assertThat(needs.certain()).isEqualTo(certain);
-        assertThat(needs.cause()).contains(cause);
+        assertThat(requirements.ownerOnly()).isTrue();
+        assertThat(requirements.certain()).isEqualTo(certain);
+        assertThat(requirements.cause()).contains(cause);
     }
 
     @Test
@@ -167,7 +167,7 @@ class HeaderHopPolicyTest {
     }
 
     @Test
-    void aLoginThatIsToldTheVisitorsAddressNeedsOnlyTheHeader() {
+    void aLoginThatIsToldTheClientsAddressNeedsOnlyTheHeader() {
         secure = TRUSTING;
 
         assertThat(behind("told").level()).isEqualTo(HeaderHopRequirements.Level.FORWARDED);
@@ -237,9 +237,7 @@ class HeaderHopPolicyTest {
 
         assertThat(needs(both).exactEntryPoint()).isFalse();
         assertThat(needs(both, inside).exactEntryPoint()).isTrue();
-        assertThat(judge(both, inside).offered())
-                .extracting(NodeRoute::router)
-                .containsExactly("app@docker");
+        assertThat(judge(both, inside).offered()).extracting(NodeRoute::router).containsExactly("app@docker");
     }
 
     @Test
@@ -255,7 +253,7 @@ class HeaderHopPolicyTest {
                         .getFirst()
                         .variant(EntryPointScheme.HTTP)
                         .orElseThrow()
-                        .needs())
+                        .requirements())
                 .isEqualTo(HeaderHopRequirements.NONE);
     }
 

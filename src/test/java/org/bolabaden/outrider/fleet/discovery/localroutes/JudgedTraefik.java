@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.fleet.discovery.localroutes.RouterSharingRules.Judged;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
 import org.bolabaden.outrider.fleet.discovery.routes.Offers;
-import org.bolabaden.outrider.fleet.discovery.localroutes.RouterSharingRules.Judged;
 import org.bolabaden.outrider.fleet.traefik.model.Configs;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 
@@ -70,8 +70,7 @@ public final class JudgedTraefik {
         TraefikConfig config = config();
         NodePublicEntryPoints edge = NodePublicEntryPoints.find(
                 URI.create("https://10.8.0.1"), NodeSettings.Traefik.DEFAULT, config.entryPoints());
-        return new RouterSharingRules(Offers.HERE, DiscoveryRules.ALL, Offers.NODES)
-                .judge(config, edge, Offers.NOW);
+        return new RouterSharingRules(Offers.HERE, DiscoveryRules.ALL, Offers.NODES).judge(config, edge, Offers.NOW);
     }
 
     /** The offered route of the router {@code app}. */

@@ -21,11 +21,11 @@ class RouterErrorRemediesTest {
                 routers,
                 "[{name: app@docker, loadBalancer: {servers: [{url: 'http://app:8080'}]}}]",
                 "[{name: login@file, basicAuth: {}}]");
-        TraefikEntryPointNames visitors =
+        TraefikEntryPointNames clients =
                 new TraefikEntryPointNames(Optional.of("websecure"), Optional.of("web"), true, true);
         Map<String, List<String>> labelled = Map.of("traefik.http.services.store.", List.of("shop", "till"));
         return new RouterErrorRemedies(
-                        new NodeName("node1"), traefik, visitors, prefix -> labelled.getOrDefault(prefix, List.of()))
+                        new NodeName("node1"), traefik, clients, prefix -> labelled.getOrDefault(prefix, List.of()))
                 .all();
     }
 

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.tuple;
 import static org.bolabaden.outrider.fleet.discovery.localroutes.JudgedTraefik.HOST;
 
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
+import org.bolabaden.outrider.fleet.discovery.routes.HeaderHopRequirements;
 import org.bolabaden.outrider.fleet.discovery.routes.OwnerRouter;
 import org.bolabaden.outrider.fleet.discovery.routes.WildcardRouter;
-import org.bolabaden.outrider.fleet.discovery.routes.HeaderHopRequirements;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,7 +29,7 @@ class RouterHopConditionsTest {
     void aGuardedRouterOfEqualPriorityCountsSinceTraefikChoosesByChance(String rule) {
         traefik.secure("app", HOST, "service: app, priority: 50").secure("admin", rule, BANNING + "priority: 50");
 
-        assertThat(variant().needs().ownerOnly()).isTrue();
+        assertThat(variant().requirements().ownerOnly()).isTrue();
     }
 
     @Test
@@ -38,21 +38,21 @@ class RouterHopConditionsTest {
                 .secure("guard", "PathPrefix(`/admin`)", BANNING + "priority: 70")
                 .secure("maintenance", HOST, "service: app, priority: 90");
 
-        assertThat(variant().needs().ownerOnly()).isTrue();
+        assertThat(variant().requirements().ownerOnly()).isTrue();
     }
 
     @Test
     void aGuardedPatternForOtherHostsDoesNotCount() {
         traefik.secure("app", HOST, "service: app").secure("other", "Host(`*.example.net`)", BANNING + "priority: 99");
 
-        assertThat(variant().needs()).isEqualTo(HeaderHopRequirements.NONE);
+        assertThat(variant().requirements()).isEqualTo(HeaderHopRequirements.NONE);
     }
 
     @Test
     void aGuardedRouterThatTraefikDoesNotServeDoesNotCount() {
         traefik.secure("app", HOST, "service: app").secure("admin", ADMIN, BANNING + "status: disabled");
 
-        assertThat(variant().needs()).isEqualTo(HeaderHopRequirements.NONE);
+        assertThat(variant().requirements()).isEqualTo(HeaderHopRequirements.NONE);
     }
 
     @Test
@@ -70,21 +70,21 @@ class RouterHopConditionsTest {
     void anEntryPointWithoutRoutersAsksForAProofOnlyAtTheSameTcpPort(String address, boolean proof) {
         traefik.entryPoint("other", "address: '" + address + "'").secure("app", HOST, "service: app");
 
-        assertThat(variant().needs().exactEntryPoint()).isEqualTo(proof);
+        assertThat(variant().requirements().exactEntryPoint()).isEqualTo(proof);
     }
 
     @Test
-    void anEntryPointAtAnotherPortAsksForAProofOnceItHasARouterThatVisitorsMustNotReach() {
+    void anEntryPointAtAnotherPortAsksForAProofOnceItHasARouterThatClientsMustNotReach() {
         traefik.entryPoint("other", "address: ':8443', http: {middlewares: [zip@docker]}")
                 .router("app", HOST, "service: app, tls: {}, entryPoints: [websecure, other]");
-        assertThat(variant().needs().exactEntryPoint()).isFalse();
+        assertThat(variant().requirements().exactEntryPoint()).isFalse();
 
         traefik.router("admin", ADMIN, "service: app, tls: {}, entryPoints: [other]");
-        assertThat(variant().needs().exactEntryPoint()).isTrue();
+        assertThat(variant().requirements().exactEntryPoint()).isTrue();
     }
 
     @Test
-    void catchAllsAreReportedWithTheirSchemeOnlyAtEntryPointsForVisitors() {
+    void catchAllsAreReportedWithTheirSchemeOnlyAtEntryPointsForClients() {
         traefik.entryPoint("other", "address: ':8443'")
                 .secure("app", HOST, "service: app")
                 .secure("rest", "HostRegexp(`.+`)", "service: app, priority: 1")

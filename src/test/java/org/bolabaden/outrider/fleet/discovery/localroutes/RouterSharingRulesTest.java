@@ -20,11 +20,11 @@ import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
+import org.bolabaden.outrider.fleet.discovery.localroutes.RouterSharingRules.Judged;
 import org.bolabaden.outrider.fleet.discovery.routes.LocalOnlyRouter;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
 import org.bolabaden.outrider.fleet.discovery.routes.Offers;
 import org.bolabaden.outrider.fleet.discovery.routes.RouteJson;
-import org.bolabaden.outrider.fleet.discovery.localroutes.RouterSharingRules.Judged;
 import org.bolabaden.outrider.fleet.traefik.model.Configs;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
@@ -89,8 +89,7 @@ class RouterSharingRulesTest {
 
     @Test
     void aRouterForAHostIsOfferedWithWhatTheOthersNeedToKnow() {
-        NodeRoute route = judge(
-                        router("Host(`shop.example.org`) && PathPrefix(`/api`)", "websecure", "login@docker"))
+        NodeRoute route = judge(router("Host(`shop.example.org`) && PathPrefix(`/api`)", "websecure", "login@docker"))
                 .offered()
                 .getFirst();
 

@@ -17,10 +17,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The rules of {@link PassthroughLeases}, one step at a time. {@link PassthroughLeasesTest} shows that together they rule out loops. */
+/**
+ * The rules of {@link PassthroughLeases}, one step at a time. {@link PassthroughLeasesTest} shows that together they
+ * rule out loops.
+ */
 class LeaseRulesTest {
     private static final Instant NOW = Instant.ofEpochMilli(1_000);
-    private static final PassthroughName MAIL = new PassthroughName("mail.example.org", PassthroughName.VISITORS);
+    private static final PassthroughName MAIL = new PassthroughName("mail.example.org", PassthroughName.CLIENTS);
     private static final Map<PassthroughName, List<NodeName>> TO_FIRST = Map.of(STORE, List.of(FIRST));
 
     /** The report of a node that asks this node for the store. */
@@ -51,8 +54,8 @@ class LeaseRulesTest {
 
     @Test
     void anOwnerGrantsOnlyWhatIsAskedOfItself() {
-        PassthroughLeases ofAnother = new PassthroughLeases(
-                7, List.of(new PassthroughLease(STORE, THIRD, 7, 0)), List.of(), List.of(), 0);
+        PassthroughLeases ofAnother =
+                new PassthroughLeases(7, List.of(new PassthroughLease(STORE, THIRD, 7, 0)), List.of(), List.of(), 0);
 
         PassthroughLeases next =
                 PassthroughLeases.NONE.next(serving(Map.of(FIRST, ofAnother, SECOND, asking(8, 0)), 0), NOW);
@@ -98,8 +101,8 @@ class LeaseRulesTest {
     @ParameterizedTest
     @CsvSource({"7, 1", "8, 0", "9, 0"})
     void aReportWithoutTheLeaseEndsTheGrantUnlessItIsOlder(long serial, int grants) {
-        PassthroughLeases next = granting(new PassthroughLease(STORE, SECOND, 8, 0))
-                .next(serving(Map.of(SECOND, idle(serial)), 0), NOW);
+        PassthroughLeases next =
+                granting(new PassthroughLease(STORE, SECOND, 8, 0)).next(serving(Map.of(SECOND, idle(serial)), 0), NOW);
 
         assertThat(next.granted()).hasSize(grants);
     }
@@ -157,8 +160,7 @@ class LeaseRulesTest {
     void aCurrentGrantOrOneForAnotherNodeCausesNoNewReport() {
         PassthroughLeases asked = PassthroughLeases.NONE.next(passing(Map.of()), NOW);
         PassthroughLeases owner = granting(
-                new PassthroughLease(STORE, SELF, asked.serial(), 0),
-                new PassthroughLease(STORE, SECOND, 9_000, 0));
+                new PassthroughLease(STORE, SELF, asked.serial(), 0), new PassthroughLease(STORE, SECOND, 9_000, 0));
 
         assertThat(asked.next(passing(Map.of(FIRST, owner)), NOW)).isEqualTo(asked);
     }

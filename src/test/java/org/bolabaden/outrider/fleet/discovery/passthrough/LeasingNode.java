@@ -11,9 +11,12 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 
-/** One node of {@link PassthroughLeasesTest}, with one name. Its Outrider, its file and its Traefik each move in steps of their own. */
+/**
+ * One node of {@link PassthroughLeasesTest}, with one name. Its Outrider, its file and its Traefik each move in steps
+ * of their own.
+ */
 final class LeasingNode {
-    static final PassthroughName NAME = new PassthroughName("store.example.org", PassthroughName.VISITORS);
+    static final PassthroughName NAME = new PassthroughName("store.example.org", PassthroughName.CLIENTS);
 
     /** What a node has told the others at some time. */
     record Report(boolean claims, PassthroughLeases leases) {}

@@ -16,12 +16,12 @@ import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 
 /**
- * Builds what a node's Traefik lists. By default it has the entry point for visitors, which trusts the other nodes. A router is for
- * {@link #HOST} at that entry point, unless its keys say otherwise.
+ * Builds what a node's Traefik lists. By default it has the entry point for clients, which trusts the other nodes. A
+ * router is for {@link #HOST} at that entry point, unless its keys say otherwise.
  */
 final class NodeTraefik {
     static final String HOST = "store.example.org";
-    static final PassthroughName STORE = new PassthroughName(HOST, PassthroughName.VISITORS);
+    static final PassthroughName STORE = new PassthroughName(HOST, PassthroughName.CLIENTS);
     static final String TRUSTS = "proxyProtocol: {trustedIPs: [10.8.0.0/24]}";
     static final String WEBSECURE = "{name: websecure, address: ':443', " + TRUSTS + "}";
     /** The keys of an HTTP router that asks for a client certificate. */

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class OneAtATimeRelayRoutingTest {
-    private static final PassthroughRoute TWIN = new PassthroughRoute(
+    private static final PassthroughRoute COPY = new PassthroughRoute(
             STORE,
             PassthroughRoute.Kind.TCP,
             PassthroughRoute.Standing.SERVING,
@@ -39,28 +39,28 @@ class OneAtATimeRelayRoutingTest {
             CopyPolicy.ONE_AT_A_TIME);
     private static final OneAtATimeRelays RELAYS = relays(turnAt(FIRST), true);
 
-    private static HolderOutcome held(ClaimedPlace place, CopyPolicy copies, NodeName inTurn) {
+    private static HolderOutcome held(ClaimedPlace place, CopyPolicy copyPolicy, NodeName inTurn) {
         return new HolderOutcome(Map.of(
                 place,
                 new HolderOutcome.Holding(
-                        copies, "", Map.of(), Optional.of(ServiceTurn.of(inTurn)), List.of(FIRST, SELF))));
+                        copyPolicy, "", Map.of(), Optional.of(ServiceTurn.of(inTurn)), List.of(FIRST, SELF))));
     }
 
     private static HolderOutcome turnAt(NodeName node) {
         return held(ClaimedPlace.passed(HOST, STORE.port()), CopyPolicy.ONE_AT_A_TIME, node);
     }
 
-    private static OneAtATimeRelays relays(HolderOutcome holdings, boolean reached) {
+    private static OneAtATimeRelays relays(HolderOutcome holders, boolean reached) {
         Map<NodeName, PassthroughPeers.Peer> nodes = Stream.of(SELF, FIRST)
                 .collect(Collectors.toMap(
                         node -> node,
                         node -> new PassthroughPeers.Peer(
                                 Optional.of(edgeOf(node)), PassthroughReport.NONE, Set.of(), "", true)));
-        return OneAtATimeRelays.of(holdings, SELF, nodes, 9181, reached);
+        return OneAtATimeRelays.of(holders, SELF, nodes, 9181, reached);
     }
 
     private static VisitedNode node(NodeTraefik traefik, NodeName inTurn) {
-        return new VisitedNode(traefik).hears(FIRST, TWIN).has(turnAt(inTurn), RELAYS, RELAYS.binds());
+        return new VisitedNode(traefik).hears(FIRST, COPY).has(turnAt(inTurn), RELAYS, RELAYS.binds());
     }
 
     @Test
@@ -83,8 +83,8 @@ class OneAtATimeRelayRoutingTest {
         assertThat(node.outcome().routers().tcp())
                 .filteredOn(router -> router.priority() > 10)
                 .singleElement()
-                .satisfies(router ->
-                        assertThat(router.rule()).endsWith("!ClientIP(`" + OneAtATimeRelay.RETURNED + "`)"));
+                .satisfies(
+                        router -> assertThat(router.rule()).endsWith("!ClientIP(`" + OneAtATimeRelay.RETURNED + "`)"));
 
         assertThat(node.lacksProofOf(SELF).router().owner()).isEmpty();
         assertThat(node.outcome().lasting().get(STORE)).contains("proxyProtocol.trustedIPs");
@@ -117,10 +117,7 @@ class OneAtATimeRelayRoutingTest {
                         held(ClaimedPlace.passed(HOST, 443), CopyPolicy.POOL, FIRST),
                         held(ClaimedPlace.passed(HOST, 443), CopyPolicy.SINGLE, FIRST),
                         held(ClaimedPlace.passed(HOST, 70_000), CopyPolicy.ONE_AT_A_TIME, FIRST),
-                        held(
-                                ClaimedPlace.passed("two words.example.org", 443),
-                                CopyPolicy.ONE_AT_A_TIME,
-                                FIRST)))
-                .allSatisfy(holdings -> assertThat(relays(holdings, true).all()).isEmpty());
+                        held(ClaimedPlace.passed("two words.example.org", 443), CopyPolicy.ONE_AT_A_TIME, FIRST)))
+                .allSatisfy(holders -> assertThat(relays(holders, true).all()).isEmpty());
     }
 }

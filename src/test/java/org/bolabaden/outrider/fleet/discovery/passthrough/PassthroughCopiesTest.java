@@ -25,14 +25,14 @@ import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.ServiceTurn;
 import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughCopies.Copy;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRoute.Kind;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRoute.Standing;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughCopies.Copy;
 import org.bolabaden.outrider.fleet.holders.HolderOutcome;
 import org.bolabaden.outrider.fleet.ownership.ClaimedPlace;
 import org.junit.jupiter.api.Test;
 
-/** Which copy of a passed name gets the connections, and what the status and a drain learn of each. */
+/** Which copy of a passthrough name gets the connections, and what the status and a drain learn of each. */
 class PassthroughCopiesTest {
     private static final String REFUSING = "its container does not accept connections";
 
@@ -44,18 +44,28 @@ class PassthroughCopiesTest {
         return new VisitedNode(traefik().tcp("store", "priority: 10"));
     }
 
-    private static PassthroughRoute claim(Kind kind, String router, int priority, CopyPolicy copies) {
+    private static PassthroughRoute claim(Kind kind, String router, int priority, CopyPolicy copyPolicy) {
         return new PassthroughRoute(
-                STORE, kind, Standing.SERVING, router, "", priority, "https", false, Instant.EPOCH, List.of(), copies);
+                STORE,
+                kind,
+                Standing.SERVING,
+                router,
+                "",
+                priority,
+                "https",
+                false,
+                Instant.EPOCH,
+                List.of(),
+                copyPolicy);
     }
 
-    private static PassthroughRoute twin(CopyPolicy copies) {
-        return claim(Kind.TCP, "store@docker", 10, copies);
+    private static PassthroughRoute copy(CopyPolicy copyPolicy) {
+        return claim(Kind.TCP, "store@docker", 10, copyPolicy);
     }
 
-    private static VisitedNode electing(VisitedNode node, CopyPolicy copies, ServiceTurn active) {
+    private static VisitedNode electing(VisitedNode node, CopyPolicy copyPolicy, ServiceTurn active) {
         HolderOutcome.Holding holding =
-                new HolderOutcome.Holding(copies, "", Map.of(), Optional.of(active), List.of(FIRST, SECOND, SELF));
+                new HolderOutcome.Holding(copyPolicy, "", Map.of(), Optional.of(active), List.of(FIRST, SECOND, SELF));
         return node.has(
                 new HolderOutcome(Map.of(ClaimedPlace.passed(HOST, STORE.port()), holding)),
                 OneAtATimeRelays.NONE,
@@ -70,7 +80,7 @@ class PassthroughCopiesTest {
 
     @Test
     void onlyTheCopyThatGetsTheConnectionsIsInUse() {
-        VisitedNode node = withoutACopy().hears(FIRST, twin(UNSAID)).hears(SECOND, twin(UNSAID));
+        VisitedNode node = withoutACopy().hears(FIRST, copy(UNSAID)).hears(SECOND, copy(UNSAID));
 
         assertThat(replicas(node).all())
                 .containsExactly(
@@ -82,7 +92,7 @@ class PassthroughCopiesTest {
     void aCopyIsDownIfItsContainerOrItsTraefikIs() {
         VisitedNode node = withACopy()
                 .hears(FIRST, tcpClaim(Standing.DOWN))
-                .hears(SECOND, twin(UNSAID))
+                .hears(SECOND, copy(UNSAID))
                 .getsNoAnswerFrom(SECOND);
 
         assertThat(replicas(node).all())
@@ -93,8 +103,8 @@ class PassthroughCopiesTest {
     }
 
     @Test
-    void aTwinServesForTheStoppedLocalCopy() {
-        VisitedNode node = new VisitedNode(traefik().tcp("store", "service: stopped")).hears(FIRST, twin(UNSAID));
+    void aCopyServesForTheStoppedLocalCopy() {
+        VisitedNode node = new VisitedNode(traefik().tcp("store", "service: stopped")).hears(FIRST, copy(UNSAID));
 
         assertThat(replicas(node).all().getFirst()).isEqualTo(new Copy(SELF, DOWN, false, false, false, REFUSING));
         assertThat(replicas(node).all())
@@ -106,8 +116,8 @@ class PassthroughCopiesTest {
     @Test
     void aDrainedCopyLosesTheConnectionsAndIsNotDown() {
         VisitedNode node = withoutACopy()
-                .hears(FIRST, twin(UNSAID))
-                .hears(SECOND, twin(UNSAID))
+                .hears(FIRST, copy(UNSAID))
+                .hears(SECOND, copy(UNSAID))
                 .drains(FIRST);
 
         assertThat(node.router().owner()).contains(edgeOf(SECOND));
@@ -117,7 +127,7 @@ class PassthroughCopiesTest {
 
     @Test
     void aCopyWhoseNodeHasNotAgreedIsUnverified() {
-        VisitedNode node = withoutACopy().hears(FIRST, twin(UNSAID)).lacksLeaseOf(FIRST);
+        VisitedNode node = withoutACopy().hears(FIRST, copy(UNSAID)).lacksLeaseOf(FIRST);
 
         assertThat(replicas(node).all()).singleElement().satisfies(copy -> {
             assertThat(copy.status()).isEqualTo(UNVERIFIED);
@@ -127,7 +137,7 @@ class PassthroughCopiesTest {
 
     @Test
     void aCopyThatStaysAtHomeIsNotListed() {
-        VisitedNode atHome = new VisitedNode(traefik().tcp("store", "onlyFrom: office")).hears(FIRST, twin(UNSAID));
+        VisitedNode atHome = new VisitedNode(traefik().tcp("store", "onlyFrom: office")).hears(FIRST, copy(UNSAID));
 
         assertThat(atHome.outcome().copies()).isEmpty();
         assertThat(replicas(withACopy().hears(FIRST, tcpClaim(Standing.KEPT))).all())
@@ -137,7 +147,7 @@ class PassthroughCopiesTest {
 
     @Test
     void theElectedCopyGetsTheConnectionsAlthoughAnotherComesFirst() {
-        VisitedNode node = withACopy().hears(FIRST, twin(ONE_AT_A_TIME)).hears(SECOND, twin(ONE_AT_A_TIME));
+        VisitedNode node = withACopy().hears(FIRST, copy(ONE_AT_A_TIME)).hears(SECOND, copy(ONE_AT_A_TIME));
 
         electing(node, ONE_AT_A_TIME, ServiceTurn.of(SECOND));
         assertThat(node.router().owner()).contains(edgeOf(SECOND));
@@ -148,7 +158,7 @@ class PassthroughCopiesTest {
 
     @Test
     void theLocalStandbyStaysClosedWhileTheElectedCopyIsOutOfReach() {
-        VisitedNode node = withACopy().hears(FIRST, twin(ONE_AT_A_TIME)).lacksLeaseOf(FIRST);
+        VisitedNode node = withACopy().hears(FIRST, copy(ONE_AT_A_TIME)).lacksLeaseOf(FIRST);
 
         electing(node, ONE_AT_A_TIME, ServiceTurn.of(FIRST));
 
@@ -161,7 +171,7 @@ class PassthroughCopiesTest {
 
     @Test
     void noCopyStandsInForASingleOneThatHasNoRouter() {
-        VisitedNode node = electing(withACopy().hears(FIRST, twin(SINGLE)), SINGLE, ServiceTurn.of(SECOND));
+        VisitedNode node = electing(withACopy().hears(FIRST, copy(SINGLE)), SINGLE, ServiceTurn.of(SECOND));
 
         assertThat(node.shown().servedBy()).isEmpty();
         assertThat(node.shown().reason()).isEqualTo("the active copy on node2 is not serving this host name now");
@@ -169,7 +179,7 @@ class PassthroughCopiesTest {
 
     @Test
     void withoutAnElectedCopyTheNameIsClosedWithTheElectionsReason() {
-        VisitedNode node = withACopy().hears(FIRST, twin(ONE_AT_A_TIME));
+        VisitedNode node = withACopy().hears(FIRST, copy(ONE_AT_A_TIME));
 
         electing(node, ONE_AT_A_TIME, ServiceTurn.none("no quorum"));
 

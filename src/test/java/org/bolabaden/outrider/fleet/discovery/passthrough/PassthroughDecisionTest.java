@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which node gets the connections for a name that several nodes have. */
 class PassthroughDecisionTest {
-    private static VisitedNode betweenTwins() {
+    private static VisitedNode betweenCopies() {
         return new VisitedNode(traefik())
                 .hears(FIRST, tcpClaim(STORE, Standing.SERVING, 20))
                 .hears(SECOND, tcpClaim(STORE, Standing.SERVING, 10));
@@ -36,7 +36,7 @@ class PassthroughDecisionTest {
     }
 
     private static void assertServesItself(VisitedNode node) {
-        assertThat(node.plan().input(0).wanted().get(STORE)).isEmpty();
+        assertThat(node.plan().input(0).desired().get(STORE)).isEmpty();
         assertThat(node.router().owner()).isEmpty();
         assertThat(node.shown().servedBy()).hasValue(SELF);
     }
@@ -49,37 +49,37 @@ class PassthroughDecisionTest {
 
     @Test
     void allConnectionsGoToTheOwnerWithTheHighestPriority() {
-        assertPassesTo(betweenTwins(), FIRST);
+        assertPassesTo(betweenCopies(), FIRST);
     }
 
     @Test
-    void theConnectionsMoveToTheTwinWhenTheOwnersContainerIsDown() {
-        assertPassesTo(betweenTwins().hears(FIRST, tcpClaim(STORE, Standing.DOWN, 20)), SECOND);
+    void theConnectionsMoveToTheCopyWhenTheOwnersContainerIsDown() {
+        assertPassesTo(betweenCopies().hears(FIRST, tcpClaim(STORE, Standing.DOWN, 20)), SECOND);
     }
 
     @Test
-    void theConnectionsMoveToTheTwinWhenTheOwnersTraefikStopsAnswering() {
-        assertPassesTo(betweenTwins().getsNoAnswerFrom(FIRST), SECOND);
+    void theConnectionsMoveToTheCopyWhenTheOwnersTraefikStopsAnswering() {
+        assertPassesTo(betweenCopies().getsNoAnswerFrom(FIRST), SECOND);
     }
 
     @Test
     void theFirstOwnerIsKeptWhenNoOwnerAnswers() {
-        assertPassesTo(betweenTwins().getsNoAnswerFrom(FIRST).getsNoAnswerFrom(SECOND), FIRST);
+        assertPassesTo(betweenCopies().getsNoAnswerFrom(FIRST).getsNoAnswerFrom(SECOND), FIRST);
     }
 
     @Test
-    void anOwnerThatSeemsDownGetsTheConnectionsIfItHasNoTwin() {
+    void anOwnerThatSeemsDownGetsTheConnectionsIfItHasNoCopy() {
         assertPassesTo(new VisitedNode(traefik()).hears(FIRST, tcpClaim(Standing.DOWN)), FIRST);
     }
 
     @Test
     void anOwnerWithoutProofOrLeaseIsSkipped() {
-        assertPassesTo(betweenTwins().lacksProofOf(FIRST), SECOND);
-        assertPassesTo(betweenTwins().lacksLeaseOf(FIRST), SECOND);
+        assertPassesTo(betweenCopies().lacksProofOf(FIRST), SECOND);
+        assertPassesTo(betweenCopies().lacksLeaseOf(FIRST), SECOND);
     }
 
     @Test
-    void aNodeThatHasTheNameServesItsOwnVisitors() {
+    void aNodeThatHasTheNameServesItsOwnClients() {
         VisitedNode node =
                 new VisitedNode(traefik().tcp("store", "")).hears(FIRST, tcpClaim(STORE, Standing.SERVING, 900));
 
@@ -88,14 +88,14 @@ class PassthroughDecisionTest {
     }
 
     @Test
-    void aTcpRouterYieldsToATwinWhileItsContainerIsDown() {
+    void aTcpRouterYieldsToACopyWhileItsContainerIsDown() {
         assertPassesTo(
                 new VisitedNode(traefik().tcp("store", "service: stopped")).hears(FIRST, tcpClaim(Standing.SERVING)),
                 FIRST);
     }
 
     @Test
-    void aTcpRouterDoesNotYieldToATwinThatIsDownToo() {
+    void aTcpRouterDoesNotYieldToACopyThatIsDownToo() {
         assertServesItself(
                 new VisitedNode(traefik().tcp("store", "service: stopped")).hears(FIRST, tcpClaim(Standing.DOWN)));
     }
@@ -132,7 +132,7 @@ class PassthroughDecisionTest {
 
     @Test
     void anHttpRouterForAnotherHostTakesNoConnections() {
-        assertPassesTo(betweenTwins().hearsHttpsRoute(THIRD, "shop.example.org"), FIRST);
+        assertPassesTo(betweenCopies().hearsHttpsRoute(THIRD, "shop.example.org"), FIRST);
     }
 
     @Test
@@ -171,8 +171,8 @@ class PassthroughDecisionTest {
 
     @Test
     void aNodeWithoutAnEntryPointAtThatPortPassesNothingOn() {
-        VisitedNode node =
-                new VisitedNode(traefik()).hears(FIRST, tcpClaim(new PassthroughName(HOST, 5432), Standing.SERVING, 10));
+        VisitedNode node = new VisitedNode(traefik())
+                .hears(FIRST, tcpClaim(new PassthroughName(HOST, 5432), Standing.SERVING, 10));
 
         assertHasNoRouter(node, "no entry point at port 5432");
     }

@@ -14,9 +14,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Random histories of five nodes. Containers come and go, reports arrive late, twice and out of order, Traefiks load their files late,
- * and Outriders stand still for long. The routers are looked at after every step, so each state is also one in which all Outriders die.
- * {@code -Doutrider.histories=100000} tries more.
+ * Random histories of five nodes. Containers come and go, reports arrive late, twice and out of order, Traefiks load
+ * their files late, and Outriders stand still for long. The routers are looked at after every step, so each state is
+ * also one in which all Outriders die. {@code -Doutrider.histories=100000} tries more.
  */
 @Tag("untimed")
 class PassthroughLeasesTest {

@@ -28,13 +28,18 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a node grants, proves, watches and closes besides passing names on. */
 class PassthroughPlanDutiesTest {
-    private static final PassthroughName MAIL = new PassthroughName("mail.example.org", PassthroughName.VISITORS);
+    private static final PassthroughName MAIL = new PassthroughName("mail.example.org", PassthroughName.CLIENTS);
     private static final String MAIL_ROUTER = "rule: 'HostSNI(`mail.example.org`)', service: other";
 
     @Test
     void aNodeGrantsOnlyTheNamesThatItShares() {
         VisitedNode node = new VisitedNode(traefik().tcp("store", "").tcp("mail", MAIL_ROUTER + ", onlyFrom: office"))
-                .hears(FIRST, tcpClaim(new PassthroughName("queue.example.org", PassthroughName.VISITORS), Standing.SERVING, 10));
+                .hears(
+                        FIRST,
+                        tcpClaim(
+                                new PassthroughName("queue.example.org", PassthroughName.CLIENTS),
+                                Standing.SERVING,
+                                10));
 
         assertThat(node.plan().input(0).claimed()).containsExactly(STORE);
     }
@@ -49,10 +54,10 @@ class PassthroughPlanDutiesTest {
     }
 
     @Test
-    void theHopToATwinIsProvenBeforeTheLocalContainerStops() {
+    void theHopToACopyIsProvenBeforeTheLocalContainerStops() {
         VisitedNode node = new VisitedNode(traefik().tcp("store", "")).hears(FIRST, tcpClaim(Standing.SERVING));
 
-        assertThat(node.plan().questions()).containsOnlyKeys(wayTo(FIRST));
+        assertThat(node.plan().requests()).containsOnlyKeys(wayTo(FIRST));
     }
 
     @Test
@@ -61,32 +66,32 @@ class PassthroughPlanDutiesTest {
                 .hears(FIRST, tcpClaim(Standing.KEPT))
                 .hears(SECOND, tcpClaim(new PassthroughName(HOST, 5432), Standing.SERVING, 10));
 
-        assertThat(node.plan().questions()).isEmpty();
+        assertThat(node.plan().requests()).isEmpty();
     }
 
     @Test
-    void anOwnerWithoutATwinIsNotWatched() {
+    void anOwnerWithoutACopyIsNotWatched() {
         VisitedNode node = new VisitedNode(traefik()).hears(FIRST, tcpClaim(Standing.SERVING));
 
-        assertThat(node.plan().questions().values())
+        assertThat(node.plan().requests().values())
                 .extracting(PassthroughPortProber.Request::watched)
                 .containsExactly(false);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"mail.example.org", "store.example.org"})
-    void anOwnerIsWatchedIfAnyOfItsNamesHasATwin(String twin) {
+    void anOwnerIsWatchedIfAnyOfItsNamesHasACopy(String copy) {
         VisitedNode node = new VisitedNode(traefik())
                 .hears(FIRST, tcpClaim(Standing.SERVING), tcpClaim(MAIL, Standing.SERVING, 10))
-                .hears(SECOND, tcpClaim(new PassthroughName(twin, PassthroughName.VISITORS), Standing.SERVING, 10));
+                .hears(SECOND, tcpClaim(new PassthroughName(copy, PassthroughName.CLIENTS), Standing.SERVING, 10));
 
-        assertThat(node.plan().questions().values())
+        assertThat(node.plan().requests().values())
                 .extracting(PassthroughPortProber.Request::watched)
                 .containsExactly(true, true);
     }
 
     @Test
-    void onlyLocalContainersWithATwinAreWatched() {
+    void onlyLocalContainersWithACopyAreWatched() {
         VisitedNode node = new VisitedNode(traefik().tcp("store", "").tcp("mail", MAIL_ROUTER))
                 .hears(FIRST, tcpClaim(Standing.SERVING));
 
@@ -123,8 +128,8 @@ class PassthroughPlanDutiesTest {
 
     @Test
     void aNodeHasPeersAsSoonAsTheFleetListsThemHeardOrNot() {
-        PassthroughPeers alone = new PassthroughPeers(
-                SELF, Set.of(), Map.of(), Map.of(), List.of(), UnavailablePassthroughCopies.NONE);
+        PassthroughPeers alone =
+                new PassthroughPeers(SELF, Set.of(), Map.of(), Map.of(), List.of(), UnavailablePassthroughCopies.NONE);
 
         assertThat(new VisitedNode(traefik()).plan().hasPeers()).isTrue();
         assertThat(new PassthroughPlan(traefik().names(), List.of(), alone).hasPeers())

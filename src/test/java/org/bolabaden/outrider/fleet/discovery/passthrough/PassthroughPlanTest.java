@@ -89,15 +89,13 @@ class PassthroughPlanTest {
 
     private static ObjectNode json(PassthroughRouteClassifier owner) {
         ObjectNode json = JsonNodeFactory.instance.objectNode();
-        PassthroughReportJson.write(
-                new PassthroughReport(List.copyOf(owner.claims()), PassthroughLeases.NONE), json);
+        PassthroughReportJson.write(new PassthroughReport(List.copyOf(owner.claims()), PassthroughLeases.NONE), json);
         return json;
     }
 
     /** The outcome when the hop is proven, and the owner has granted all that this node asks for. */
     private static PassthroughPlan.Outcome outcome(PassthroughRouteClassifier local, JsonNode said) {
-        List<PassthroughRoute> claims =
-                PassthroughReportJson.read(said).claims();
+        List<PassthroughRoute> claims = PassthroughReportJson.read(said).claims();
         PassthroughLeases asked = PassthroughLeases.NONE.next(
                 plan(local, claims, PassthroughLeases.NONE).input(0), Instant.EPOCH);
         Set<PassthroughName> names = claims.stream().map(PassthroughRoute::name).collect(Collectors.toSet());
@@ -105,17 +103,13 @@ class PassthroughPlanTest {
                 new PassthroughLeases.Input(OWNER, Map.of(), names, Map.of(SELF, asked), 0), Instant.EPOCH);
         PassthroughPlan plan = plan(local, claims, granted);
         return plan.outcome(
-                asked, new PassthroughPortProber.Results(plan.questions().keySet(), Set.of()), Set.of());
+                asked, new PassthroughPortProber.Results(plan.requests().keySet(), Set.of()), Set.of());
     }
 
     private static PassthroughPlan plan(
             PassthroughRouteClassifier local, List<PassthroughRoute> claims, PassthroughLeases leases) {
         PassthroughPeers.Peer owner = new PassthroughPeers.Peer(
-                Optional.of(new Endpoint("10.8.0.1", 443)),
-                new PassthroughReport(claims, leases),
-                Set.of(),
-                "",
-                true);
+                Optional.of(new Endpoint("10.8.0.1", 443)), new PassthroughReport(claims, leases), Set.of(), "", true);
         return new PassthroughPlan(
                 local,
                 List.copyOf(local.claims()),
@@ -172,7 +166,7 @@ class PassthroughPlanTest {
     }
 
     @Test
-    void aNodeWhoseVisitorsCanChooseTheirAddressPassesNothingOn() {
+    void aNodeWhoseClientsCanChooseTheirAddressPassesNothingOn() {
         PassthroughRouteClassifier local = traefik("{name: db, address: ':5432', proxyProtocol: {insecure: true}}", "");
 
         assertClosed(outcome(local, json(traefik(DB, STORE))), "proxyProtocol.insecure");

@@ -102,7 +102,7 @@ class PassthroughRouteClassifierTest {
     }
 
     @Test
-    void aNameStaysAtHomeIfTheEntryPointForVisitorsTrustsNoNode() {
+    void aNameStaysAtHomeIfTheEntryPointForClientsTrustsNoNode() {
         PassthroughRouteClassifier names = traefik()
                 .entryPoints("{name: websecure, address: ':443'}")
                 .tcp("store", "")
@@ -119,7 +119,7 @@ class PassthroughRouteClassifierTest {
                 .names();
 
         assertThat(names.claims())
-                .extracting(claim -> claim.name().port(), PassthroughRoute::standing)
+                .extracting(route -> route.name().port(), PassthroughRoute::standing)
                 .containsExactly(tuple(25, Standing.OWN), tuple(443, Standing.SERVING));
         assertThat(names.kept()).isEmpty();
     }

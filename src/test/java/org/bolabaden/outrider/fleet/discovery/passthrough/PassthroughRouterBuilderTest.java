@@ -29,16 +29,16 @@ class PassthroughRouterBuilderTest {
     private static final String CATCH_ALL = "rule: 'HostSNI(`*`)', priority: 50";
     private static final String WILDCARD = "rule: 'Host(`*.example.org`)', priority: 50";
 
-    private static VisitedNode hearing(NodeTraefik local, PassthroughRoute claim) {
-        return new VisitedNode(local).hears(FIRST, claim);
+    private static VisitedNode hearing(NodeTraefik local, PassthroughRoute route) {
+        return new VisitedNode(local).hears(FIRST, route);
     }
 
     private static VisitedNode besideAnOwner() {
         return hearing(traefik(), tcpClaim(Standing.SERVING));
     }
 
-    private static List<PassthroughRouters.Misdirected> misdirected(NodeTraefik local, PassthroughRoute claim) {
-        return hearing(local, claim).outcome().routers().misdirected();
+    private static List<PassthroughRouters.Misdirected> misdirected(NodeTraefik local, PassthroughRoute route) {
+        return hearing(local, route).outcome().routers().misdirected();
     }
 
     private static void assertClosed(VisitedNode node, String... reason) {
@@ -48,7 +48,7 @@ class PassthroughRouterBuilderTest {
     }
 
     @Test
-    void connectionsAreClosedUntilTheOwnerIsProvenToBelieveTheVisitorsAddress() {
+    void connectionsAreClosedUntilTheOwnerIsProvenToBelieveTheClientsAddress() {
         assertClosed(
                 besideAnOwner().lacksProofOf(FIRST),
                 "no probe has confirmed that node1",
@@ -96,7 +96,7 @@ class PassthroughRouterBuilderTest {
     }
 
     @Test
-    void aTwinOutranksTheLocalRouterThatYieldsToIt() {
+    void aCopyOutranksTheLocalRouterThatYieldsToIt() {
         VisitedNode node =
                 hearing(traefik().tcp("store", "service: stopped, priority: 500"), tcpClaim(Standing.SERVING));
 
@@ -104,7 +104,7 @@ class PassthroughRouterBuilderTest {
     }
 
     @Test
-    void aLocalContainerThatSeemsDownKeepsTheNameUntilATwinCanTakeIt() {
+    void aLocalContainerThatSeemsDownKeepsTheNameUntilACopyCanTakeIt() {
         VisitedNode node = hearing(
                         traefik().tcp("store", "service: stopped, priority: 500"), tcpClaim(Standing.SERVING))
                 .lacksLeaseOf(FIRST);
@@ -128,8 +128,7 @@ class PassthroughRouterBuilderTest {
         PassthroughRouteClassifier names =
                 traefik().release(release).https("store", keys).names();
         ObjectNode report = JsonNodeFactory.instance.objectNode();
-        PassthroughReportJson.write(
-                PassthroughReport.NONE.with(List.copyOf(names.claims()), List.of()), report);
+        PassthroughReportJson.write(PassthroughReport.NONE.with(List.copyOf(names.claims()), List.of()), report);
         return PassthroughReportJson.read(report).claims().getFirst();
     }
 
@@ -187,7 +186,7 @@ class PassthroughRouterBuilderTest {
 
     @Test
     void aNameThatIsPassedOnlyForSomeConnectionsGetsNo421() {
-        PassthroughRoute claim = new PassthroughRoute(
+        PassthroughRoute route = new PassthroughRoute(
                 STORE,
                 Kind.TCP,
                 Standing.SERVING,
@@ -200,9 +199,9 @@ class PassthroughRouterBuilderTest {
                 List.of(),
                 CopyPolicy.UNSAID);
 
-        assertThat(hearing(traefik(), claim).router().rule())
+        assertThat(hearing(traefik(), route).router().rule())
                 .isEqualTo("HostSNI(`store.example.org`) && (ALPN(`imap`))");
-        assertThat(misdirected(traefik(), claim)).isEmpty();
+        assertThat(misdirected(traefik(), route)).isEmpty();
     }
 
     @ParameterizedTest

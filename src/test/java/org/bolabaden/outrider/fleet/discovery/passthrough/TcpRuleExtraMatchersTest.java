@@ -8,7 +8,10 @@ import static org.bolabaden.outrider.fleet.discovery.passthrough.NodeTraefik.tra
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRoute.Standing;
 import org.junit.jupiter.api.Test;
 
-/** What a TCP rule asks besides the server name goes into the claim, so that the other nodes pass on the same connections. */
+/**
+ * What a TCP rule asks besides the server name goes into the claim, so that the other nodes pass on the same
+ * connections.
+ */
 class TcpRuleExtraMatchersTest {
     private static PassthroughRoute claimOf(String... rules) {
         NodeTraefik owner = traefik();
@@ -16,44 +19,43 @@ class TcpRuleExtraMatchersTest {
             owner.tcp("store" + i, "rule: '" + rules[i] + "'");
         }
         return owner.names().claims().stream()
-                .filter(claim -> claim.name().equals(STORE))
+                .filter(route -> route.name().equals(STORE))
                 .findFirst()
                 .orElseThrow();
     }
 
     @Test
     void aClaimCarriesTheClientAddressesAndProtocolsOfItsRule() {
-        PassthroughRoute claim = claimOf("ClientIP(`192.0.2.0/24`) && HostSNI(`store.example.org`) && ALPN(`h2`)");
+        PassthroughRoute route = claimOf("ClientIP(`192.0.2.0/24`) && HostSNI(`store.example.org`) && ALPN(`h2`)");
 
-        assertThat(claim.standing()).isEqualTo(Standing.SERVING);
-        assertThat(claim.condition()).isEqualTo("ClientIP(`192.0.2.0/24`) && ALPN(`h2`)");
+        assertThat(route.standing()).isEqualTo(Standing.SERVING);
+        assertThat(route.condition()).isEqualTo("ClientIP(`192.0.2.0/24`) && ALPN(`h2`)");
     }
 
     @Test
     void theConditionOfAnotherNameInTheSameRuleIsLeftOut() {
-        PassthroughRoute claim = claimOf(
+        PassthroughRoute route = claimOf(
                 "(HostSNI(`store.example.org`) && ALPN(`h2`)) || (HostSNI(`mail.example.org`) && ALPN(`imap`))");
 
-        assertThat(claim.condition()).isEqualTo("ALPN(`h2`)");
+        assertThat(route.condition()).isEqualTo("ALPN(`h2`)");
     }
 
     @Test
     void theConditionsOfSeveralRoutersAreAlternativesForThatNameAlone() {
-        PassthroughRoute claim = claimOf(
+        PassthroughRoute route = claimOf(
                 "HostSNI(`store.example.org`) && ClientIP(`192.0.2.0/24`)",
                 "HostSNI(`store.example.org`) && ALPN(`h2`)");
 
-        assertThat(claim.rule())
+        assertThat(route.rule())
                 .isEqualTo("HostSNI(`store.example.org`) && ((ALPN(`h2`)) || (ClientIP(`192.0.2.0/24`)))");
     }
 
     @Test
     void aRouterWithoutAConditionMakesTheNameEnough() {
-        PassthroughRoute claim =
-                claimOf("HostSNI(`store.example.org`) && ALPN(`h2`)", "HostSNI(`store.example.org`)");
+        PassthroughRoute route = claimOf("HostSNI(`store.example.org`) && ALPN(`h2`)", "HostSNI(`store.example.org`)");
 
-        assertThat(claim.standing()).isEqualTo(Standing.SERVING);
-        assertThat(claim.condition()).isEmpty();
+        assertThat(route.standing()).isEqualTo(Standing.SERVING);
+        assertThat(route.condition()).isEmpty();
     }
 
     @Test

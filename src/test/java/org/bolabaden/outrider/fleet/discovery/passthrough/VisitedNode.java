@@ -25,8 +25,8 @@ import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
- * Builds the node that a visitor connects to, in a fleet with three other nodes. By default each hop is proven and answers, and each
- * owner grants the leases that this node asks for.
+ * Builds the node that a client connects to, in a fleet with three other nodes. By default each hop is proven and
+ * answers, and each owner grants the leases that this node asks for.
  */
 final class VisitedNode {
     static final NodeName SELF = new NodeName("self");
@@ -48,7 +48,7 @@ final class VisitedNode {
     private PassthroughLeases earlier = PassthroughLeases.NONE;
     private OneAtATimeRelays relays = OneAtATimeRelays.NONE;
     private Set<Endpoint> listening = Set.of();
-    private HolderOutcome holdings = HolderOutcome.NONE;
+    private HolderOutcome holders = HolderOutcome.NONE;
 
     VisitedNode(NodeTraefik traefik) {
         local = traefik.names();
@@ -93,7 +93,7 @@ final class VisitedNode {
     }
 
     static PassthroughPortProber.Port wayTo(NodeName node) {
-        return new PassthroughPortProber.Port(edgeOf(node), PassthroughName.VISITORS);
+        return new PassthroughPortProber.Port(edgeOf(node), PassthroughName.CLIENTS);
     }
 
     VisitedNode hears(NodeName node, PassthroughRoute... theirs) {
@@ -140,13 +140,13 @@ final class VisitedNode {
 
     /** Starts with a lease on the store that this node has granted, and whose end it has not heard of. */
     VisitedNode hasGranted(NodeName node, int depth) {
-        earlier = new PassthroughLeases(
-                5, List.of(), List.of(), List.of(new PassthroughLease(STORE, node, 5, depth)), 0);
+        earlier =
+                new PassthroughLeases(5, List.of(), List.of(), List.of(new PassthroughLease(STORE, node, 5, depth)), 0);
         return this;
     }
 
     VisitedNode has(HolderOutcome held, OneAtATimeRelays own, Set<Endpoint> answering) {
-        holdings = held;
+        holders = held;
         relays = own;
         listening = answering;
         return this;
@@ -161,7 +161,7 @@ final class VisitedNode {
         PassthroughLeases asked = earlier.next(plan().input(0), Instant.EPOCH);
         PassthroughPlan plan = plan(asked);
         Set<PassthroughPortProber.Port> proven =
-                new HashSet<>(plan.allQuestions().keySet());
+                new HashSet<>(plan.allRequests().keySet());
         proven.removeAll(unproven);
         return plan.outcome(asked, new PassthroughPortProber.Results(proven, silent), listening);
     }
@@ -192,7 +192,7 @@ final class VisitedNode {
                                 peers,
                                 refused,
                                 List.of("10.8.0.1", "10.8.0.9"),
-                                new UnavailablePassthroughCopies(drained, Set.of(), silent, Map.of(), holdings))
+                                new UnavailablePassthroughCopies(drained, Set.of(), silent, Map.of(), holders))
                         .closedTo(removed)
                         .with(relays));
     }

@@ -11,8 +11,7 @@ import org.junit.jupiter.api.Test;
 class HeaderHopRequirementsTest {
     private static final HeaderHopRequirements PLUGIN =
             HeaderHopRequirements.of(Level.ADDRESS, "bans is a plugin", false);
-    private static final HeaderHopRequirements LIST =
-            HeaderHopRequirements.of(Level.ADDRESS, "office is a list", true);
+    private static final HeaderHopRequirements LIST = HeaderHopRequirements.of(Level.ADDRESS, "office is a list", true);
     private static final HeaderHopRequirements LOGIN =
             HeaderHopRequirements.of(Level.FORWARDED, "sso reads the header", false);
     private static final List<String> RANGES = List.of("10.8.0.0/24");

@@ -43,8 +43,7 @@ class MissingRouteGracePeriodTest {
     void aRouteThatAnEarlierReleaseCalledByItsEntryPointKeepsItsExcuse() {
         String rule = "Host(`a.org`)";
         NodeRoute released = Offers.needing(
-                Offers.route("a.org", rule, "websecure-app", 80, at(0)),
-                HeaderHopRequirements.unjudged(List.of()));
+                Offers.route("a.org", rule, "websecure-app", 80, at(0)), HeaderHopRequirements.unjudged(List.of()));
         NodeRoute judged = Offers.needing(
                 Offers.route("a.org", rule, "app", 80, at(1)),
                 HeaderHopRequirements.of(HeaderHopRequirements.Level.ADDRESS, "a plugin", false));

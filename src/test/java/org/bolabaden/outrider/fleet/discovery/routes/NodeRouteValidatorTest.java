@@ -30,8 +30,8 @@ class NodeRouteValidatorTest {
     @ValueSource(strings = {"two\nlines", "a\ttab", "caf\u00e9"})
     void theNamesOfARouterAndOfItsTlsOptionsMustBePrintableAscii(String name) {
         assertThat(NodeRouteValidator.canBe(label(name, WHOLE, 10))).isFalse();
-        assertThat(NodeRouteValidator.canBe(PAGES.with(
-                        EntryPointScheme.HTTPS, new OwnerRouter(10, 10, name, HeaderHopRequirements.NONE))))
+        assertThat(NodeRouteValidator.canBe(
+                        PAGES.with(EntryPointScheme.HTTPS, new OwnerRouter(10, 10, name, HeaderHopRequirements.NONE))))
                 .isFalse();
     }
 
@@ -62,7 +62,6 @@ class NodeRouteValidatorTest {
         assertThat(NodeRouteValidator.canBe(
                         new HomeRouter(new ClaimedHost("no host"), 10, "", Set.of(EntryPointScheme.HTTPS))))
                 .isFalse();
-        assertThat(NodeRouteValidator.canBe(kept(ADMIN, Integer.MAX_VALUE)))
-                .isFalse();
+        assertThat(NodeRouteValidator.canBe(kept(ADMIN, Integer.MAX_VALUE))).isFalse();
     }
 }

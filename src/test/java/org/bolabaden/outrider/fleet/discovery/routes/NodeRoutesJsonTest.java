@@ -14,23 +14,22 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What nodes tell each other of their Traefiks. */
 class NodeRoutesJsonTest {
-    private static ObjectNode written(NodeRoutes offers) {
+    private static ObjectNode written(NodeRoutes routes) {
         ObjectNode into = new ObjectMapper().createObjectNode();
-        NodeRoutesJson.write(offers, into);
+        NodeRoutesJson.write(routes, into);
         return into;
     }
 
     @Test
     void whatIsWrittenIsReadAsItWas() {
-        NodeRoutes offers =
-                at("10.8.0.1", route("shop.example.org").gone(Offers.NOW), route("wiki.example.org"));
+        NodeRoutes routes = at("10.8.0.1", route("shop.example.org").gone(Offers.NOW), route("wiki.example.org"));
 
-        assertThat(NodeRoutesJson.read(written(offers))).contains(offers);
+        assertThat(NodeRoutesJson.read(written(routes))).contains(routes);
     }
 
     @Test
     void needsAndFactsAreReadAsTheyWereWritten() {
-        HeaderHopRequirements needs = new HeaderHopRequirements(
+        HeaderHopRequirements requirements = new HeaderHopRequirements(
                 HeaderHopRequirements.Level.FORWARDED,
                 List.of("10.8.0.0/24"),
                 List.of("ab12"),
@@ -38,30 +37,27 @@ class NodeRoutesJsonTest {
                 "why",
                 true,
                 false);
-        NodeRoutes offers = Offers.keeping(
+        NodeRoutes routes = Offers.keeping(
                 Offers.telling(
-                        at("10.8.0.1", Offers.needing(route("shop.example.org"), needs)),
+                        at("10.8.0.1", Offers.needing(route("shop.example.org"), requirements)),
                         true,
                         Offers.entryPoint("10.8.0.0/24")),
                 "shop.example.org",
                 "Host(`shop.example.org`) && Path(`/api`)",
                 99);
 
-        assertThat(NodeRoutesJson.read(written(offers))).contains(offers);
+        assertThat(NodeRoutesJson.read(written(routes))).contains(routes);
     }
 
     @Test
     void aReleaseThatPassesEverythingOnByHeadersIsNotToldOfRoutesThatNeedTheAddress() {
-        HeaderHopRequirements plugin =
-                HeaderHopRequirements.of(HeaderHopRequirements.Level.ADDRESS, "a plugin", false);
+        HeaderHopRequirements plugin = HeaderHopRequirements.of(HeaderHopRequirements.Level.ADDRESS, "a plugin", false);
         ObjectNode told = written(at(
                 "10.8.0.1",
                 route("open.example.org"),
                 Offers.needing(route("guarded.example.org"), plugin),
-                Offers.needing(
-                        route("repeated.example.org"), HeaderHopRequirements.repeating("ab12", "a plugin")),
-                Offers.needing(
-                        route("excused.example.org"), plugin.after(HeaderHopRequirements.unjudged(List.of())))));
+                Offers.needing(route("repeated.example.org"), HeaderHopRequirements.repeating("ab12", "a plugin")),
+                Offers.needing(route("excused.example.org"), plugin.after(HeaderHopRequirements.unjudged(List.of())))));
 
         assertThat(told.path("routes").findValuesAsText("host"))
                 .containsExactly("open.example.org", "excused.example.org");
@@ -73,10 +69,7 @@ class NodeRoutesJsonTest {
         ObjectNode told = written(at("10.8.0.1", route("shop.example.org")));
         ((ObjectNode) told.at("/routes/0/legs/https")).put("needs", "a client's time zone");
 
-        assertThat(Offers.needs(NodeRoutesJson.read(told)
-                                .orElseThrow()
-                                .routes()
-                                .getFirst())
+        assertThat(Offers.needs(NodeRoutesJson.read(told).orElseThrow().routes().getFirst())
                         .ownerOnly())
                 .isTrue();
     }
@@ -97,8 +90,7 @@ class NodeRoutesJsonTest {
         ObjectNode told = written(at("10.8.0.1", route("shop.example.org"), route("wiki.example.org")));
         ((ObjectNode) told.path("routes").path(0)).put(field, nonsense);
 
-        assertThat(NodeRoutesJson.read(told).orElseThrow().routes())
-                .containsExactly(route("wiki.example.org"));
+        assertThat(NodeRoutesJson.read(told).orElseThrow().routes()).containsExactly(route("wiki.example.org"));
     }
 
     @ParameterizedTest

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.routes.AuthMiddlewarePresence;
-import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
@@ -19,8 +19,8 @@ import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
 import org.bolabaden.outrider.fleet.discovery.services.FleetWideRoute;
 import org.bolabaden.outrider.fleet.discovery.services.FleetWideRoutes;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
-import org.bolabaden.outrider.fleet.holders.HolderOutcome;
 import org.bolabaden.outrider.fleet.gone.GoneNotes;
+import org.bolabaden.outrider.fleet.holders.HolderOutcome;
 import org.bolabaden.outrider.fleet.ownership.AbsentNodes;
 import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
 import org.bolabaden.outrider.fleet.routing.services.HostNameOwners;
@@ -45,8 +45,7 @@ public final class Offers {
         return route(host, rule, router, port, since, rule.length());
     }
 
-    public static NodeRoute route(
-            String host, String rule, String router, int port, Instant since, int priority) {
+    public static NodeRoute route(String host, String rule, String router, int port, Instant since, int priority) {
         return new NodeRoute(
                 router + "@docker",
                 router,
@@ -58,9 +57,7 @@ public final class Offers {
                 AuthMiddlewarePresence.NONE,
                 false,
                 false,
-                Map.of(
-                        EntryPointScheme.HTTPS,
-                        new OwnerRouter(priority, priority, "", HeaderHopRequirements.NONE)),
+                Map.of(EntryPointScheme.HTTPS, new OwnerRouter(priority, priority, "", HeaderHopRequirements.NONE)),
                 since,
                 Optional.empty());
     }
@@ -79,7 +76,7 @@ public final class Offers {
     }
 
     public static HeaderHopRequirements needs(NodeRoute route) {
-        return route.variant(route.mainScheme()).orElseThrow().needs();
+        return route.variant(route.mainScheme()).orElseThrow().requirements();
     }
 
     /** Returns the route with an allow list of these addresses. */
@@ -87,8 +84,8 @@ public final class Offers {
         return needing(route, HeaderHopRequirements.NONE.allowing(List.of(addresses)));
     }
 
-    public static NodeRoute needing(NodeRoute route, HeaderHopRequirements needs) {
-        return route.with(EntryPointScheme.HTTPS, new OwnerRouter(priority(route), priority(route), "", needs));
+    public static NodeRoute needing(NodeRoute route, HeaderHopRequirements requirements) {
+        return route.with(EntryPointScheme.HTTPS, new OwnerRouter(priority(route), priority(route), "", requirements));
     }
 
     /** Returns the route with another priority. */
@@ -97,22 +94,21 @@ public final class Offers {
     }
 
     /** Returns the offers with a router that the node does not share. */
-    public static NodeRoutes keeping(NodeRoutes said, String host, String rule, int priority) {
+    public static NodeRoutes keeping(NodeRoutes routes, String host, String rule, int priority) {
         return with(
-                said,
+                routes,
                 List.of(new NodeRoutes.HomeRouter(
                         new ClaimedHost(host), priority, rule, Set.of(EntryPointScheme.HTTPS))),
-                said.facts());
+                routes.facts());
     }
 
     /**
      * Returns the offers with the settings of the node's HTTPS entry point, and whether it has a HAProxy for the hop.
      */
-    public static NodeRoutes telling(
-            NodeRoutes said, boolean carries, TraefikCapabilities.OfEntryPoint entryPoint) {
+    public static NodeRoutes telling(NodeRoutes routes, boolean carries, TraefikCapabilities.OfEntryPoint entryPoint) {
         return with(
-                said,
-                said.home(),
+                routes,
+                routes.home(),
                 Optional.of(new TraefikCapabilities(
                         true,
                         true,
@@ -125,22 +121,19 @@ public final class Offers {
 
     /** An entry point that takes the PROXY protocol from these ranges. */
     public static TraefikCapabilities.OfEntryPoint entryPoint(String... proxyTrusted) {
-        return new TraefikCapabilities.OfEntryPoint(
-                List.of(), List.of(proxyTrusted), List.of(), List.of(), "");
+        return new TraefikCapabilities.OfEntryPoint(List.of(), List.of(proxyTrusted), List.of(), List.of(), "");
     }
 
     private static NodeRoutes with(
-            NodeRoutes said,
-            List<NodeRoutes.HomeRouter> home,
-            Optional<TraefikCapabilities> facts) {
+            NodeRoutes routes, List<NodeRoutes.HomeRouter> home, Optional<TraefikCapabilities> facts) {
         return new NodeRoutes(
-                said.edge(),
-                said.plainEdge(),
-                said.entryPoints(),
-                said.routes(),
-                said.closed(),
+                routes.edge(),
+                routes.plainEdge(),
+                routes.entryPoints(),
+                routes.routes(),
+                routes.closed(),
                 home,
-                said.readTimeout(),
+                routes.readTimeout(),
                 facts);
     }
 
@@ -162,8 +155,7 @@ public final class Offers {
         return shared(words, AbsentNodes.ALL_ALIVE, now);
     }
 
-    public static List<FleetWideRoute> shared(
-            Map<NodeName, NodeRoutes> words, AbsentNodes nodes, Instant now) {
+    public static List<FleetWideRoute> shared(Map<NodeName, NodeRoutes> words, AbsentNodes nodes, Instant now) {
         HostNameOwners owners = owners(Registry.EMPTY, words, Map.of(), nodes, now);
         return FleetWideRoutes.of(owners.routes(), owners.ownership(), Registry.EMPTY)
                 .routes();
@@ -177,13 +169,11 @@ public final class Offers {
             AbsentNodes nodes,
             Instant now) {
         FleetRouteClaims claims = FleetRouteClaims.of(offers, containers);
-        return HostNameOwners.of(
-                files, offers, claims, nodes, GoneNotes.EMPTY, HolderOutcome.NONE, now);
+        return HostNameOwners.of(files, offers, claims, nodes, GoneNotes.EMPTY, HolderOutcome.NONE, now);
     }
 
     /** Returns the hop choices as node1 sees them. */
-    public static HopChoices choices(
-            NodeRoutes own, NodeRoutes other, HopProbeSnapshot known) {
+    public static HopChoices choices(NodeRoutes own, NodeRoutes other, HopProbeSnapshot known) {
         return new HopChoices(HERE, Map.of(HERE, own, OTHER, other), NODES, known);
     }
 }

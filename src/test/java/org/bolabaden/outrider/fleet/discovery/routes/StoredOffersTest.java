@@ -16,15 +16,13 @@ class StoredOffersTest {
         StoredFiles.assertReleasedAreWrittenBack(
                 "discovered.json",
                 scratch,
-                (from, to) -> NodeRoutesFile.in(to)
-                        .write(NodeRoutesFile.in(from).read()));
+                (from, to) ->
+                        NodeRoutesFile.in(to).write(NodeRoutesFile.in(from).read()));
     }
 
     @Test
     void ownersAreWrittenBackUnchanged() throws Exception {
         StoredFiles.assertReleasedAreWrittenBack(
-                "owners.json",
-                scratch,
-                (from, to) -> OwnersFile.read(from).write(to));
+                "owners.json", scratch, (from, to) -> OwnersFile.read(from).write(to));
     }
 }

@@ -44,7 +44,7 @@ class DiscoveredServicesMergeResultRegistryTest {
     }
 
     private List<HopConfig.Closed> closed(String services, Report... reports) throws ConfigurationException {
-        return shared(services, reports).registry().forwarding().closed();
+        return shared(services, reports).registry().hopConfig().closed();
     }
 
     private String version(Report... reports) throws ConfigurationException {
@@ -53,9 +53,10 @@ class DiscoveredServicesMergeResultRegistryTest {
 
     @Test
     void theRegistryOfTheFilesRunsUnchangedWhileNothingIsDiscovered() throws Exception {
-        ConfigWithDiscoveredServices state = SharedServicesFixture.state(directory, WRITTEN, node1(), node2());
+        ConfigWithDiscoveredServices discovered = SharedServicesFixture.state(directory, WRITTEN, node1(), node2());
 
-        assertThat(state.shared().registry()).isEqualTo(state.files().registry());
+        assertThat(discovered.shared().registry())
+                .isEqualTo(discovered.configured().registry());
     }
 
     @Test
@@ -80,8 +81,7 @@ class DiscoveredServicesMergeResultRegistryTest {
     @CsvSource({"30, 50", "50, 30"})
     void aPathThatTwoNodesKeepIsRefusedOnceAtTheHigherPriority(int second, int third) throws Exception {
         assertThat(closed("", node1(PAGES), node2().keeping(kept(ADMIN, second)), node3().keeping(kept(ADMIN, third))))
-                .containsExactly(new HopConfig.Closed(
-                        new ClaimedHost(SHOP), ADMIN, EntryPointScheme.HTTPS, 49));
+                .containsExactly(new HopConfig.Closed(new ClaimedHost(SHOP), ADMIN, EntryPointScheme.HTTPS, 49));
     }
 
     @Test

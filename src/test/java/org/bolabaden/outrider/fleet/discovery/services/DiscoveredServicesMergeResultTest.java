@@ -20,10 +20,10 @@ import org.bolabaden.outrider.config.registry.routes.HopHeaders;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
-import org.bolabaden.outrider.fleet.discovery.routes.Offers;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.localroutes.RouteContainer;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
+import org.bolabaden.outrider.fleet.discovery.routes.Offers;
 import org.bolabaden.outrider.fleet.ownership.AbsentNodes;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.Test;
@@ -37,26 +37,22 @@ class DiscoveredServicesMergeResultTest {
     Path directory;
 
     /** The only service, as a node has it. */
-    private Service on(String node, Map<NodeName, NodeRoutes> words)
-            throws IOException, ConfigurationException {
+    private Service on(String node, Map<NodeName, NodeRoutes> words) throws IOException, ConfigurationException {
         return on(node, words, Map.of(), "");
     }
 
     private Service on(
-            String node,
-            Map<NodeName, NodeRoutes> words,
-            Map<String, RouteContainer> containers,
-            String http)
+            String node, Map<NodeName, NodeRoutes> words, Map<String, RouteContainer> containers, String http)
             throws IOException, ConfigurationException {
         Files.writeString(directory.resolve("watcher.yaml"), "node: " + node + "\ndiscovery: {}\n");
         Files.writeString(
                 directory.resolve("services.yaml"),
                 "version: 1\nnodes: {node_1: {address: 10.8.0.1}, node2: {address: 10.8.0.2}}\n" + http);
-        ConfigurationDirectory files = new ConfigurationDirectory(directory, Map.of());
-        NodeSettings settings = files.settings();
+        ConfigurationDirectory configDirectory = new ConfigurationDirectory(directory, Map.of());
+        NodeSettings settings = configDirectory.settings();
         return SharedServicesFixture.shared(
                         settings,
-                        files.registry(settings),
+                        configDirectory.registry(settings),
                         new DiscoveredServicesMergeResult.Input(
                                 words, containers, HopProbeSnapshot.NOTHING, "", AbsentNodes.ALL_ALIVE),
                         NOW)
@@ -113,8 +109,7 @@ class DiscoveredServicesMergeResultTest {
         assertThat(shop.backends()).singleElement().satisfies(backend -> {
             HealthCheckDefinition.Http check = (HealthCheckDefinition.Http) backend.check();
             assertThat(check.request().path()).isEqualTo("/healthz");
-            assertThat(check.request().headers())
-                    .containsEntry(HopHeaders.HEADER, HopHeaders.LAST);
+            assertThat(check.request().headers()).containsEntry(HopHeaders.HEADER, HopHeaders.LAST);
             assertThat(check.expect().status()).isEqualTo(HttpStatusRanges.DEFAULT);
             assertThat(check.schedule().interval()).hasSeconds(5);
         });

@@ -1,11 +1,11 @@
 package org.bolabaden.outrider.fleet.discovery.services;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.node;
 import static org.bolabaden.outrider.fleet.discovery.routes.Offers.HERE;
 import static org.bolabaden.outrider.fleet.discovery.routes.Offers.NOW;
 import static org.bolabaden.outrider.fleet.discovery.routes.Offers.at;
 import static org.bolabaden.outrider.fleet.discovery.routes.Offers.route;
-import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.node;
 
 import java.util.List;
 import java.util.Map;
@@ -14,13 +14,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
-import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes.HomeRouter;
 import org.bolabaden.outrider.fleet.discovery.routes.Offers;
+import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
 import org.bolabaden.outrider.fleet.discovery.routes.WildcardRouter;
-import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 import org.junit.jupiter.api.Test;
@@ -51,8 +51,8 @@ class FleetRoutersForHostNameTest {
 
     private void has(int node, WildcardRouter wide, HomeRouter... home) {
         NodeRoutes plain = at("10.8.0." + node);
-        TraefikCapabilities facts = new TraefikCapabilities(
-                true, true, true, List.of(wide), List.of(), Map.of(), NodeLinkReport.WHOLE);
+        TraefikCapabilities facts =
+                new TraefikCapabilities(true, true, true, List.of(wide), List.of(), Map.of(), NodeLinkReport.WHOLE);
         offers.put(
                 node(node),
                 new NodeRoutes(
@@ -106,7 +106,7 @@ class FleetRoutersForHostNameTest {
     }
 
     @Test
-    void droppingOneNodesRouteLeavesItsOtherRulesAndTheTwins() {
+    void droppingOneNodesRouteLeavesItsOtherRulesAndTheCopies() {
         offers.put(node(2), at("10.8.0.2", SITE, API));
         offers.put(node(3), at("10.8.0.3", SITE));
 

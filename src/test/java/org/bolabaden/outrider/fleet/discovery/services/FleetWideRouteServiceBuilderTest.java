@@ -42,14 +42,14 @@ class FleetWideRouteServiceBuilderTest {
     }
 
     @Test
-    void aTwinThatNoHopMayReachIsNoBackend() throws Exception {
+    void aCopyThatNoHopMayReachIsNoBackend() throws Exception {
         assertThat(backends("", node2(PAGES), node3(guarded(PAGES, "a ban list"))))
                 .extracting(Backend::node)
                 .containsExactly(OTHER);
     }
 
     @Test
-    void aTwinOnTheWayToAnotherOwnerIsTheBackendForBoth() throws Exception {
+    void aCopyOnTheWayToAnotherOwnerIsTheBackendForBoth() throws Exception {
         assertThat(backends("", node1().reaching(THIRD, OTHER), node2(PAGES), node3(PAGES)))
                 .extracting(Backend::node)
                 .containsExactly(OTHER);

@@ -54,7 +54,7 @@ class FleetWideRoutesTest {
         assertThat(shop.apart()).containsOnlyKeys(ONE);
     }
 
-    /** Else the third node's visitors would get round the list of one by that of the other. */
+    /** Else the third node's clients would get round the list of one by that of the other. */
     @Test
     void aNodeThatLetsInOtherAddressesStaysApart() {
         NodeRoute listed = Offers.allowing(Offers.since(route(SHOP), NOW), "192.0.2.0/24", "10.8.0.0/24");

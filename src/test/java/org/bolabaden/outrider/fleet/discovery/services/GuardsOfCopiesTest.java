@@ -7,15 +7,18 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Map;
+import org.bolabaden.outrider.fleet.discovery.localroutes.JudgedTraefik;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
 import org.bolabaden.outrider.fleet.discovery.routes.Offers;
 import org.bolabaden.outrider.fleet.discovery.routes.RouteJson;
-import org.bolabaden.outrider.fleet.discovery.localroutes.JudgedTraefik;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Two nodes run one application, and node1 has run it longer. Each route is read back from the JSON that its node sends. */
+/**
+ * Two nodes run one application, and node1 has run it longer. Each route is read back from the JSON that its node
+ * sends.
+ */
 class GuardsOfCopiesTest {
     private static JudgedTraefik behind(String middlewares) {
         return JudgedTraefik.usual().secure("app", HOST, "service: app, middlewares: [" + middlewares + "]");
@@ -38,7 +41,7 @@ class GuardsOfCopiesTest {
                 Offers.NOW);
     }
 
-    private static boolean areTwins(JudgedTraefik first, JudgedTraefik second) {
+    private static boolean areCopies(JudgedTraefik first, JudgedTraefik second) {
         return shared(sent(first), sent(second)).getFirst().owners().size() == 2;
     }
 
@@ -51,9 +54,9 @@ class GuardsOfCopiesTest {
             bans           | oidc
             basic          | sso
             """)
-    void copiesWhoseGuardsDifferInKindOrNumberAreNoTwins(String one, String other) {
-        assertThat(areTwins(behind(one), behind(other))).isFalse();
-        assertThat(areTwins(behind(other), behind(one))).isFalse();
+    void copiesWhoseGuardsDifferInKindOrNumberAreNoCopies(String one, String other) {
+        assertThat(areCopies(behind(one), behind(other))).isFalse();
+        assertThat(areCopies(behind(other), behind(one))).isFalse();
     }
 
     @Test
@@ -68,7 +71,7 @@ class GuardsOfCopiesTest {
     }
 
     @Test
-    void guardsOfOneKindWithOtherNamesAreTwinsOfWhichTheUserIsToldOnce() {
+    void guardsOfOneKindWithOtherNamesAreCopiesOfWhichTheUserIsToldOnce() {
         List<FleetWideRoute> routes = shared(sent(behind("sso")), sent(behind("bouncer")));
 
         assertThat(routes.getFirst().owners()).hasSize(2);
@@ -81,15 +84,15 @@ class GuardsOfCopiesTest {
 
     @ParameterizedTest
     @CsvSource({"basic, '', false", "nodes, '', false", "basic, basic, true", "basic, moved, true"})
-    void aCopyThatPlainHttpReachesWithoutItsGuardIsNoTwin(String guard, String ofPlain, boolean twins) {
+    void aCopyThatPlainHttpReachesWithoutItsGuardIsNoCopy(String guard, String ofPlain, boolean copies) {
         JudgedTraefik withPlain =
                 behind(guard).router("plain", HOST, "service: app, entryPoints: [web], middlewares: [" + ofPlain + "]");
 
-        assertThat(areTwins(behind(guard), withPlain)).isEqualTo(twins);
+        assertThat(areCopies(behind(guard), withPlain)).isEqualTo(copies);
     }
 
     @Test
-    void aCopyOnAReleaseThatNamesNoGuardsStaysATwinDuringTheUpgrade() {
+    void aCopyOnAReleaseThatNamesNoGuardsStaysACopyDuringTheUpgrade() {
         ObjectNode released = sent(behind("bouncer, basic"));
         released.withObjectProperty("notes").remove("guards");
 

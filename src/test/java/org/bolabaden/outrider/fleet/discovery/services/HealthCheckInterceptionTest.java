@@ -23,7 +23,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A container on node2 gets no health check request that another router of its host may take. The nodes are in 10.8.0.0/24. */
+/**
+ * A container on node2 gets no health check request that another router of its host may take. The nodes are in
+ * 10.8.0.0/24.
+ */
 class HealthCheckInterceptionTest {
     private static final NodeRoute PAGES = label("pages", WHOLE, 10);
     private static final String FROM_NODES = WHOLE + " && ClientIP(`10.0.0.0/8`)";
@@ -121,7 +124,7 @@ class HealthCheckInterceptionTest {
 
     /** Returns the path that node1 requests of the first route of node2; empty if it only connects. */
     private Optional<String> requestedPath(String services, Report... reports) throws ConfigurationException {
-        String rule = reports[0].offers().routes().getFirst().rule();
+        String rule = reports[0].routes().routes().getFirst().rule();
         HealthCheckDefinition check =
                 SharedServicesFixture.state(directory, services, reports)
                         .shared()

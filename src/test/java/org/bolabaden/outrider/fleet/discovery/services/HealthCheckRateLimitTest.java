@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class HealthCheckRateLimitTest {
     private static final NodeName HERE = new NodeName("node1");
 
-    private static NodeRoutes offers(String address, int from, int to) {
+    private static NodeRoutes routes(String address, int from, int to) {
         return Offers.at(
                 address,
                 IntStream.range(from, to)
@@ -27,12 +27,12 @@ class HealthCheckRateLimitTest {
     }
 
     @Test
-    void manyNamesOnOneNodeEachTakeNoChecksFromTwins() {
+    void manyNamesOnOneNodeEachTakeNoChecksFromCopies() {
         List<FleetWideRoute> routes = Offers.shared(
-                Map.of(HERE, offers("10.8.0.1", 0, 11), new NodeName("node2"), offers("10.8.0.2", 10, 111)),
+                Map.of(HERE, routes("10.8.0.1", 0, 11), new NodeName("node2"), routes("10.8.0.2", 10, 111)),
                 Instant.EPOCH);
 
-        assertThat(HealthCheckRateLimit.of(routes, DiscoveryRules.ALL, HERE).least())
+        assertThat(HealthCheckRateLimit.of(routes, DiscoveryRules.ALL, HERE).min())
                 .containsEntry(new ServiceName("app0.example.org"), Duration.ofSeconds(2))
                 .containsEntry(new ServiceName("app10.example.org"), Duration.ofMillis(40))
                 .containsEntry(new ServiceName("app11.example.org"), Duration.ofSeconds(50));

@@ -37,12 +37,12 @@ class HostPatternExclusionsTest {
     private String services = "";
 
     private boolean takes(String host, String path, Report... reports) throws ConfigurationException {
-        ConfigWithDiscoveredServices state = SharedServicesFixture.state(directory, services, reports);
+        ConfigWithDiscoveredServices discovered = SharedServicesFixture.state(directory, services, reports);
         HostPatternExclusions exceptions = new HostPatternExclusions(
                 HERE,
-                state.known().offers(),
-                state.files().registry(),
-                state.shared().refused());
+                discovered.input().offers(),
+                discovered.configured().registry(),
+                discovered.shared().refused());
         String rule = HostPatterns.matcher(PATTERN).text();
         Rule narrowed = Rule.asWritten(exceptions
                 .narrow(new HopConfig.Closed(PATTERN, rule, EntryPointScheme.HTTPS, 50))
@@ -149,8 +149,7 @@ class HostPatternExclusionsTest {
 
     private static Report namingTheShopBeside(String matcher, int priority) {
         WildcardRouter wide = catchAll(WHOLE + " || " + matcher, priority);
-        return node3().catching(wide)
-                .keeping(wide.at(new ClaimedHost(SHOP)).orElseThrow());
+        return node3().catching(wide).keeping(wide.at(new ClaimedHost(SHOP)).orElseThrow());
     }
 
     @Test

@@ -47,8 +47,7 @@ class PeerOnlyRouterDenyRulesTest {
     @Test
     void aPathThatStaysAtHomeElsewhereDoesNotFallToTheOpenRouterHere() {
         assertThat(closed(node1(PAGES), node2().keeping(DASHBOARD)))
-                .containsExactly(new HopConfig.Closed(
-                        new ClaimedHost(SHOP), ADMIN, EntryPointScheme.HTTPS, 49));
+                .containsExactly(new HopConfig.Closed(new ClaimedHost(SHOP), ADMIN, EntryPointScheme.HTTPS, 49));
     }
 
     @Test

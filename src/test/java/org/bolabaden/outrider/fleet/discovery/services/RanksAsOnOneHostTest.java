@@ -23,7 +23,9 @@ import org.bolabaden.outrider.fleet.discovery.routes.Offers;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 
-/** A node's labels and Outrider's routers together choose the container that one Traefik with all labels would choose. */
+/**
+ * A node's labels and Outrider's routers together choose the container that one Traefik with all labels would choose.
+ */
 @Tag("untimed")
 class RanksAsOnOneHostTest {
     private static final String HOST = "shop.example.org";
@@ -116,15 +118,14 @@ class RanksAsOnOneHostTest {
                 EntryPointScheme.HTTPS,
                 FleetRoutersForHostName.byHost(Offers.HERE, offers).get(new ClaimedHost(HOST)));
         List<Written> routers = new ArrayList<>();
-        for (FleetWideRoute shared : RouterPrioritiesTest.shared(offers)) {
+        for (FleetWideRoute route : RouterPrioritiesTest.shared(offers)) {
             Label label = labels.stream()
-                    .filter(one -> one.rule().equals(shared.route().rule()))
+                    .filter(one -> one.rule().equals(route.route().rule()))
                     .findFirst()
                     .orElseThrow();
-            int priority = label.place() == Place.SICK_HERE
-                    ? priorities.above(shared).orElseThrow()
-                    : priorities.below(shared);
-            routers.add(new Written(label, true, priority, priorities.except(shared)));
+            int priority =
+                    label.place() == Place.SICK_HERE ? priorities.above(route).orElseThrow() : priorities.below(route);
+            routers.add(new Written(label, true, priority, priorities.except(route)));
             if (label.place() != Place.THERE) {
                 routers.add(new Written(label, false, label.priority(), List.of()));
             }

@@ -1,13 +1,13 @@
 package org.bolabaden.outrider.fleet.discovery.services;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.NODES;
+import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.node;
 import static org.bolabaden.outrider.fleet.discovery.routes.Offers.HERE;
 import static org.bolabaden.outrider.fleet.discovery.routes.Offers.NOW;
 import static org.bolabaden.outrider.fleet.discovery.routes.Offers.entryPoint;
 import static org.bolabaden.outrider.fleet.discovery.routes.Offers.needing;
 import static org.bolabaden.outrider.fleet.discovery.routes.Offers.route;
-import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.NODES;
-import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.node;
 
 import java.net.URI;
 import java.util.List;
@@ -16,14 +16,14 @@ import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.HopRouterSettings;
-import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
-import org.bolabaden.outrider.fleet.discovery.routes.OwnerRouter;
-import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
-import org.bolabaden.outrider.fleet.discovery.routes.Offers;
-import org.bolabaden.outrider.fleet.discovery.routes.HeaderHopRequirements;
-import org.bolabaden.outrider.fleet.discovery.routes.HeaderHopRequirements.Level;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
 import org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet;
+import org.bolabaden.outrider.fleet.discovery.routes.HeaderHopRequirements;
+import org.bolabaden.outrider.fleet.discovery.routes.HeaderHopRequirements.Level;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
+import org.bolabaden.outrider.fleet.discovery.routes.Offers;
+import org.bolabaden.outrider.fleet.discovery.routes.OwnerRouter;
+import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -41,7 +41,7 @@ class RouteHopPlannerTest {
 
     private RouteHopPlanner variants() {
         FleetWideRoute shop = Offers.shared(fleet.offers, NOW).stream()
-                .filter(shared -> shared.route().router().equals(SHOP.router()))
+                .filter(route -> route.route().router().equals(SHOP.router()))
                 .findFirst()
                 .orElseThrow();
         return new RouteHopPlanner(
@@ -59,14 +59,13 @@ class RouteHopPlannerTest {
     private static NodeRoute withOptions(NodeRoute route, String options) {
         int priority = Offers.priority(route);
         return route.with(
-                EntryPointScheme.HTTPS,
-                new OwnerRouter(priority, priority, options, HeaderHopRequirements.NONE));
+                EntryPointScheme.HTTPS, new OwnerRouter(priority, priority, options, HeaderHopRequirements.NONE));
     }
 
     /** The files of node1 define the TLS options modern and old, and its entry point has the given ones. */
     private void hasOptionsHere(String ofEntryPoint, NodeRoute... routes) {
-        TraefikCapabilities.OfEntryPoint entryPoint = new TraefikCapabilities.OfEntryPoint(
-                List.of(), List.of(), List.of(), List.of(), ofEntryPoint);
+        TraefikCapabilities.OfEntryPoint entryPoint =
+                new TraefikCapabilities.OfEntryPoint(List.of(), List.of(), List.of(), List.of(), ofEntryPoint);
         List<String> defined = List.of("modern@file", "old@file");
         fleet.has(
                 1,
@@ -121,7 +120,7 @@ class RouteHopPlannerTest {
     }
 
     @Test
-    void neitherThisNodesTwinNorAnotherRuleOfTheHostMakesAPool() {
+    void neitherThisNodesCopyNorAnotherRuleOfTheHostMakesAPool() {
         fleet.has(1, entryPoint(), SHOP);
         fleet.has(2, entryPoint(NODES), SHOP);
         fleet.has(3, entryPoint(NODES), API);

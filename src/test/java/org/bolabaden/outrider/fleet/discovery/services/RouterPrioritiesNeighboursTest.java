@@ -19,8 +19,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
@@ -65,7 +65,7 @@ class RouterPrioritiesNeighboursTest {
                         EntryPointScheme.HTTPS,
                         FleetRoutersForHostName.byHost(HERE, offers).get(new ClaimedHost(SHOP))),
                 Offers.shared(offers, NOW).stream()
-                        .filter(shared -> shared.owners().values().stream()
+                        .filter(sharedRoute -> sharedRoute.owners().values().stream()
                                 .anyMatch(route -> route.router().equals(PAGES.router())))
                         .findFirst()
                         .orElseThrow());
@@ -87,7 +87,7 @@ class RouterPrioritiesNeighboursTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
-    void aRouterAtHomeWithTheSameRuleKeepsItsVisitorsUnlessItIsLower(int priority) {
+    void aRouterAtHomeWithTheSameRuleKeepsItsClientsUnlessItIsLower(int priority) {
         assertThat(ranking(node1().keeping(kept(WHOLE, priority)), node2(Offers.ranking(PAGES, 1)))
                         .below())
                 .isEqualTo(-1);
@@ -133,7 +133,7 @@ class RouterPrioritiesNeighboursTest {
     }
 
     @Test
-    void theRouterAboveASickLabelLeavesOutTheNextHigherRouteButNotItsOwnTwin() {
+    void theRouterAboveASickLabelLeavesOutTheNextHigherRouteButNotItsOwnCopy() {
         Report there = node2(Offers.ranking(PAGES, 11), label("api", API, 11));
 
         assertThat(ranking(node1(PAGES), there).except()).containsExactly(API);
@@ -155,7 +155,7 @@ class RouterPrioritiesNeighboursTest {
     }
 
     @Test
-    void aFormerLabelOfAnotherApplicationIsNoTwinToWaitFor() {
+    void aFormerLabelOfAnotherApplicationIsNoCopyToWaitFor() {
         assertThat(ranking(node1(label("former", WHOLE, 10).gone(NOW)), node2(PAGES))
                         .above())
                 .isEmpty();
@@ -202,7 +202,7 @@ class RouterPrioritiesNeighboursTest {
     }
 
     @Test
-    void aHigherTwinDoesNotSwitchTheGuardOff() {
+    void aHigherCopyDoesNotSwitchTheGuardOff() {
         assertThat(ranking(node1(LISTED), node2(Offers.ranking(LISTED, 11))).leftOutOfTheGuard())
                 .isEmpty();
     }

@@ -45,7 +45,7 @@ class RouterPrioritiesTest {
     }
 
     @Test
-    void aRouterThatANodeKeepsForItselfStandsAboveThoseThatSendItsVisitorsAway() {
+    void aRouterThatANodeKeepsForItselfStandsAboveThoseThatSendItsClientsAway() {
         List<FleetWideRoute> all = shared(Map.of(OTHER, at("10.8.0.2", Offers.ranking(route(HOST), 100))));
 
         assertThat(here(at("10.8.0.1")).below(all.getFirst())).isEqualTo(99);
@@ -88,7 +88,7 @@ class RouterPrioritiesTest {
     }
 
     @Test
-    void anotherApplicationUnderTheSameRuleKeepsItsVisitors() {
+    void anotherApplicationUnderTheSameRuleKeepsItsClients() {
         NodeRoutes here = at("10.8.0.1", route(HOST, "Host(`" + HOST + "`)", "other", 3000, NOW));
         List<FleetWideRoute> all = shared(Map.of(HERE, here, OTHER, at("10.8.0.2", route(HOST))));
 

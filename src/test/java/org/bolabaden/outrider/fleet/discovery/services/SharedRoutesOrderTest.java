@@ -31,8 +31,8 @@ class SharedRoutesOrderTest {
         return Offers.shared(fleet(reports), NOW);
     }
 
-    private static List<NodeName> ownersIfNode2IsOlder(CopyPolicy copies) {
-        return shared(node1(Offers.since(PAGES, NOW).with(copies)), node2(PAGES.with(copies)))
+    private static List<NodeName> ownersIfNode2IsOlder(CopyPolicy copyPolicy) {
+        return shared(node1(Offers.since(PAGES, NOW).with(copyPolicy)), node2(PAGES.with(copyPolicy)))
                 .getFirst()
                 .nodes();
     }

@@ -23,17 +23,17 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.fleet.discovery.ConfigWithDiscoveredServices;
-import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
-import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
-import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
-import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes.HomeRouter;
-import org.bolabaden.outrider.fleet.discovery.routes.Offers;
-import org.bolabaden.outrider.fleet.discovery.routes.WildcardRouter;
-import org.bolabaden.outrider.fleet.discovery.routes.HeaderHopRequirements;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
 import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughReportJson;
+import org.bolabaden.outrider.fleet.discovery.routes.HeaderHopRequirements;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes.HomeRouter;
+import org.bolabaden.outrider.fleet.discovery.routes.Offers;
+import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
+import org.bolabaden.outrider.fleet.discovery.routes.WildcardRouter;
 import org.bolabaden.outrider.fleet.ownership.AbsentNodes;
 import org.bolabaden.outrider.fleet.routing.services.HostNameOwners;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
@@ -50,9 +50,9 @@ public final class SharedServicesFixture {
     private SharedServicesFixture() {}
 
     /** The report of one node. */
-    public record Report(NodeName node, NodeRoutes offers) {
+    public record Report(NodeName node, NodeRoutes routes) {
         public Report keeping(HomeRouter... routers) {
-            return with(List.of(routers), offers.facts());
+            return with(List.of(routers), routes.facts());
         }
 
         public Report catching(WildcardRouter... routers) {
@@ -78,29 +78,28 @@ public final class SharedServicesFixture {
                     .put("entry_point", "websecure")
                     .put("internal", false)
                     .put("since", NOW.toEpochMilli());
-            return new Report(node, offers.with(PassthroughReportJson.read(passed)));
+            return new Report(node, routes.with(PassthroughReportJson.read(passed)));
         }
 
         private Report with(List<WildcardRouter> wide, NodeLinkReport links) {
             return with(
-                    offers.home(),
-                    Optional.of(
-                            new TraefikCapabilities(true, true, false, wide, List.of(), Map.of(), links)));
+                    routes.home(),
+                    Optional.of(new TraefikCapabilities(true, true, false, wide, List.of(), Map.of(), links)));
         }
 
         private Report with(List<HomeRouter> home, Optional<TraefikCapabilities> facts) {
             return new Report(
                     node,
                     new NodeRoutes(
-                            offers.edge(),
-                            offers.plainEdge(),
-                            offers.entryPoints(),
-                            offers.routes(),
-                            offers.closed(),
+                            routes.edge(),
+                            routes.plainEdge(),
+                            routes.entryPoints(),
+                            routes.routes(),
+                            routes.closed(),
                             home,
-                            offers.readTimeout(),
+                            routes.readTimeout(),
                             facts,
-                            offers.passed()));
+                            routes.passed()));
         }
     }
 
@@ -117,7 +116,7 @@ public final class SharedServicesFixture {
     }
 
     static Map<NodeName, NodeRoutes> fleet(Report... reports) {
-        return Stream.of(reports).collect(Collectors.toMap(Report::node, Report::offers));
+        return Stream.of(reports).collect(Collectors.toMap(Report::node, Report::routes));
     }
 
     /** A route over HTTPS that has been there for an hour. */
@@ -145,10 +144,9 @@ public final class SharedServicesFixture {
                 route.gone());
     }
 
-    /** The same route behind a guard that must see the visitor's address. */
+    /** The same route behind a guard that must see the client's address. */
     public static NodeRoute guarded(NodeRoute route, String cause) {
-        return Offers.needing(
-                route, HeaderHopRequirements.of(HeaderHopRequirements.Level.ADDRESS, cause, true));
+        return Offers.needing(route, HeaderHopRequirements.of(HeaderHopRequirements.Level.ADDRESS, cause, true));
     }
 
     /** A router for HTTPS that stays at home. */
@@ -172,7 +170,7 @@ public final class SharedServicesFixture {
     /** What node1 runs, with these lines added to its services.yaml. */
     public static ConfigWithDiscoveredServices state(Path directory, String services, Report... reports)
             throws ConfigurationException {
-        ConfigurationDirectory files = new ConfigurationFiles(directory)
+        ConfigurationDirectory configDirectory = new ConfigurationFiles(directory)
                 .with("watcher.yaml", "node: node1", "discovery: {}")
                 .with(
                         "services.yaml",
@@ -180,31 +178,36 @@ public final class SharedServicesFixture {
                         "nodes: {node1: {address: 10.8.0.1}, node2: {address: 10.8.0.2}, node3: {address: 10.8.0.3}}",
                         services)
                 .read();
-        NodeSettings settings = files.settings();
+        NodeSettings settings = configDirectory.settings();
         return state(
-                new Configuration(settings, files.registry(settings), NOW),
+                new Configuration(settings, configDirectory.registry(settings), NOW),
                 new DiscoveredServicesMergeResult.Input(
                         fleet(reports), Map.of(), HopProbeSnapshot.NOTHING, "", AbsentNodes.ALL_ALIVE));
     }
 
-    public static ConfigWithDiscoveredServices state(Configuration files, DiscoveredServicesMergeResult.Input known) {
-        HopChoices choices =
-                HopChoices.of(files.settings(), files.registry(), known.offers(), known.hops());
+    public static ConfigWithDiscoveredServices state(
+            Configuration configured, DiscoveredServicesMergeResult.Input input) {
+        HopChoices choices = HopChoices.of(configured.settings(), configured.registry(), input.offers(), input.hops());
         return ConfigWithDiscoveredServices.of(
-                files, known, choices, shared(files.settings(), files.registry(), known, NOW), Optional.empty(), NOW);
+                configured,
+                input,
+                choices,
+                shared(configured.settings(), configured.registry(), input, NOW),
+                Optional.empty(),
+                NOW);
     }
 
     /** Takes the steps of the routing decision that concern Traefik's labels. */
     public static DiscoveredServicesMergeResult shared(
-            NodeSettings settings, Registry files, DiscoveredServicesMergeResult.Input known, Instant now) {
-        HopChoices choices = HopChoices.of(settings, files, known.offers(), known.hops());
-        HostNameOwners owners = Offers.owners(files, choices.offers(), Map.of(), known.nodes(), now);
+            NodeSettings settings, Registry files, DiscoveredServicesMergeResult.Input input, Instant now) {
+        HopChoices choices = HopChoices.of(settings, files, input.offers(), input.hops());
+        HostNameOwners owners = Offers.owners(files, choices.offers(), Map.of(), input.nodes(), now);
         FleetWideRoutes routes = FleetWideRoutes.of(owners.routes(), owners.ownership(), files);
         return DiscoveredServicesMergeResult.of(
                 settings,
                 files,
-                known,
+                input,
                 choices,
-                new RouteServices(settings, files, known, choices, routes, Optional.empty()));
+                new RouteServices(settings, files, input, choices, routes, Optional.empty()));
     }
 }

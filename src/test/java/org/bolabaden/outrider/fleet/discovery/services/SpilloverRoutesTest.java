@@ -10,28 +10,27 @@ import java.util.Optional;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.load.ConfigurationFiles;
 import org.bolabaden.outrider.config.registry.routes.AuthMiddlewarePresence;
+import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.HopConfig;
-import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
-import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
-import org.bolabaden.outrider.fleet.discovery.routes.Offers;
-import org.bolabaden.outrider.fleet.discovery.routes.HeaderHopRequirements;
 import org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet;
 import org.bolabaden.outrider.fleet.discovery.localroutes.RouteContainer;
+import org.bolabaden.outrider.fleet.discovery.routes.HeaderHopRequirements;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
+import org.bolabaden.outrider.fleet.discovery.routes.Offers;
+import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
 import org.bolabaden.outrider.fleet.ownership.AbsentNodes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Which copies on node1 may share their visitors with a twin on node2. */
+/** Which copies on node1 may share their clients with a copy on node2. */
 class SpilloverRoutesTest {
     private static final NodeRoute ROUTE = Offers.route(SHOP);
     private static final TraefikCapabilities.OfEntryPoint BY_PROXY = Offers.entryPoint(HopChoicesFleet.NODES);
     private static final TraefikCapabilities.OfEntryPoint BY_HEADERS =
-            new TraefikCapabilities.OfEntryPoint(
-                    List.of(HopChoicesFleet.NODES), List.of(), List.of(), List.of(), "");
+            new TraefikCapabilities.OfEntryPoint(List.of(HopChoicesFleet.NODES), List.of(), List.of(), List.of(), "");
 
     @TempDir
     Path directory;
@@ -41,29 +40,33 @@ class SpilloverRoutesTest {
     private boolean provenHere = true;
     private boolean remembers;
 
-    private HopConfig forwarding(NodeRoute own, NodeRoute twin) throws ConfigurationException {
+    private HopConfig forwarding(NodeRoute own, NodeRoute copy) throws ConfigurationException {
         HopChoicesFleet fleet = new HopChoicesFleet();
         fleet.has(1, here, own);
-        fleet.has(2, there, twin);
+        fleet.has(2, there, copy);
         fleet.reachesByProxy(2);
         if (provenHere) {
             fleet.reachesByProxy(1);
         }
-        ConfigurationDirectory files = new ConfigurationFiles(directory)
+        ConfigurationDirectory configDirectory = new ConfigurationFiles(directory)
                 .with("watcher.yaml", "node: node1", "discovery: {}")
                 .with("services.yaml", "version: 1", "nodes: {node1: {address: 10.8.0.1}, node2: {address: 10.8.0.2}}")
                 .read();
-        RouteContainer container = new RouteContainer(
-                RouteContainer.Kind.SERVERS, List.of(), false, false, "", false, remembers);
-        DiscoveredServicesMergeResult.Input known = new DiscoveredServicesMergeResult.Input(
+        RouteContainer container =
+                new RouteContainer(RouteContainer.Kind.SERVERS, List.of(), false, false, "", false, remembers);
+        DiscoveredServicesMergeResult.Input input = new DiscoveredServicesMergeResult.Input(
                 fleet.offers, Map.of(own.key(), container), fleet.choices().known(), "", AbsentNodes.ALL_ALIVE);
-        return SharedServicesFixture.shared(files.settings(), files.registry(files.settings()), known, Offers.NOW)
+        return SharedServicesFixture.shared(
+                        configDirectory.settings(),
+                        configDirectory.registry(configDirectory.settings()),
+                        input,
+                        Offers.NOW)
                 .registry()
-                .forwarding();
+                .hopConfig();
     }
 
-    private boolean shares(NodeRoute own, NodeRoute twin) throws ConfigurationException {
-        return !forwarding(own, twin).waysBack().isEmpty();
+    private boolean shares(NodeRoute own, NodeRoute copy) throws ConfigurationException {
+        return !forwarding(own, copy).waysBack().isEmpty();
     }
 
     private static NodeRoute with(AuthMiddlewarePresence guard, boolean sticky) {
@@ -85,11 +88,11 @@ class SpilloverRoutesTest {
 
     @Test
     void aCopyOfAPoolHasAWayBackWithoutAnyChangeOfHaproxysFile() throws Exception {
-        HopConfig forwarding = forwarding(ROUTE, ROUTE);
+        HopConfig hopConfig = forwarding(ROUTE, ROUTE);
 
-        assertThat(forwarding.wayBack(new ServiceName(SHOP), EntryPointScheme.HTTPS))
+        assertThat(hopConfig.wayBack(new ServiceName(SHOP), EntryPointScheme.HTTPS))
                 .hasValueSatisfying(own -> assertThat(own.address()).hasToString("10.8.0.1:443"));
-        assertThat(forwarding.listener().orElseThrow().ownTargets()).isEmpty();
+        assertThat(hopConfig.listener().orElseThrow().ownTargets()).isEmpty();
     }
 
     @Test
@@ -101,8 +104,7 @@ class SpilloverRoutesTest {
 
     @Test
     void copiesThatTakeTurnsOrKeepSessionsNeverShare() throws Exception {
-        assertThat(shares(ROUTE, ROUTE.with(CopyPolicy.ONE_AT_A_TIME)))
-                .isFalse();
+        assertThat(shares(ROUTE, ROUTE.with(CopyPolicy.ONE_AT_A_TIME))).isFalse();
         assertThat(shares(ROUTE.with(CopyPolicy.SINGLE), ROUTE)).isFalse();
         assertThat(shares(ROUTE, with(AuthMiddlewarePresence.NONE, true))).isFalse();
     }
@@ -119,7 +121,7 @@ class SpilloverRoutesTest {
     }
 
     @Test
-    void theHopByHeadersSharesOnlyWhereBothNodesBelieveTheVisitorsAddress() throws Exception {
+    void theHopByHeadersSharesOnlyWhereBothNodesBelieveTheClientsAddress() throws Exception {
         NodeRoute judging = Offers.needing(
                 ROUTE, HeaderHopRequirements.of(HeaderHopRequirements.Level.FORWARDED, "a login", false));
         here = BY_HEADERS;

@@ -47,8 +47,8 @@ class UndeclaredPoolWarningsTest {
         List<FleetWideRoute> routes = Offers.shared(
                 Map.of(Offers.HERE, Offers.at("10.8.0.1", LEDGER), Offers.OTHER, Offers.at("10.8.0.2", LEDGER)), NOW);
 
-        UndeclaredPoolWarnings.Present moved = UndeclaredPoolWarnings.Present.of(
-                routes, (node, _) -> node.equals(Offers.HERE), Set.of(), List.of());
+        UndeclaredPoolWarnings.Present moved =
+                UndeclaredPoolWarnings.Present.of(routes, (node, _) -> node.equals(Offers.HERE), Set.of(), List.of());
 
         assertThat(moved.pools()).isEmpty();
     }

@@ -20,7 +20,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Compose files are read by the real Docker Compose. Without it the import gives the same, or names what it cannot follow. */
+/**
+ * Compose files are read by the real Docker Compose. Without it the import gives the same, or names what it cannot
+ * follow.
+ */
 @Tag("slow")
 class ComposeReadingTest {
     private static final String CLOSED = "0.0.0.0/32";

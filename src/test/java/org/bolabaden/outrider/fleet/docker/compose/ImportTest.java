@@ -54,7 +54,7 @@ class ImportTest {
                 .toList();
     }
 
-    /** What is printed for these files, which has no mistake. */
+    /** What is printed for these files, which has no error. */
     private String imported(SourceFile... files) throws Exception {
         String text = written(
                 containers(Map.of("DOMAIN", "example.org"), files),
@@ -200,7 +200,7 @@ class ImportTest {
 
     @Test
     void whatTraefikAloneKnowsIsTakenFromIt() throws IOException {
-        Map<String, String> answers = Map.of("http/routers", """
+        Map<String, String> responses = Map.of("http/routers", """
                 [{"name": "shop-web@docker", "provider": "docker", "rule": "Host(`shop.example.org`)"},
                  {"name": "whoami@file", "provider": "file", "rule": "Host(`whoami.example.org`)", "service": "both"}]
                 """, "http/services", """
@@ -211,7 +211,7 @@ class ImportTest {
                 """);
         RunningTraefikConfig routers = RunningTraefikConfig.read(path -> {
             List<com.fasterxml.jackson.databind.JsonNode> list = new java.util.ArrayList<>();
-            new ObjectMapper().readTree(answers.getOrDefault(path, "[]")).forEach(list::add);
+            new ObjectMapper().readTree(responses.getOrDefault(path, "[]")).forEach(list::add);
             return list;
         });
         Container shop = new Container(

@@ -41,8 +41,7 @@ class LoginAdviceTest {
     private static String remedy(String address, Container... running) {
         Container photos =
                 site("photos", "routers.photos.middlewares=login", "middlewares.login.forwardauth.address=" + address);
-        return new AuthServerRemedy(
-                        List.of(running), LabelConfigParser.read(photos.labels()), Optional.of("10.8.0.1"))
+        return new AuthServerRemedy(List.of(running), LabelConfigParser.read(photos.labels()), Optional.of("10.8.0.1"))
                 .remedyFor("photos.example.org")
                 .orElse("");
     }

@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.RegistrySection;
+import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.config.registry.values.NodeName;
@@ -53,12 +53,12 @@ class ContainerServiceRegistrarTest {
                 nodes: {node1: {address: 10.8.0.1}, node2: {address: 10.8.0.2}}
                 tcp: {mail: {port: 25, backends: ["node1:2525"]}}
                 """);
-        ConfigurationDirectory files = new ConfigurationDirectory(directory, Map.of());
+        ConfigurationDirectory configDirectory = new ConfigurationDirectory(directory, Map.of());
         return Contests.served(
                 new ContainerServiceRegistrar(
-                        files.registry(files.settings()),
+                        configDirectory.registry(configDirectory.settings()),
                         ONE,
-                        files.registry(files.settings()).nodes(),
+                        configDirectory.registry(configDirectory.settings()).nodes(),
                         Set.of(6379),
                         Set.of()),
                 words);
@@ -115,7 +115,7 @@ class ContainerServiceRegistrarTest {
                 Optional.empty());
 
         assertThat(OutriderLabels.read(List.of(broker)).offers())
-                .map(offer -> offer.name() + " " + offer.publicPort())
+                .map(published -> published.name() + " " + published.publicPort())
                 .containsExactly(offers.split(", "));
     }
 
@@ -141,7 +141,7 @@ class ContainerServiceRegistrarTest {
                 .service(new ServiceName("cache"))
                 .orElseThrow();
 
-        assertThat(service.copies()).isEqualTo(CopyPolicy.ONE_AT_A_TIME);
+        assertThat(service.copyPolicy()).isEqualTo(CopyPolicy.ONE_AT_A_TIME);
         assertThat(service.backends()).extracting(Backend::node).containsExactly(TWO, ONE);
     }
 

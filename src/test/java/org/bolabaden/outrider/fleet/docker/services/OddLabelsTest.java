@@ -164,7 +164,10 @@ class OddLabelsTest {
         return one;
     }
 
-    /** From Docker's list, by what one node tells another, to the plan and the files, of which a real HAProxy reads some. */
+    /**
+     * From Docker's list, by what one node tells another, to the plan and the files, of which a real HAProxy reads
+     * some.
+     */
     @Test
     void whateverTheirNamesAndLabelsOtherContainersChangeNothingForThoseThatServe(@TempDir Path directory)
             throws Exception {
@@ -174,10 +177,14 @@ class OddLabelsTest {
                 nodes: {node1: {address: 10.8.0.1}, node2: {address: 10.8.0.2}}
                 tcp: {mail: {port: 25, backends: ["node1:2525"]}}
                 """);
-        ConfigurationDirectory files = new ConfigurationDirectory(directory, Map.of());
-        NodeSettings settings = files.settings();
+        ConfigurationDirectory configDirectory = new ConfigurationDirectory(directory, Map.of());
+        NodeSettings settings = configDirectory.settings();
         ContainerServiceRegistrar services = new ContainerServiceRegistrar(
-                files.registry(settings), NODE, files.registry(settings).nodes(), Set.of(6379, 6380, 6381), Set.of());
+                configDirectory.registry(settings),
+                NODE,
+                configDirectory.registry(settings).nodes(),
+                Set.of(6379, 6380, 6381),
+                Set.of());
         List<PublishedPortService> good = OutriderLabels.read(List.of(new Container(
                         "good",
                         "good",

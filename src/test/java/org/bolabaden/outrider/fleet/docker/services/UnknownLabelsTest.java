@@ -17,7 +17,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A label or a key that Outrider does not know may keep clients out. Its container stays at its own node, and it is named. */
+/**
+ * A label or a key that Outrider does not know may keep clients out. Its container stays at its own node, and it is
+ * named.
+ */
 class UnknownLabelsTest {
     private static LocalPublishedServices shop(String label, String value) {
         Map<String, String> labels = Map.of(

@@ -46,14 +46,14 @@ class EncryptedKeyExchangeTest {
 
     @Test
     void aChangedOrShortenedAnswerIsRefused() throws GeneralSecurityException {
-        String answer = answer();
-        int at = answer.indexOf('.') + 5;
+        String response = answer();
+        int at = response.indexOf('.') + 5;
 
         assertRefused(() -> asker.open(
-                answer.substring(0, at) + (answer.charAt(at) == 'A' ? 'B' : 'A') + answer.substring(at + 1),
+                response.substring(0, at) + (response.charAt(at) == 'A' ? 'B' : 'A') + response.substring(at + 1),
                 request,
                 QUESTION));
-        for (String broken : List.of("", ".", answer.substring(0, at - 1), "AAAA.AAAA", answer + "!")) {
+        for (String broken : List.of("", ".", response.substring(0, at - 1), "AAAA.AAAA", response + "!")) {
             assertRefused(() -> asker.open(broken, request, QUESTION));
         }
     }

@@ -7,7 +7,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-/** A question is answered once, within a minute or two. */
+/** A request is answered once, within a minute or two. */
 class NonceIssuerTest {
     private final AtomicLong now = new AtomicLong(-5);
     private final AtomicInteger made = new AtomicInteger();

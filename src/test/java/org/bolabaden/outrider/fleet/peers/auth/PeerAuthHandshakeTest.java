@@ -36,9 +36,9 @@ class PeerAuthHandshakeTest {
         return new Reply(200, Optional.empty(), proof, TAG, ByteBuffer.wrap(BODY));
     }
 
-    private static Reply proven(PeerRequestNonces question, PeerHmacKey key) {
+    private static Reply proven(PeerRequestNonces nonces, PeerHmacKey key) {
         return answer(
-                Optional.of(new AuthenticationInfoHeader("next", Optional.of(key.proofOf(question, 200, TAG, BODY)))));
+                Optional.of(new AuthenticationInfoHeader("next", Optional.of(key.proofOf(nonces, 200, TAG, BODY)))));
     }
 
     private PeerRequestNonces question(String nonce) {
@@ -47,7 +47,7 @@ class PeerAuthHandshakeTest {
 
     private PeerAuthHandshake settled() {
         Ask.Proof asked = new Ask.Proof(question("n1"));
-        return after(PeerAuthHandshake.NEW, asked, proven(asked.question(), KEY), true, false)
+        return after(PeerAuthHandshake.NEW, asked, proven(asked.nonces(), KEY), true, false)
                 .next();
     }
 

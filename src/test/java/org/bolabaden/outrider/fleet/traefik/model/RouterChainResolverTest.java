@@ -25,13 +25,13 @@ class RouterChainResolverTest {
         return new RouterChainResolver(config).passages(config.http().routers().get("root@file"), entryPoint);
     }
 
-    private static String described(RouterChain passage) {
+    private static String described(RouterChain chain) {
         return Stream.of(
-                        passage.routers().stream().map(Router::name),
-                        passage.steps().stream()
+                        chain.routers().stream().map(Router::name),
+                        chain.steps().stream()
                                 .map(step ->
                                         step.source() + ":" + step.middleware().type()),
-                        passage.services().stream().map(service -> service.name() + ":" + service.type()))
+                        chain.services().stream().map(service -> service.name() + ":" + service.type()))
                 .map(part -> part.collect(Collectors.joining(" ")))
                 .collect(Collectors.joining(" | "))
                 .replace("@file", "");
@@ -99,7 +99,7 @@ class RouterChainResolverTest {
         assertThat(passages("web", routers, services))
                 .isNotEmpty()
                 .hasSizeLessThan(1_100)
-                .allSatisfy(passage -> assertThat(passage.middlewares())
+                .allSatisfy(chain -> assertThat(chain.middlewares())
                         .isNotEmpty()
                         .hasSizeLessThan(1_000)
                         .allMatch(one -> one.type().equals("unknown")));

@@ -31,14 +31,14 @@ class BusyEdgeTest {
     private static final Duration HANDSHAKE = Duration.ofSeconds(1);
 
     private final TestingCertificates certificates = new TestingCertificates();
-    private final TraefikProbeRateLimiter budget = new TraefikProbeRateLimiter(() -> 0);
+    private final TraefikProbeRateLimiter rateLimiter = new TraefikProbeRateLimiter(() -> 0);
 
     @TempDir
     Path directory;
 
     @Test
     void theHandshakeWaitsForAnEdgeThatAnswersOtherConnections() throws Exception {
-        budget.answered(HANDSHAKE.toNanos());
+        rateLimiter.answered(HANDSHAKE.toNanos());
 
         assertThat(outcome()).isEqualTo("passed");
     }
@@ -46,7 +46,7 @@ class BusyEdgeTest {
     @Test
     void theHandshakeTimesOutAtAnEdgeThatAnswersNothing() throws Exception {
         assertThat(outcome()).isEqualTo("tls:timeout");
-        assertThat(budget.spend(TraefikProbeRateLimiter.Cost.HANDSHAKE)).isPositive();
+        assertThat(rateLimiter.spend(TraefikProbeRateLimiter.Cost.HANDSHAKE)).isPositive();
     }
 
     private String outcome() throws Exception {
@@ -84,7 +84,7 @@ class BusyEdgeTest {
 
         @Override
         public Optional<CheckThrottlePolicy> charge(Backend backend, boolean doubted) {
-            return Optional.of(new CheckThrottlePolicy(budget, CheckThrottlePolicy.Urgency.FIRST));
+            return Optional.of(new CheckThrottlePolicy(rateLimiter, CheckThrottlePolicy.Urgency.FIRST));
         }
     }
 }

@@ -59,11 +59,11 @@ class DnsCheckTest {
         engine.close();
     }
 
-    private static Backends asking(int port, Transport transport, String query, RecordType record, String answer) {
+    private static Backends asking(int port, Transport transport, String query, RecordType record, String response) {
         return Backends.at(port)
                 .timeout(Duration.ofSeconds(10))
                 .check(common ->
-                        new HealthCheckDefinition.Dns(common, query, record, Optional.ofNullable(answer), transport));
+                        new HealthCheckDefinition.Dns(common, query, record, Optional.ofNullable(response), transport));
     }
 
     private static Backends asking(int port) {
@@ -89,9 +89,9 @@ class DnsCheckTest {
         "nobody.example.org, A, , dns_answer:nxdomain",
         "elsewhere.example, A, , dns_answer:refused"
     })
-    void aServerIsAskedForARecord(String query, RecordType record, String answer, String outcome) throws Exception {
+    void aServerIsAskedForARecord(String query, RecordType record, String response, String outcome) throws Exception {
         for (Transport transport : Transport.values()) {
-            assertThat(engine.outcome(asking(bind.port(), transport, query, record, answer)
+            assertThat(engine.outcome(asking(bind.port(), transport, query, record, response)
                             .service(transport.word())))
                     .as(transport.word())
                     .isEqualTo(outcome);
@@ -160,17 +160,17 @@ class DnsCheckTest {
     @Test
     void anAnswerToAnotherQuestionIsNotHeard() throws Exception {
         assertThat(outcomeOf(query -> {
-                    byte[] answer = asAnswer(query);
-                    answer[0] ^= 1;
-                    return answer;
+                    byte[] response = asAnswer(query);
+                    response[0] ^= 1;
+                    return response;
                 }))
                 .isEqualTo("response_timeout");
     }
 
     private static byte[] asAnswer(byte[] query) {
-        byte[] answer = query.clone();
-        answer[2] |= (byte) 0x80;
-        return answer;
+        byte[] response = query.clone();
+        response[2] |= (byte) 0x80;
+        return response;
     }
 
     private String outcomeOf(Answering answering) throws Exception {
@@ -184,8 +184,8 @@ class DnsCheckTest {
         try {
             DatagramPacket packet = new DatagramPacket(new byte[512], 512);
             server.receive(packet);
-            byte[] answer = answering.to(Arrays.copyOf(packet.getData(), packet.getLength()));
-            server.send(new DatagramPacket(answer, answer.length, packet.getSocketAddress()));
+            byte[] response = answering.to(Arrays.copyOf(packet.getData(), packet.getLength()));
+            server.send(new DatagramPacket(response, response.length, packet.getSocketAddress()));
         } catch (IOException closed) {
             // The test is over.
             assertThat(server.isClosed()).isTrue();

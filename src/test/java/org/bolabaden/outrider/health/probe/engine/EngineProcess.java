@@ -12,7 +12,8 @@ import org.bolabaden.outrider.health.probe.ProbeSettings;
 
 /**
  * An engine in a process of its own, for tests that stop it or take its descriptors: {@code PORT COUNT INTERVAL_MS
- * TIMEOUT_MS}. Writes {@code passed N} after each full round of passes, and every failure and event; ends with its input.
+ * TIMEOUT_MS}. Writes {@code passed N} after each full round of passes, and every failure and event; ends with its
+ * input.
  */
 final class EngineProcess {
     private EngineProcess() {}

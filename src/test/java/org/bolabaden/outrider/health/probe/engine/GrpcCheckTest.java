@@ -94,8 +94,8 @@ class GrpcCheckTest {
     void anotherStatusOfTheCallIsToldByItsNumber() throws Exception {
         assertThat(engine.outcome(serving(loopback().addService(new HealthGrpc.HealthImplBase() {
                     @Override
-                    public void check(HealthCheckRequest request, StreamObserver<HealthCheckResponse> answer) {
-                        answer.onError(Status.UNAVAILABLE.asException());
+                    public void check(HealthCheckRequest request, StreamObserver<HealthCheckResponse> response) {
+                        response.onError(Status.UNAVAILABLE.asException());
                     }
                 }))))
                 .isEqualTo("grpc:status 14");
@@ -105,7 +105,7 @@ class GrpcCheckTest {
     void aCallThatIsNeverAnsweredEndsAtTheTimeout() throws Exception {
         Backends backend = serving(loopback().addService(new HealthGrpc.HealthImplBase() {
             @Override
-            public void check(HealthCheckRequest request, StreamObserver<HealthCheckResponse> answer) {
+            public void check(HealthCheckRequest request, StreamObserver<HealthCheckResponse> response) {
                 // For ever.
             }
         }));

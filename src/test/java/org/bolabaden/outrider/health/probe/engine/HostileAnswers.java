@@ -32,7 +32,10 @@ import org.bolabaden.outrider.health.probe.protocols.Prober;
 import org.bolabaden.outrider.support.process.ProcessRunner;
 import org.bolabaden.outrider.support.tls.PemFiles;
 
-/** What backends answer to their checks: each check as the registry's reader makes it, its answers cut as a network would. */
+/**
+ * What backends answer to their checks: each check as the registry's reader makes it, its responses cut as a network
+ * would.
+ */
 public final class HostileAnswers {
     private static final String CHECKS = """
         version: 1
@@ -65,19 +68,19 @@ public final class HostileAnswers {
      */
     public static List<Target> targets(Path scratch) throws Exception {
         Path directory = Files.createDirectories(scratch.resolve("probe"));
-        HostileAnswers answers = new HostileAnswers(sources(directory));
+        HostileAnswers responses = new HostileAnswers(sources(directory));
         return List.of(
-                answers.target("http1", new HttpGrammar()),
-                answers.target("plain", new HttpGrammar()),
-                answers.target("whole", new HttpGrammar()),
-                answers.target("http2", new HostileFrames(false)),
-                answers.target("grpc", new HostileFrames(true)),
-                answers.target("text", new LinesGrammar(0, " ")),
-                answers.target("expression", new LinesGrammar(0, " ")),
-                answers.target("redis", new RespGrammar()).keepingSecret(),
-                answers.target("udp", new DnsGrammar(false)),
-                answers.target("dns", new DnsGrammar(true)),
-                answers.target("pointer", new DnsGrammar(false)),
+                responses.target("http1", new HttpGrammar()),
+                responses.target("plain", new HttpGrammar()),
+                responses.target("whole", new HttpGrammar()),
+                responses.target("http2", new HostileFrames(false)),
+                responses.target("grpc", new HostileFrames(true)),
+                responses.target("text", new LinesGrammar(0, " ")),
+                responses.target("expression", new LinesGrammar(0, " ")),
+                responses.target("redis", new RespGrammar()).keepingSecret(),
+                responses.target("udp", new DnsGrammar(false)),
+                responses.target("dns", new DnsGrammar(true)),
+                responses.target("pointer", new DnsGrammar(false)),
                 Target.answering("probe-exec", HostileAnswers::command).by(new LinesGrammar(0, " ")),
                 Target.refusing("probe-pem", PemFiles.UnreadableException.class, input -> pem(directory, input))
                         .keepingSecret(),
@@ -87,8 +90,8 @@ public final class HostileAnswers {
     private static Map<String, Prober.Source> sources(Path directory) throws Exception {
         Path password = Files.writeString(directory.resolve("password"), Hostile.SECRET + "\n");
         Files.writeString(directory.resolve("services.yaml"), CHECKS.formatted(password));
-        ConfigurationDirectory files = new ConfigurationDirectory(directory, Map.of());
-        Registry registry = files.registry(files.settings());
+        ConfigurationDirectory configDirectory = new ConfigurationDirectory(directory, Map.of());
+        Registry registry = configDirectory.registry(configDirectory.settings());
         ProbeSettings settings = new ProbeSettings(
                 16, "outrider/test", () -> null, name -> false, new NodeName("here"), OutboundAddressPolicy.ANY);
         Map<String, Prober.Source> sources = new java.util.HashMap<>();
@@ -115,8 +118,8 @@ public final class HostileAnswers {
             prepare.work().run();
             turn = conversation.connected(Instant.EPOCH, ProbeResultDetails.NOTHING);
         }
-        byte[] answer = turn instanceof NextProberAction.Say said ? numbered(source, said, input) : input;
-        for (ByteBuffer piece : Fragments.of(answer)) {
+        byte[] response = turn instanceof NextProberAction.Say said ? numbered(source, said, input) : input;
+        for (ByteBuffer piece : Fragments.of(response)) {
             turn = conversation.received(piece);
             if (!(turn instanceof NextProberAction.Listen || turn instanceof NextProberAction.Say)) {
                 break;
@@ -137,19 +140,19 @@ public final class HostileAnswers {
         };
     }
 
-    /** With the number of the question, which no foreign answer would guess, in most answers. */
+    /** With the number of the request, which no foreign answer would guess, in most answers. */
     private static byte[] numbered(Prober.Source source, NextProberAction.Say said, byte[] input) {
         if (!(source instanceof DnsProber.Source) || input.length < 4 || Arrays.hashCode(input) % 8 == 0) {
             return input;
         }
-        ByteBuffer question = ByteBuffer.allocate(said.length());
-        said.writeTo(question);
-        // Over TCP a question begins with its length, which is less than 256.
-        int at = question.get(0) == 0 && (question.get(1) & 0xff) == said.length() - 2 ? 2 : 0;
-        byte[] answer = input.clone();
-        answer[at] = question.get(at);
-        answer[at + 1] = question.get(at + 1);
-        return answer;
+        ByteBuffer request = ByteBuffer.allocate(said.length());
+        said.writeTo(request);
+        // Over TCP a request begins with its length, which is less than 256.
+        int at = request.get(0) == 0 && (request.get(1) & 0xff) == said.length() - 2 ? 2 : 0;
+        byte[] response = input.clone();
+        response[at] = request.get(at);
+        response[at + 1] = request.get(at + 1);
+        return response;
     }
 
     private static Reading command(byte[] input) {

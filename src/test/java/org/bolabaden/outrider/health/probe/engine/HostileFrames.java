@@ -15,7 +15,9 @@ import org.bolabaden.outrider.fuzz.Corpus;
 import org.bolabaden.outrider.fuzz.Grammar;
 import org.bolabaden.outrider.fuzz.Hostile;
 
-/** Frames of HTTP/2 of all kinds, in any order, with lengths, streams and blocks of headers that are now and then wrong. */
+/**
+ * Frames of HTTP/2 of all kinds, in any order, with lengths, streams and blocks of headers that are now and then wrong.
+ */
 record HostileFrames(boolean grpc) implements Grammar {
     private static final int HEADERS = 1;
     private static final int SETTINGS = 4;

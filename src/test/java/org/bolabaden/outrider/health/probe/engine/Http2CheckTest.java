@@ -41,12 +41,12 @@ class Http2CheckTest {
         vertx.close().toCompletionStage().toCompletableFuture().get(10, TimeUnit.SECONDS);
     }
 
-    private Backends serving(HttpServerOptions options, Consumer<HttpServerRequest> answer) throws Exception {
+    private Backends serving(HttpServerOptions options, Consumer<HttpServerRequest> response) throws Exception {
         HttpServer server = vertx.createHttpServer(options.setHost("127.0.0.1").setPort(0))
                 .requestHandler(request -> {
                     asked.add(request.version() + " " + request.method() + " " + request.scheme() + "://"
                             + request.authority() + request.uri() + " " + request.getHeader("user-agent"));
-                    answer.accept(request);
+                    response.accept(request);
                 })
                 .listen()
                 .toCompletionStage()
@@ -55,8 +55,8 @@ class Http2CheckTest {
         return Backends.at(server.actualPort()).timeout(LONG).http2();
     }
 
-    private Backends serving(Consumer<HttpServerRequest> answer) throws Exception {
-        return serving(new HttpServerOptions(), answer);
+    private Backends serving(Consumer<HttpServerRequest> response) throws Exception {
+        return serving(new HttpServerOptions(), response);
     }
 
     /** One that says ok, and whose certificate is trusted. */

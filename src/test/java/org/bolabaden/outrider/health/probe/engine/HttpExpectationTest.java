@@ -69,8 +69,9 @@ class HttpExpectationTest {
                 Map.of());
     }
 
-    private static String outcome(String answer, HealthCheckDefinition.Http.Expectation expectation) throws Exception {
-        try (TestingHttpServer server = TestingHttpServer.answering(TestingHttpServer.raw(answer))) {
+    private static String outcome(String response, HealthCheckDefinition.Http.Expectation expectation)
+            throws Exception {
+        try (TestingHttpServer server = TestingHttpServer.answering(TestingHttpServer.raw(response))) {
             return engine.outcome(Backends.at(server.port()).timeout(LONG).expecting(expectation));
         }
     }
@@ -86,8 +87,8 @@ class HttpExpectationTest {
         "X-Other, ~., header_mismatch:x-other"
     })
     void aHeaderIsTheTextOrMatchesTheExpression(String name, String written, String outcome) throws Exception {
-        String answer = "HTTP/1.1 200 OK\r\nSet-Cookie: a=1\r\nContent-Type:  text/html \r\nSet-Cookie: b=2\r\n\r\n";
-        assertThat(outcome(answer, headers(name, written))).isEqualTo(outcome);
+        String response = "HTTP/1.1 200 OK\r\nSet-Cookie: a=1\r\nContent-Type:  text/html \r\nSet-Cookie: b=2\r\n\r\n";
+        assertThat(outcome(response, headers(name, written))).isEqualTo(outcome);
     }
 
     @Test

@@ -348,7 +348,7 @@ class ProbeEngineTest {
                 .isCompletedExceptionally();
     }
 
-    /** Answers late, and notes how many wait for their answer; done before it is sent, as then the next may come. */
+    /** Answers late, and notes how many wait for their response; done before it is sent, as then the next may come. */
     private TestingHttpServer.Script counting(Duration pause) {
         return connection -> {
             mostAtOnce.accumulateAndGet(atOnce.incrementAndGet(), Math::max);

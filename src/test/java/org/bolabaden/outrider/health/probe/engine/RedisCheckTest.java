@@ -198,7 +198,7 @@ class RedisCheckTest {
     void anotherServerIsNoRedis() throws Exception {
         assertThat(outcomeOfGreeting("220 mail.example ESMTP\r\n")).isEqualTo("protocol");
         assertThat(outcomeOfGreeting("$9999999999\r\n")).isEqualTo("protocol");
-        assertThat(outcomeOfGreeting("+" + "x".repeat(RedisProber.LARGEST_ANSWER)))
+        assertThat(outcomeOfGreeting("+" + "x".repeat(RedisProber.MAX_RESPONSE)))
                 .isEqualTo("protocol");
         assertThat(outcomeOfGreeting("*1\r\n".repeat(100))).isEqualTo("protocol");
         assertThat(outcomeOfGreeting("+PANG\r\n")).isEqualTo("redis:no_pong");

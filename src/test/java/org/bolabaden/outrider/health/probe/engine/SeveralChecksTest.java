@@ -55,7 +55,7 @@ class SeveralChecksTest {
     }
 
     private static String said(ProbeResult result) {
-        return result.observed().said().orElseThrow();
+        return result.details().said().orElseThrow();
     }
 
     @Test

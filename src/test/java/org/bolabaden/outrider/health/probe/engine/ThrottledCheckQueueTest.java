@@ -21,8 +21,8 @@ class ThrottledCheckQueueTest {
             16, "outrider/test", () -> null, _ -> false, new NodeName("here"), OutboundAddressPolicy.ANY);
 
     private long now;
-    private final TraefikProbeRateLimiter budget = new TraefikProbeRateLimiter(() -> now);
-    private final ThrottledCheckQueue queue = new ThrottledCheckQueue(budget, now);
+    private final TraefikProbeRateLimiter rateLimiter = new TraefikProbeRateLimiter(() -> now);
+    private final ThrottledCheckQueue queue = new ThrottledCheckQueue(rateLimiter, now);
 
     private List<ScheduledCheck> due(int count, Urgency urgency) {
         List<ScheduledCheck> checks = IntStream.range(0, count)
@@ -52,7 +52,7 @@ class ThrottledCheckQueueTest {
 
     @Test
     void aBusyEdgeGetsOneCheckInEachTurn() {
-        budget.answered(SECOND / 4);
+        rateLimiter.answered(SECOND / 4);
         List<ScheduledCheck> routine = due(5, Urgency.ROUTINE);
         assertThat(started()).containsExactly(routine.getFirst());
         queue.remove(routine.getFirst());
@@ -66,7 +66,7 @@ class ThrottledCheckQueueTest {
 
     @Test
     void aBusyEdgeGetsTheFirstChecksOfItsNamesOneAfterTheOtherAndBeforeTheRest() {
-        budget.answered(SECOND / 4);
+        rateLimiter.answered(SECOND / 4);
         due(5, Urgency.ROUTINE);
 
         for (ScheduledCheck first : due(40, Urgency.FIRST)) {
@@ -81,7 +81,7 @@ class ThrottledCheckQueueTest {
     void theChecksThatConfirmAFaultWaitForNoTurnAndAreFew() {
         List<ScheduledCheck> routine = due(40, Urgency.ROUTINE);
         assertThat(started()).hasSize(2);
-        budget.answered(SECOND);
+        rateLimiter.answered(SECOND);
 
         List<ScheduledCheck> urgent = due(40, Urgency.URGENT);
 
@@ -104,8 +104,8 @@ class ThrottledCheckQueueTest {
 
     @Test
     void allChecksOfAnEdgeThatTakesNoConnectionStartAtOnce() {
-        budget.timedOut(SECOND);
-        budget.missed();
+        rateLimiter.timedOut(SECOND);
+        rateLimiter.missed();
 
         assertThat(due(40, Urgency.ROUTINE)).isEqualTo(started());
     }

@@ -68,7 +68,7 @@ class TlsKindTest {
         try (TestingHttpServer server = showing("good")) {
             ProbeResult result = engine.check(handshake(server, Duration.ZERO));
             assertThat(result.failure()).isEmpty();
-            assertThat(result.observed().certificateExpiry().orElseThrow())
+            assertThat(result.details().certificateExpiry().orElseThrow())
                     .isBetween(
                             Instant.now().plus(Duration.ofDays(3)),
                             Instant.now().plus(Duration.ofDays(5)));

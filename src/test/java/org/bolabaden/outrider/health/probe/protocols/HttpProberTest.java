@@ -122,9 +122,9 @@ class HttpProberTest {
                 "Transfer-Encoding: chunked\r\nContent-Length: 2\r\n\r\n09\r\nis ok now\r\n0\r\n\r\n",
                 "Server: x\r\n\r\nis ok now"
             })
-    void theTextIsFoundInAnyFraming(String answer) {
-        assertThat(verdict(OK + answer, "ok")).isEqualTo(NextProberAction.PASSED);
-        assertThat(verdict(OK + answer, "okay")).isEqualTo(BodyReader.MISMATCH);
+    void theTextIsFoundInAnyFraming(String response) {
+        assertThat(verdict(OK + response, "ok")).isEqualTo(NextProberAction.PASSED);
+        assertThat(verdict(OK + response, "okay")).isEqualTo(BodyReader.MISMATCH);
     }
 
     @Test
@@ -155,8 +155,8 @@ class HttpProberTest {
 
     @Property(tries = 300)
     void howTheBytesAreCutMakesNoDifference(
-            @ForAll("answers") String answer, @ForAll("texts") String text, @ForAll List<Byte> cuts) {
-        byte[] all = answer.getBytes(StandardCharsets.UTF_8);
+            @ForAll("answers") String response, @ForAll("texts") String text, @ForAll List<Byte> cuts) {
+        byte[] all = response.getBytes(StandardCharsets.UTF_8);
         Prober parser = parser(text, false);
         NextProberAction progress = NextProberAction.LISTEN;
         int position = 0;
@@ -166,7 +166,7 @@ class HttpProberTest {
             position += length;
         }
         NextProberAction last = progress == NextProberAction.LISTEN ? parser.endOfStream() : progress;
-        assertThat(last).isEqualTo(verdict(answer, text));
+        assertThat(last).isEqualTo(verdict(response, text));
     }
 
     @Property(tries = 300)
@@ -212,9 +212,9 @@ class HttpProberTest {
         return Arbitraries.strings().withChars('a', 'b').ofMinLength(1).ofMaxLength(6);
     }
 
-    private static NextProberAction verdict(String answer, String text) {
+    private static NextProberAction verdict(String response, String text) {
         Prober parser = parser(text, false);
-        NextProberAction progress = parser.received(bytes(answer));
+        NextProberAction progress = parser.received(bytes(response));
         return progress == NextProberAction.LISTEN ? parser.endOfStream() : progress;
     }
 

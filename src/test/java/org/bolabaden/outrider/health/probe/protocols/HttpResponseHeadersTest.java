@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What an answer's headers decide: whose it is, where it is, whether it is as expected, and where its body ends. */
+/** What a response's headers decide: whose it is, where it is, whether it is as expected, and where its body ends. */
 class HttpResponseHeadersTest {
     private static final String OK = "HTTP/1.1 200 OK\r\n";
     private static final HealthCheckDefinition.Http.Request REQUEST =
@@ -56,9 +56,9 @@ class HttpResponseHeadersTest {
                 expecting(Optional.empty(), Map.of(), Map.of(header, ExpectedHeaderValue.parse(value))), REQUEST);
     }
 
-    private static NextProberAction body(String answer) {
+    private static NextProberAction body(String response) {
         Prober parser = awaiting(expecting(Optional.of("ok"), Map.of(), Map.of()), REQUEST);
-        NextProberAction progress = parser.received(bytes(OK + answer));
+        NextProberAction progress = parser.received(bytes(OK + response));
         return progress == NextProberAction.LISTEN ? parser.endOfStream() : progress;
     }
 

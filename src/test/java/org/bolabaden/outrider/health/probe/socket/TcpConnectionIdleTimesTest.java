@@ -67,7 +67,7 @@ class TcpConnectionIdleTimesTest {
             send(client, server);
             assertThat(isRunning(address)).isTrue();
 
-            // The last request follows the answer before it at once, as in a busy proxy.
+            // The last request follows the response before it at once, as in a busy proxy.
             for (int request = 0; request < 20; request++) {
                 send(server, client);
                 send(client, server);

@@ -16,12 +16,12 @@ enum BrokenElection implements BiFunction<FailoverInput, Set<Endpoint>, Failover
     WITHOUT_THE_EPOCH_RULE {
         @Override
         public FailoverDecision apply(FailoverInput now, Set<Endpoint> listed) {
-            LastPrimaryDecision standing = now.standing();
+            LastPrimaryDecision lastDecision = now.lastDecision();
             return FailoverRules.decide(
                     standing(
                             now,
                             new LastPrimaryDecision(
-                                    standing.primary(), Epoch.ZERO, standing.since(), false, "", Map.of())),
+                                    lastDecision.primary(), Epoch.ZERO, lastDecision.since(), false, "", Map.of())),
                     listed);
         }
     },
@@ -43,10 +43,10 @@ enum BrokenElection implements BiFunction<FailoverInput, Set<Endpoint>, Failover
     WITH_ANYBODY_A_MEMBER {
         @Override
         public FailoverDecision apply(FailoverInput now, Set<Endpoint> listed) {
-            SentinelQuorum roster =
-                    roster(now, now.heard().keySet(), now.roster().size());
+            SentinelQuorum quorum =
+                    roster(now, now.heard().keySet(), now.quorum().size());
             return FailoverRules.decide(
-                    new FailoverInput(roster, now.heard(), now.roles(), now.standing(), now.now()), listed);
+                    new FailoverInput(quorum, now.heard(), now.roles(), now.lastDecision(), now.now()), listed);
         }
     },
     /** Takes every listed server for a master, without asking ROLE. */
@@ -58,13 +58,13 @@ enum BrokenElection implements BiFunction<FailoverInput, Set<Endpoint>, Failover
             return FailoverRules.decide(roles(now, all), listed);
         }
     },
-    /** Believes an answer of ROLE for good. */
+    /** Believes a response of ROLE for good. */
     WITH_STALE_ROLES {
         @Override
         public FailoverDecision apply(FailoverInput now, Set<Endpoint> listed) {
             Map<Endpoint, LastRoleReplies.Answer> all = new HashMap<>();
             now.roles()
-                    .answers()
+                    .responses()
                     .forEach((one, role) -> all.put(one, new LastRoleReplies.Answer(role.role(), now.now())));
             return FailoverRules.decide(roles(now, all), listed);
         }
@@ -73,13 +73,13 @@ enum BrokenElection implements BiFunction<FailoverInput, Set<Endpoint>, Failover
     BY_ROLE_ALONE {
         @Override
         public FailoverDecision apply(FailoverInput now, Set<Endpoint> listed) {
-            return now.roles().answers().keySet().stream()
+            return now.roles().responses().keySet().stream()
                     .filter(one -> listed.contains(one)
                             && now.saysMaster(one)
-                            && !now.standing().is(one))
+                            && !now.lastDecision().is(one))
                     .findFirst()
                     .<FailoverDecision>map(one ->
-                            new FailoverDecision.Offer(one, now.standing().epoch(), false, "it says so"))
+                            new FailoverDecision.Offer(one, now.lastDecision().epoch(), false, "it says so"))
                     .orElse(new FailoverDecision.Keep("nobody says so"));
         }
     },
@@ -89,7 +89,7 @@ enum BrokenElection implements BiFunction<FailoverInput, Set<Endpoint>, Failover
         public FailoverDecision apply(FailoverInput now, Set<Endpoint> listed) {
             return now.voices().stream()
                     .flatMap(voice -> voice.attempt().stream())
-                    .filter(attempt -> attempt.epoch().after(now.standing().epoch()))
+                    .filter(attempt -> attempt.epoch().after(now.lastDecision().epoch()))
                     .flatMap(attempt -> attempt
                             .replica()
                             .filter(one -> listed.contains(one) && now.saysMaster(one))
@@ -106,8 +106,8 @@ enum BrokenElection implements BiFunction<FailoverInput, Set<Endpoint>, Failover
         public FailoverDecision apply(FailoverInput now, Set<Endpoint> listed) {
             FailoverDecision ruling = FailoverRules.decide(now, listed);
             return ruling instanceof FailoverDecision.Offer offer
-                            && now.standing().primary().isPresent()
-                            && !offer.epoch().after(now.standing().epoch())
+                            && now.lastDecision().primary().isPresent()
+                            && !offer.epoch().after(now.lastDecision().epoch())
                     ? new FailoverDecision.Keep("not later")
                     : ruling;
         }
@@ -124,7 +124,7 @@ enum BrokenElection implements BiFunction<FailoverInput, Set<Endpoint>, Failover
     WITHOUT_STALE_SERVERS {
         @Override
         public FailoverDecision apply(FailoverInput now, Set<Endpoint> listed) {
-            return FailoverRules.decide(standing(now, now.standing().withoutStale(any -> true)), listed);
+            return FailoverRules.decide(standing(now, now.lastDecision().withoutStale(any -> true)), listed);
         }
     },
     /** Waits for ever for the sentinel that names the latest epoch. */
@@ -135,7 +135,7 @@ enum BrokenElection implements BiFunction<FailoverInput, Set<Endpoint>, Failover
             level.replaceAll((id, one) -> new Sentinel(
                     one.address(),
                     one.others(),
-                    one.view(),
+                    one.reply(),
                     one.since(),
                     Optional.empty(),
                     one.clock(),
@@ -143,26 +143,26 @@ enum BrokenElection implements BiFunction<FailoverInput, Set<Endpoint>, Failover
                     one.attempt(),
                     one.tilt()));
             return FailoverRules.decide(
-                    new FailoverInput(now.roster(), level, now.roles(), now.standing(), now.now()), listed);
+                    new FailoverInput(now.quorum(), level, now.roles(), now.lastDecision(), now.now()), listed);
         }
     };
 
-    private static FailoverInput standing(FailoverInput now, LastPrimaryDecision standing) {
-        return new FailoverInput(now.roster(), now.heard(), now.roles(), standing, now.now());
+    private static FailoverInput standing(FailoverInput now, LastPrimaryDecision lastDecision) {
+        return new FailoverInput(now.quorum(), now.heard(), now.roles(), lastDecision, now.now());
     }
 
-    private static FailoverInput roles(FailoverInput now, Map<Endpoint, LastRoleReplies.Answer> answers) {
-        LastRoleReplies roles = new LastRoleReplies(answers, now.roles().listening(), now.now());
-        return new FailoverInput(now.roster(), now.heard(), roles, now.standing(), now.now());
+    private static FailoverInput roles(FailoverInput now, Map<Endpoint, LastRoleReplies.Answer> responses) {
+        LastRoleReplies roles = new LastRoleReplies(responses, now.roles().listening(), now.now());
+        return new FailoverInput(now.quorum(), now.heard(), roles, now.lastDecision(), now.now());
     }
 
     private static FailoverInput sized(FailoverInput now, int size) {
-        SentinelQuorum roster = roster(now, now.roster().members(), size);
-        return new FailoverInput(roster, now.heard(), now.roles(), now.standing(), now.now());
+        SentinelQuorum quorum = roster(now, now.quorum().members(), size);
+        return new FailoverInput(quorum, now.heard(), now.roles(), now.lastDecision(), now.now());
     }
 
     private static SentinelQuorum roster(FailoverInput now, Set<SentinelId> members, int size) {
-        SentinelQuorum roster = now.roster();
-        return new SentinelQuorum(members, size, roster.named(), roster.reported(), roster.places());
+        SentinelQuorum quorum = now.quorum();
+        return new SentinelQuorum(members, size, quorum.named(), quorum.reported(), quorum.places());
     }
 }

@@ -15,7 +15,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
 /** Where sentinels are reached, and what they answer there: the truth, or what a liar makes of it. */
 final class Directory {
     /** What is answered to who connects. */
-    record Answer(SentinelId id, SentinelMasterReply view, Map<SentinelId, Endpoint> others) {}
+    record Answer(SentinelId id, SentinelMasterReply reply, Map<SentinelId, Endpoint> others) {}
 
     private static final int PORT = 26379;
     private static final int INVENTED = 32;
@@ -94,9 +94,9 @@ final class Directory {
             flags.add(SentinelMasterReply.Flag.FAILOVER_IN_PROGRESS);
         }
         // SENTINEL MASTER gives the old address until the leader is done, at the new epoch already.
-        SentinelMasterReply view =
+        SentinelMasterReply reply =
                 new SentinelMasterReply(World.redisAt(sentinel.master()), new Epoch(sentinel.configEpoch()), flags);
-        return new Answer(World.id(sentinel.id), view, others(sentinel.id));
+        return new Answer(World.id(sentinel.id), reply, others(sentinel.id));
     }
 
     private Map<SentinelId, Endpoint> others(int sentinel) {
@@ -119,9 +119,9 @@ final class Directory {
         Set<SentinelMasterReply.Flag> flags =
                 random.nextInt(4) == 0 ? Set.of(SentinelMasterReply.Flag.OBJECTIVELY_DOWN) : Set.of();
         int primary = steady ? steadyPrimary : random.nextInt(schedule.redis());
-        SentinelMasterReply view =
+        SentinelMasterReply reply =
                 new SentinelMasterReply(World.redisAt(primary), new Epoch(invented(sentinel)), flags);
-        return new Answer(pretended.getOrDefault(address, World.id(sentinel.id)), view, others);
+        return new Answer(pretended.getOrDefault(address, World.id(sentinel.id)), reply, others);
     }
 
     private long invented(SimulatedSentinel sentinel) {

@@ -33,17 +33,23 @@ public final class FailoverFixture {
     private SentinelPrimaryState follower;
     private Instant now = START;
 
-    private FailoverFixture(int count, Optional<Duration> isolation, LastPrimaryDecision standing) {
-        this(IntStream.rangeClosed(1, count).mapToObj(FailoverFixture::place).toList(), Set.of(), isolation, standing);
+    private FailoverFixture(int count, Optional<Duration> isolation, LastPrimaryDecision lastDecision) {
+        this(
+                IntStream.rangeClosed(1, count).mapToObj(FailoverFixture::place).toList(),
+                Set.of(),
+                isolation,
+                lastDecision);
     }
 
     private FailoverFixture(
-            List<Endpoint> places, Set<String> ownHosts, Optional<Duration> isolation, LastPrimaryDecision standing) {
+            List<Endpoint> places,
+            Set<String> ownHosts,
+            Optional<Duration> isolation,
+            LastPrimaryDecision lastDecision) {
         IntStream.rangeClosed(1, places.size()).forEach(i -> sentinels.put(sentinel(i), places.get(i - 1)));
         follower = SentinelPrimaryState.begin(
-                new TrackedService(
-                        SERVICE, MASTER, List.copyOf(sentinels.values()), listed(), isolation, ownHosts),
-                standing,
+                new TrackedService(SERVICE, MASTER, List.copyOf(sentinels.values()), listed(), isolation, ownHosts),
+                lastDecision,
                 FailoverHistory.NONE,
                 now);
     }
@@ -62,8 +68,8 @@ public final class FailoverFixture {
         return new FailoverFixture(sentinels, Set.of(host), Optional.empty(), LastPrimaryDecision.NONE);
     }
 
-    static FailoverFixture restored(LastPrimaryDecision standing) {
-        return new FailoverFixture(3, Optional.empty(), standing);
+    static FailoverFixture restored(LastPrimaryDecision lastDecision) {
+        return new FailoverFixture(3, Optional.empty(), lastDecision);
     }
 
     /** OLD is offered, and named by all three at epoch 1. */
@@ -120,8 +126,8 @@ public final class FailoverFixture {
         return then(new SentinelObservation.Ticked(now));
     }
 
-    public FailoverFixture then(SentinelObservation signal) {
-        follower = follower.next(signal);
+    public FailoverFixture then(SentinelObservation observation) {
+        follower = follower.next(observation);
         return this;
     }
 
@@ -145,8 +151,8 @@ public final class FailoverFixture {
             long epoch,
             Map<SentinelId, Endpoint> others,
             SentinelMasterReply.Flag... flags) {
-        SentinelMasterReply view = new SentinelMasterReply(primary, new Epoch(epoch), Set.of(flags));
-        return then(new SentinelObservation.Viewed(now, sentinel(sentinel), address, view, others));
+        SentinelMasterReply reply = new SentinelMasterReply(primary, new Epoch(epoch), Set.of(flags));
+        return then(new SentinelObservation.Viewed(now, sentinel(sentinel), address, reply, others));
     }
 
     /** All sentinels name it. */
@@ -208,6 +214,6 @@ public final class FailoverFixture {
     }
 
     long epoch() {
-        return follower.standing().epoch().value();
+        return follower.lastDecision().epoch().value();
     }
 }

@@ -34,19 +34,19 @@ class FailoverHistoryTest {
     }
 
     private static Failover last(FailoverFixture scene) {
-        List<Failover> all = scene.follower().timeline().all();
+        List<Failover> all = scene.follower().history().all();
         return all.get(all.size() - 1);
     }
 
     @Test
     void theFirstOfferIsNoFailover() {
         assertThat(FailoverFixture.calm().offered()).contains(OLD);
-        assertThat(FailoverFixture.calm().follower().timeline().all()).isEmpty();
+        assertThat(FailoverFixture.calm().follower().history().all()).isEmpty();
     }
 
     @Test
     void afterTheFirstOfferAFailoverIsTheOnlyOne() {
-        assertThat(failedOver().follower().timeline().all())
+        assertThat(failedOver().follower().history().all())
                 .singleElement()
                 .satisfies(one -> assertThat(one.from()).contains(OLD));
     }
@@ -85,10 +85,10 @@ class FailoverHistoryTest {
     @Test
     void aPrimaryThatComesBackByItselfIsNoFailover() {
         FailoverFixture scene = down(FailoverFixture.calm().after(60));
-        assertThat(scene.follower().timeline().awaits()).isTrue();
+        assertThat(scene.follower().history().awaits()).isTrue();
 
         scene.hears(1, new SentinelEvent.SubjectivelyDown(MASTER, false));
-        assertThat(scene.follower().timeline().awaits()).isFalse();
+        assertThat(scene.follower().history().awaits()).isFalse();
     }
 
     @Test
@@ -97,7 +97,7 @@ class FailoverHistoryTest {
                 down(FailoverFixture.calm().after(60)).tries(1, 2).aborts(1);
 
         assertThat(last(scene).at(ABANDONED)).isPresent();
-        assertThat(scene.follower().timeline().awaits()).isFalse();
+        assertThat(scene.follower().history().awaits()).isFalse();
     }
 
     @Test
@@ -138,7 +138,7 @@ class FailoverHistoryTest {
     void eventsAboutAnotherMasterAreNoStepOfOurs() {
         FailoverFixture scene = FailoverFixture.calm().hears(1, new SentinelEvent.ElectedLeader("another"));
 
-        assertThat(scene.follower().timeline().current().flatMap(one -> one.at(ELECTED)))
+        assertThat(scene.follower().history().current().flatMap(one -> one.at(ELECTED)))
                 .isEmpty();
     }
 
@@ -149,7 +149,7 @@ class FailoverHistoryTest {
             scene.after(60).master(epoch % 2 == 0 ? NEW : OLD).all(epoch % 2 == 0 ? NEW : OLD, epoch);
         }
 
-        assertThat(scene.follower().timeline().all())
+        assertThat(scene.follower().history().all())
                 .hasSizeLessThanOrEqualTo(21)
                 .hasSizeGreaterThan(10);
     }

@@ -35,10 +35,11 @@ class FailoverInputTest {
 
     private FailoverInputTest names(
             int number, Endpoint primary, long epoch, Instant since, SentinelMasterReply.Flag... flags) {
-        SentinelMasterReply view = new SentinelMasterReply(primary, new Epoch(epoch), Set.of(flags));
+        SentinelMasterReply reply = new SentinelMasterReply(primary, new Epoch(epoch), Set.of(flags));
         heard.put(
                 sentinel(number),
-                Sentinel.first(new SentinelObservation.Viewed(since, sentinel(number), place(number), view, Map.of())));
+                Sentinel.first(
+                        new SentinelObservation.Viewed(since, sentinel(number), place(number), reply, Map.of())));
         return this;
     }
 
@@ -49,7 +50,7 @@ class FailoverInputTest {
                 new Sentinel(
                         known.address(),
                         known.others(),
-                        known.view(),
+                        known.reply(),
                         known.since(),
                         Optional.of(since),
                         known.clock(),

@@ -353,7 +353,7 @@ class FailoverRulesTest {
         FailoverFixture scene =
                 FailoverFixture.fresh().master(OLD).names(1, OLD, 1).names(2, OLD, 1);
 
-        assertThat(scene.follower().standing().proof())
+        assertThat(scene.follower().lastDecision().proof())
                 .isEqualTo("node1:6379 says master; 2 of 3 sentinels name node1:6379 at epoch 1");
     }
 
@@ -361,7 +361,7 @@ class FailoverRulesTest {
     void theProofByVotesSaysWhoChoseIt() {
         FailoverFixture scene = FailoverFixture.calm().votedFor(NEW, 2);
 
-        assertThat(scene.follower().standing().proof())
+        assertThat(scene.follower().lastDecision().proof())
                 .isEqualTo("node2:6379 says master; 2 of 3 sentinels voted for " + FailoverFixture.sentinel(1)
                         + ", which chose it, in epoch 2");
     }

@@ -37,7 +37,10 @@ final class GroundTruth {
         return (liars >> sentinel & 1) == 1;
     }
 
-    /** Whether the honest ones among them, and all liars, are a majority: liars say what they like, so no more can be asked. */
+    /**
+     * Whether the honest ones among them, and all liars, are a majority: liars say what they like, so no more can be
+     * asked.
+     */
     private boolean majority(int these) {
         return Integer.bitCount(these | liars) > sentinels / 2;
     }
@@ -55,7 +58,9 @@ final class GroundTruth {
                 .anyMatch(entry -> entry.getKey().primary() == primary && majority(entry.getValue()));
     }
 
-    /** Chosen by a leader that a majority voted for. A leader that lies is followed wherever it goes, by sentinels too. */
+    /**
+     * Chosen by a leader that a majority voted for. A leader that lies is followed wherever it goes, by sentinels too.
+     */
     boolean isVoted(int primary, long epoch) {
         return isVoted(primary, epoch, true);
     }

@@ -27,7 +27,7 @@ final class Invariants implements SimulatedOutrider.Witness {
         ISOLATED
     }
 
-    // An answer of ROLE counts for 1.5 s, and has a second at the most to arrive here.
+    // A response of ROLE counts for 1.5 s, and has a second at the most to arrive here.
     private static final long FRESH = 1_500;
 
     // A Redis that has been silent for this many milliseconds counts as gone.
@@ -61,12 +61,12 @@ final class Invariants implements SimulatedOutrider.Witness {
         if (after.isolated()) {
             seen.add(Seen.ISOLATED);
         }
-        if (after.ruling() instanceof FailoverDecision.Depose && before.standing() != after.standing()) {
+        if (after.ruling() instanceof FailoverDecision.Depose && before.lastDecision() != after.lastDecision()) {
             seen.add(Seen.DEPOSED);
         }
         if (after.ruling() instanceof FailoverDecision.Offer offer) {
-            boolean later = offer.epoch().after(before.standing().epoch());
-            boolean gaveWay = !later && before.standing().primary().isPresent();
+            boolean later = offer.epoch().after(before.lastDecision().epoch());
+            boolean gaveWay = !later && before.lastDecision().primary().isPresent();
             seen.add(gaveWay ? Seen.GAVE_WAY : offer.byVotes() ? Seen.OFFERED_BY_VOTES : Seen.OFFERED_BY_NAMES);
         }
     }
@@ -74,7 +74,7 @@ final class Invariants implements SimulatedOutrider.Witness {
     @Override
     public void stepped(
             SimulatedOutrider outrider,
-            SentinelObservation signal,
+            SentinelObservation observation,
             SentinelPrimaryState before,
             SentinelPrimaryState after) {
         note(before, after);
@@ -83,15 +83,15 @@ final class Invariants implements SimulatedOutrider.Witness {
             return;
         }
         neverStepsBackInEpoch(before, after);
-        after.standing()
+        after.lastDecision()
                 .primary()
-                .filter(primary -> !before.standing().is(primary))
+                .filter(primary -> !before.lastDecision().is(primary))
                 .ifPresent(primary -> {
                     boolean gaveWay = gaveWay(before, primary) || givenUp(outrider, before, primary);
                     isProven(before, after, primary, gaveWay);
                     isNotStale(outrider, after, primary, gaveWay);
                 });
-        if (before.standing() != after.standing()) {
+        if (before.lastDecision() != after.lastDecision()) {
             isTheSameForAll(after);
             raiseFloor(outrider, after);
         }
@@ -99,7 +99,7 @@ final class Invariants implements SimulatedOutrider.Witness {
 
     private static void require(boolean holds, String what, SentinelPrimaryState after) {
         if (!holds) {
-            throw new Violation(what + ": " + after.standing() + "; " + after.ruling());
+            throw new Violation(what + ": " + after.lastDecision() + "; " + after.ruling());
         }
     }
 
@@ -111,8 +111,8 @@ final class Invariants implements SimulatedOutrider.Witness {
     }
 
     private static void neverStepsBackInEpoch(SentinelPrimaryState before, SentinelPrimaryState after) {
-        LastPrimaryDecision then = before.standing();
-        LastPrimaryDecision now = after.standing();
+        LastPrimaryDecision then = before.lastDecision();
+        LastPrimaryDecision now = after.lastDecision();
         boolean setUpAnew = after.ruling() instanceof FailoverDecision.Confirm
                 && then.primary().equals(now.primary());
         require(!then.epoch().after(now.epoch()) || setUpAnew, "2 steps back from epoch " + then.epoch(), after);
@@ -120,17 +120,20 @@ final class Invariants implements SimulatedOutrider.Witness {
 
     /** The rule of succession, in truth: the last one followed this one, which a majority names. */
     private boolean gaveWay(SentinelPrimaryState before, Endpoint primary) {
-        Optional<Integer> last = before.standing().primary().map(World::redisOf);
+        Optional<Integer> last = before.lastDecision().primary().map(World::redisOf);
         int next = World.redisOf(primary);
         return last.filter(old -> world.redis().get(old).followedSince(next, world.now() - FRESH))
                         .isPresent()
                 && world.truth().isNamedAtAll(next);
     }
 
-    /** What was voted for came to nothing: the one that it promoted has not answered for long, and a majority names this one. */
+    /**
+     * What was voted for came to nothing: the one that it promoted has not answered for long, and a majority names this
+     * one.
+     */
     private boolean givenUp(SimulatedOutrider outrider, SentinelPrimaryState before, Endpoint primary) {
-        return before.standing().byVotes()
-                && before.standing()
+        return before.lastDecision().byVotes()
+                && before.lastDecision()
                         .primary()
                         .map(World::redisOf)
                         .filter(promoted -> !outrider.heardSince(promoted, world.now() - GONE))
@@ -138,46 +141,48 @@ final class Invariants implements SimulatedOutrider.Witness {
                 && world.truth().isNamedAtAll(World.redisOf(primary));
     }
 
-    private void isProven(
-            SentinelPrimaryState before, SentinelPrimaryState after, Endpoint primary, boolean gaveWay) {
+    private void isProven(SentinelPrimaryState before, SentinelPrimaryState after, Endpoint primary, boolean gaveWay) {
         int chosen = World.redisOf(primary);
-        long epoch = after.standing().epoch().value();
+        long epoch = after.lastDecision().epoch().value();
         boolean elected = world.truth().isNamed(chosen, epoch) || world.truth().isVoted(chosen, epoch);
-        require(elected || gaveWay, "3 no majority stands behind " + primary + " after " + before.standing(), after);
+        require(
+                elected || gaveWay,
+                "3 no majority stands behind " + primary + " after " + before.lastDecision(),
+                after);
         require(
                 world.redis().get(chosen).saidMasterSince(world.now() - FRESH),
                 "3 " + primary + " is no master",
                 after);
     }
 
-    private void isNotStale(
-            SimulatedOutrider outrider, SentinelPrimaryState after, Endpoint primary, boolean gaveWay) {
+    private void isNotStale(SimulatedOutrider outrider, SentinelPrimaryState after, Endpoint primary, boolean gaveWay) {
         long floor = floors.getOrDefault(outrider.id, -1L);
         long elected = world.truth()
-                .elected(World.redisOf(primary), after.standing().epoch().value());
+                .elected(World.redisOf(primary), after.lastDecision().epoch().value());
         require(elected >= floor || gaveWay, "4 " + primary + " is stale: one was confirmed at epoch " + floor, after);
     }
 
     private void raiseFloor(SimulatedOutrider outrider, SentinelPrimaryState after) {
-        after.standing()
+        after.lastDecision()
                 .primary()
                 .map(World::redisOf)
                 .map(world.truth()::confirmed)
-                .filter(confirmed -> confirmed <= after.standing().epoch().value())
+                .filter(confirmed -> confirmed <= after.lastDecision().epoch().value())
                 .ifPresent(confirmed -> floors.merge(outrider.id, confirmed, Math::max));
     }
 
     private void isTheSameForAll(SentinelPrimaryState after) {
-        LastPrimaryDecision standing = after.standing();
-        long epoch = standing.epoch().value();
+        LastPrimaryDecision lastDecision = after.lastDecision();
+        long epoch = lastDecision.epoch().value();
         boolean settled =
-                world.truth().isNamed(standing.primary().map(World::redisOf).orElse(-1), epoch)
-                        || standing.byVotes()
-                                && standing.primary()
+                world.truth().isNamed(lastDecision.primary().map(World::redisOf).orElse(-1), epoch)
+                        || lastDecision.byVotes()
+                                && lastDecision
+                                        .primary()
                                         .filter(one -> world.truth().isVotedForAnHonestOne(World.redisOf(one), epoch))
                                         .isPresent();
-        if (standing.primary().isPresent() && settled && !world.truth().contested(epoch)) {
-            int primary = World.redisOf(standing.primary().get());
+        if (lastDecision.primary().isPresent() && settled && !world.truth().contested(epoch)) {
+            int primary = World.redisOf(lastDecision.primary().get());
             int first = offeredAt.computeIfAbsent(epoch, none -> primary);
             require(first == primary, "5 two in one epoch: redis" + first + " too", after);
         }

@@ -8,7 +8,7 @@ import org.bolabaden.outrider.health.sentinel.replies.RedisRole;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.Test;
 
-/** How old the answers of the servers are, on a clock that may be set. */
+/** How old the responses of the servers are, on a clock that may be set. */
 class LastRoleRepliesTest {
     private static final Instant START = Instant.parse("2026-11-28T10:00:00Z");
     private static final Endpoint A = new Endpoint("node1", 6379);
@@ -54,7 +54,7 @@ class LastRoleRepliesTest {
         LastRoleReplies shifted = known().after(tick(1)).after(tick(0.991));
 
         assertThat(shifted.at()).isEqualTo(at(0.991));
-        assertThat(shifted.answers().get(A).asked()).isEqualTo(at(-0.009));
+        assertThat(shifted.responses().get(A).asked()).isEqualTo(at(-0.009));
         assertThat(shifted.listening()).isEqualTo(at(-0.009));
         assertThat(shifted.fresh(A)).isPresent();
     }

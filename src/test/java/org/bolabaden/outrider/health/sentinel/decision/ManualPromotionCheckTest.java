@@ -67,7 +67,7 @@ class ManualPromotionCheckTest {
         new PrimaryStateFile(Map.of(SERVICE, SavedPrimary.of(failedOver().follower()))).write(file);
 
         FailoverFixture scene = FailoverFixture.restored(
-                PrimaryStateFile.read(file).services().get(SERVICE).standing());
+                PrimaryStateFile.read(file).services().get(SERVICE).lastDecision());
 
         assertThat(scene.all(OLD, 0).after(60).master(OLD).offered()).contains(NEW);
     }

@@ -7,8 +7,9 @@ import java.util.Random;
 import java.util.Set;
 
 /**
- * What an operator does by hand to a fleet that has come to rest, and two rules: a primary that all agree on is served within
- * 5 s, and a stale one is not served. Each action starts the Sentinels' epochs again, so the rules do not go by epochs.
+ * What an operator does by hand to a fleet that has come to rest, and two rules: a primary that all agree on is served
+ * within 5 s, and a stale one is not served. Each action starts the Sentinels' epochs again, so the rules do not go by
+ * epochs.
  */
 final class Operator {
     enum Action {
@@ -166,7 +167,7 @@ final class Operator {
     private void require(boolean holds, String otherwise, SimulatedOutrider outrider) {
         if (!holds) {
             throw new Invariants.Violation(
-                    otherwise + " after " + done + ": " + outrider.follower().standing() + "; "
+                    otherwise + " after " + done + ": " + outrider.follower().lastDecision() + "; "
                             + outrider.follower().ruling());
         }
     }

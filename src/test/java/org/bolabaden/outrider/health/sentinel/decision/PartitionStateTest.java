@@ -79,7 +79,10 @@ class PartitionStateTest {
         assertThat(run(10_000, 3, false)).isEmpty();
     }
 
-    /** While a Sentinel ends its failover, the primary is asked every 25 ms, and the Sentinels as seldom as every 400 ms. */
+    /**
+     * While a Sentinel ends its failover, the primary is asked every 25 ms, and the Sentinels as seldom as every 400
+     * ms.
+     */
     private Optional<Integer> runAfterAFailover(int millis, int phase, int sentinelsHeard) {
         for (int passed = 0; passed <= millis; passed += 25) {
             scene.after(0.025);

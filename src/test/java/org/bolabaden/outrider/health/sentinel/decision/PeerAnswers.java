@@ -2,7 +2,9 @@ package org.bolabaden.outrider.health.sentinel.decision;
 
 import java.util.Arrays;
 
-/** What the other sentinels answered last when a simulated one asked whether the primary is down, and for their vote. */
+/**
+ * What the other sentinels answered last when a simulated one asked whether the primary is down, and for their vote.
+ */
 final class PeerAnswers {
     static final int NOBODY = -1;
     static final long ASK = 1_000;

@@ -26,7 +26,7 @@ class PrimaryStateFileTest {
     @TempDir
     Path directory;
 
-    private static PrimaryStateFile memory(LastPrimaryDecision standing) {
+    private static PrimaryStateFile memory(LastPrimaryDecision lastDecision) {
         Failover failover = new Failover(
                 SERVICE,
                 Optional.of(A),
@@ -36,20 +36,20 @@ class PrimaryStateFileTest {
                         new Failover.Step(Failover.Kind.SDOWN, NOW, "\"a\\quoted\" detail"),
                         new Failover.Step(Failover.Kind.SESSIONS_CUT, NOW.plusMillis(5), "")));
         return new PrimaryStateFile(
-                Map.of(SERVICE, new SavedPrimary(SERVICE, "sentinel redis-main", standing, List.of(failover))));
+                Map.of(SERVICE, new SavedPrimary(SERVICE, "sentinel redis-main", lastDecision, List.of(failover))));
     }
 
     @Test
     void whatIsWrittenIsReadAgain() throws IOException {
         Path file = PrimaryStateFile.in(directory.resolve("not-there-yet"));
-        for (LastPrimaryDecision standing : List.of(
+        for (LastPrimaryDecision lastDecision : List.of(
                 LastPrimaryDecision.NONE,
                 LastPrimaryDecision.offering(B, new Epoch(7), NOW, true, "proof"),
                 LastPrimaryDecision.offering(A, new Epoch(7), NOW, false, "proof")
                         .deposed(new Epoch(8), NOW, "why"))) {
-            memory(standing).write(file);
+            memory(lastDecision).write(file);
 
-            assertThat(PrimaryStateFile.read(file)).isEqualTo(memory(standing));
+            assertThat(PrimaryStateFile.read(file)).isEqualTo(memory(lastDecision));
         }
     }
 
@@ -76,11 +76,11 @@ class PrimaryStateFileTest {
 
     @Test
     void whatIsToldOfPastFailoversDecidesNothing() {
-        LastPrimaryDecision standing = LastPrimaryDecision.offering(B, new Epoch(7), NOW, true, "proof");
+        LastPrimaryDecision lastDecision = LastPrimaryDecision.offering(B, new Epoch(7), NOW, true, "proof");
         PrimaryStateFile without = new PrimaryStateFile(
-                Map.of(SERVICE, new SavedPrimary(SERVICE, "sentinel redis-main", standing, List.of())));
+                Map.of(SERVICE, new SavedPrimary(SERVICE, "sentinel redis-main", lastDecision, List.of())));
 
-        assertThat(without.decidesLike(memory(standing))).isTrue();
+        assertThat(without.decidesLike(memory(lastDecision))).isTrue();
         assertThat(without.decidesLike(memory(LastPrimaryDecision.NONE))).isFalse();
     }
 }

@@ -215,15 +215,16 @@ class RolePrimaryStateTest {
     @Test
     void theProofSaysWhoWasThereBeforeAndHowItWentAway() {
         givenA();
-        assertThat(election.standing().proof()).isEqualTo("node1:6379 alone says master; there was no primary before");
+        assertThat(election.lastDecision().proof())
+                .isEqualTo("node1:6379 alone says master; there was no primary before");
 
         master(B);
         follows(A, B);
-        assertThat(election.standing().proof()).isEqualTo("node2:6379 alone says master; node1:6379 says replica");
+        assertThat(election.lastDecision().proof()).isEqualTo("node2:6379 alone says master; node1:6379 says replica");
 
         later(Duration.ofSeconds(4));
         master(A);
-        assertThat(election.standing().proof()).isEqualTo("node1:6379 alone says master; node2:6379 is silent");
+        assertThat(election.lastDecision().proof()).isEqualTo("node1:6379 alone says master; node2:6379 is silent");
     }
 
     @Test

@@ -8,7 +8,8 @@ import java.util.Random;
 import java.util.stream.Collectors;
 
 /**
- * What happens in one run, all of it: together with the seed, which decides on the milliseconds, it gives the same run again.
+ * What happens in one run, all of it: together with the seed, which decides on the milliseconds, it gives the same run
+ * again.
  *
  * @param sentinels 3 or 5
  * @param configured so many of them are in the registry; the others are found out
@@ -85,7 +86,7 @@ record Schedule(
         }
         faults.sort(Comparator.comparingLong(Fault::at));
         boolean alias = random.nextInt(6) == 0;
-        // The sentinel with two names is never the silent one: without an answer, Outrider cannot know that both names
+        // The sentinel with two names is never the silent one: without a response, Outrider cannot know that both names
         // are one sentinel.
         int silent = random.nextInt(8) == 0 ? random.nextInt(sentinels) : -1;
         silent = alias && silent == 0 ? 1 : silent;

@@ -5,7 +5,7 @@ import org.bolabaden.outrider.health.sentinel.replies.SentinelEvent;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelId;
 import org.bolabaden.outrider.support.names.Endpoint;
 
-/** An Outrider's connections to one address of a sentinel: one for questions, one for events. */
+/** An Outrider's connections to one address of a sentinel: one for requests, one for events. */
 final class SentinelLink {
     private static final long WATCHDOG = 2_000;
     private static final long AT_ONCE = 50;
@@ -67,18 +67,18 @@ final class SentinelLink {
             if (sentinel.up() && mine == generation) {
                 subscribed = true;
                 life = sentinel.life();
-                Directory.Answer answer = directory.answer(sentinel, address);
-                answers.send(node, outrider.node(), () -> viewed(mine, answer));
+                Directory.Answer response = directory.answer(sentinel, address);
+                answers.send(node, outrider.node(), () -> viewed(mine, response));
             }
         });
     }
 
-    private void viewed(int mine, Directory.Answer answer) {
+    private void viewed(int mine, Directory.Answer response) {
         if (mine == generation) {
             answered = world.now();
-            connected = Optional.of(answer.id());
+            connected = Optional.of(response.id());
             outrider.step(new SentinelObservation.Viewed(
-                    outrider.at(), answer.id(), address, answer.view(), answer.others()));
+                    outrider.at(), response.id(), address, response.reply(), response.others()));
         }
     }
 

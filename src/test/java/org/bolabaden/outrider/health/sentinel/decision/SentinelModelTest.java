@@ -12,8 +12,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Generated schedules of everything that can go wrong, on simulated sentinels and Redis, with the invariants of {@link
- * Invariants} after every step. A failing seed is the bug report: the schedule that is printed is the smallest that fails in
- * the same way.
+ * Invariants} after every step. A failing seed is the bug report: the schedule that is printed is the smallest that
+ * fails in the same way.
  *
  * <p>More of them: {@code ./mvnw test -Dtest=SentinelModelTest -Doutrider.schedules=200000}, others by {@code
  * -Doutrider.schedules.from=…}.

@@ -159,7 +159,7 @@ class SentinelPrimaryStateTest {
         SentinelPrimaryState without = follower.following(new TrackedService(
                 FailoverFixture.SERVICE,
                 MASTER,
-                follower.followed().sentinels(),
+                follower.tracked().sentinels(),
                 Map.of(NEW, new BackendId(FailoverFixture.SERVICE, NEW)),
                 Optional.empty()));
 
@@ -173,11 +173,11 @@ class SentinelPrimaryStateTest {
         SentinelPrimaryState other = follower.following(new TrackedService(
                 FailoverFixture.SERVICE,
                 "another",
-                follower.followed().sentinels(),
+                follower.tracked().sentinels(),
                 FailoverFixture.listed(),
                 Optional.empty()));
 
-        assertThat(other.standing()).isEqualTo(LastPrimaryDecision.NONE);
+        assertThat(other.lastDecision()).isEqualTo(LastPrimaryDecision.NONE);
         assertThat(other.heard()).isEmpty();
         assertThat(other.primary())
                 .isInstanceOfSatisfying(
@@ -248,7 +248,7 @@ class SentinelPrimaryStateTest {
                 .votedFor(NEW, 2)
                 .all(NEW, 2)
                 .follower()
-                .timeline()
+                .history()
                 .all();
 
         assertThat(all).last().satisfies(one -> {
@@ -261,32 +261,32 @@ class SentinelPrimaryStateTest {
     @Test
     void whatWasVotedForRestsOnNamesOnceAMajorityNamesIt() {
         FailoverFixture scene = FailoverFixture.calm().votedFor(NEW, 2);
-        assertThat(scene.follower().standing().byVotes()).isTrue();
+        assertThat(scene.follower().lastDecision().byVotes()).isTrue();
 
-        LastPrimaryDecision standing = scene.all(NEW, 2).follower().standing();
+        LastPrimaryDecision lastDecision = scene.all(NEW, 2).follower().lastDecision();
 
-        assertThat(standing.byVotes()).isFalse();
-        assertThat(standing.proof()).isEqualTo("2 of 3 sentinels name node2:6379 at epoch 2");
+        assertThat(lastDecision.byVotes()).isFalse();
+        assertThat(lastDecision.proof()).isEqualTo("2 of 3 sentinels name node2:6379 at epoch 2");
     }
 
     @Test
     void aConfirmationAtALaterEpochIsRememberedAndOneAtTheSameIsNoNews() {
         FailoverFixture scene = FailoverFixture.calm();
-        LastPrimaryDecision before = scene.follower().standing();
+        LastPrimaryDecision before = scene.follower().lastDecision();
 
-        assertThat(scene.all(OLD, 1).follower().standing()).isSameAs(before);
+        assertThat(scene.all(OLD, 1).follower().lastDecision()).isSameAs(before);
         assertThat(scene.all(OLD, 3).epoch()).isEqualTo(3);
-        assertThat(scene.follower().standing().since()).isEqualTo(before.since());
+        assertThat(scene.follower().lastDecision().since()).isEqualTo(before.since());
     }
 
     @Test
     void nobodyIsOfferedSinceTheFirstSaidSo() {
         FailoverFixture scene = FailoverFixture.calm().all(STRANGER, 2);
-        LastPrimaryDecision deposed = scene.follower().standing();
+        LastPrimaryDecision deposed = scene.follower().lastDecision();
         assertThat(deposed.primary()).isEmpty();
 
-        assertThat(scene.after(5).all(STRANGER, 2).follower().standing()).isSameAs(deposed);
-        assertThat(scene.all(STRANGER, 3).follower().standing().since()).isEqualTo(scene.now());
+        assertThat(scene.after(5).all(STRANGER, 2).follower().lastDecision()).isSameAs(deposed);
+        assertThat(scene.all(STRANGER, 3).follower().lastDecision().since()).isEqualTo(scene.now());
     }
 
     @Test

@@ -51,11 +51,11 @@ class SentinelQuorumTest {
 
     @Test
     void theConfiguredCountWhetherTheyAreHeardOrNot() {
-        SentinelQuorum roster = roster(Map.of(), Map.of());
+        SentinelQuorum quorum = roster(Map.of(), Map.of());
 
-        assertThat(roster.size()).isEqualTo(3);
-        assertThat(roster.majority()).isEqualTo(2);
-        assertThat(roster.members()).isEmpty();
+        assertThat(quorum.size()).isEqualTo(3);
+        assertThat(quorum.majority()).isEqualTo(2);
+        assertThat(quorum.members()).isEmpty();
     }
 
     @Test
@@ -96,20 +96,20 @@ class SentinelQuorumTest {
     void oneThatIsConfiguredUnderTwoNamesCountsOnceWhenBothWereMet() {
         List<Endpoint> four = List.of(place(1), place(2), place(3), ALIAS);
 
-        SentinelQuorum roster =
+        SentinelQuorum quorum =
                 SentinelQuorum.of(four, heard(3, 1, 2, 3), Map.of(ALIAS, sentinel(1)), SentinelQuorum.NONE);
 
-        assertThat(roster.size()).isEqualTo(3);
+        assertThat(quorum.size()).isEqualTo(3);
     }
 
     @Test
     void twoNamesOfOneSentinelDoNotHideThoseThatAreNotConfigured() {
         List<Endpoint> four = List.of(place(1), place(2), place(3), ALIAS);
 
-        SentinelQuorum roster =
+        SentinelQuorum quorum =
                 SentinelQuorum.of(four, heard(5, 1, 2), Map.of(ALIAS, sentinel(1)), SentinelQuorum.NONE);
 
-        assertThat(roster.size()).isEqualTo(5);
+        assertThat(quorum.size()).isEqualTo(5);
     }
 
     @Test
@@ -132,16 +132,16 @@ class SentinelQuorumTest {
 
     @Test
     void aPlaceThatIsNotConfiguredAnyMoreIsForgotten() {
-        SentinelQuorum roster = roster(heard(3, 1, 2, 3), Map.of(place(9), sentinel(9)));
+        SentinelQuorum quorum = roster(heard(3, 1, 2, 3), Map.of(place(9), sentinel(9)));
 
-        assertThat(roster.size()).isEqualTo(3);
+        assertThat(quorum.size()).isEqualTo(3);
     }
 
     @Test
     void oneUnderTwoNamesHasOneVoiceUntilItsOwnConnectionIsLost() {
         FailoverFixture scene = FailoverFixture.calm();
         scene.says(1, ALIAS, FailoverFixture.NEW, 2, others(1, 3));
-        assertThat(scene.follower().heard().get(sentinel(1)).view().address()).isEqualTo(OLD);
+        assertThat(scene.follower().heard().get(sentinel(1)).reply().address()).isEqualTo(OLD);
 
         scene.then(new SentinelObservation.Lost(scene.now(), sentinel(1), ALIAS));
         assertThat(scene.follower().heard()).containsKey(sentinel(1));
@@ -182,7 +182,7 @@ class SentinelQuorumTest {
                 .says(1, rogue, FailoverFixture.NEW, 9, Map.of())
                 .names(1, OLD, 1);
 
-        assertThat(scene.follower().heard().get(sentinel(1)).view().address()).isEqualTo(OLD);
+        assertThat(scene.follower().heard().get(sentinel(1)).reply().address()).isEqualTo(OLD);
     }
 
     @Test

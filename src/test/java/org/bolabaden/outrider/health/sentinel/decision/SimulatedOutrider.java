@@ -19,7 +19,7 @@ final class SimulatedOutrider {
     interface Witness {
         void stepped(
                 SimulatedOutrider outrider,
-                SentinelObservation signal,
+                SentinelObservation observation,
                 SentinelPrimaryState before,
                 SentinelPrimaryState after);
     }
@@ -32,7 +32,7 @@ final class SimulatedOutrider {
     final int id;
     private final World world;
     private final Directory directory;
-    private final TrackedService followed;
+    private final TrackedService tracked;
     private final BiFunction<FailoverInput, Set<Endpoint>, FailoverDecision> election;
     private final Witness witness;
     private final List<SentinelLink> links = new ArrayList<>();
@@ -47,19 +47,19 @@ final class SimulatedOutrider {
             int id,
             World world,
             Directory directory,
-            TrackedService followed,
+            TrackedService tracked,
             BiFunction<FailoverInput, Set<Endpoint>, FailoverDecision> election,
             Witness witness) {
         this.id = id;
         this.world = world;
         this.directory = directory;
-        this.followed = followed;
+        this.tracked = tracked;
         this.election = election;
         this.witness = witness;
         asked = new long[world.redis().size()];
         answered = new long[world.redis().size()];
-        follower = SentinelPrimaryState.begin(followed, LastPrimaryDecision.NONE, FailoverHistory.NONE, at());
-        followed.sentinels().forEach(this::link);
+        follower = SentinelPrimaryState.begin(tracked, LastPrimaryDecision.NONE, FailoverHistory.NONE, at());
+        tracked.sentinels().forEach(this::link);
         world.time().in(1L + id, () -> world.time().every(PULSE, this::pulse));
     }
 
@@ -87,7 +87,7 @@ final class SimulatedOutrider {
 
     /** Starts again, from what is on disk, or from nothing. */
     void restart(boolean forgetting) {
-        restart(forgetting ? LastPrimaryDecision.NONE : follower.standing());
+        restart(forgetting ? LastPrimaryDecision.NONE : follower.lastDecision());
     }
 
     /** Starts again, from that. */
@@ -95,7 +95,7 @@ final class SimulatedOutrider {
         life++;
         Arrays.fill(answered, world.now());
         links.forEach(SentinelLink::drop);
-        follower = SentinelPrimaryState.begin(followed, disk, FailoverHistory.NONE, at());
+        follower = SentinelPrimaryState.begin(tracked, disk, FailoverHistory.NONE, at());
     }
 
     /** {@code outrider forget-primary}. */
@@ -112,11 +112,11 @@ final class SimulatedOutrider {
         links.forEach(link -> link.published(sentinel, event));
     }
 
-    void step(SentinelObservation signal) {
+    void step(SentinelObservation observation) {
         SentinelPrimaryState before = follower;
-        follower = follower.next(signal, election);
-        witness.stepped(this, signal, before, follower);
-        if (signal instanceof SentinelObservation.Viewed seen) {
+        follower = follower.next(observation, election);
+        witness.stepped(this, observation, before, follower);
+        if (observation instanceof SentinelObservation.Viewed seen) {
             seen.others().forEach(this::discover);
         }
     }
@@ -134,7 +134,7 @@ final class SimulatedOutrider {
         long period = follower.urgent() ? PULSE : PERIOD;
         List.copyOf(links).forEach(link -> link.pulse(period));
         world.redis().stream()
-                .filter(redis -> followed.listed().containsKey(World.redisAt(redis.id)))
+                .filter(redis -> tracked.listed().containsKey(World.redisAt(redis.id)))
                 .forEach(redis -> {
                     if (world.now() - asked[redis.id] >= period) {
                         ask(redis);
@@ -167,7 +167,7 @@ final class SimulatedOutrider {
         });
     }
 
-    /** Whether it answered a question that was asked later than that, or was not listened to all the time. */
+    /** Whether it answered a request that was asked later than that, or was not listened to all the time. */
     boolean heardSince(int redis, long then) {
         return answered[redis] > then;
     }
@@ -181,6 +181,6 @@ final class SimulatedOutrider {
     }
 
     Map<Endpoint, BackendId> listed() {
-        return followed.listed();
+        return tracked.listed();
     }
 }

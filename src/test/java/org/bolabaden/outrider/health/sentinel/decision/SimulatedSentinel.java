@@ -269,7 +269,7 @@ final class SimulatedSentinel {
         }
     }
 
-    /** An answer to {@code INFO}. */
+    /** A response to {@code INFO}. */
     void informed(int redis, int said, long saidFor) {
         if (tilted() || redis == master()) {
             return;
@@ -286,8 +286,8 @@ final class SimulatedSentinel {
             return;
         }
         boolean sane = !down() && eyes.says(master(), SimulatedRedis.MASTER) && !failingOver();
-        long patience = said == SimulatedRedis.MASTER ? CONVERT_AFTER : FAILOVER_TIMEOUT;
-        if (sane && said != master() && saidFor > patience) {
+        long timeout = said == SimulatedRedis.MASTER ? CONVERT_AFTER : FAILOVER_TIMEOUT;
+        if (sane && said != master() && saidFor > timeout) {
             world.published(this, new SentinelEvent.Other(World.MASTER, "+convert-to-slave"));
             world.command(this, redis, master());
         }

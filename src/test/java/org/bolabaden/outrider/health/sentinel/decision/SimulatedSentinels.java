@@ -13,7 +13,10 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.support.names.Endpoint;
 
-/** The simulated sentinels and Redis of {@link World} as a part of a larger world, with a follower for each node of that. */
+/**
+ * The simulated sentinels and Redis of {@link World} as a part of a larger world, with a follower for each node of
+ * that.
+ */
 public final class SimulatedSentinels {
     /** The service whose primary they decide on. */
     public static final ServiceName SERVICE = new ServiceName("redis-main");
@@ -26,7 +29,7 @@ public final class SimulatedSentinels {
      * A world of which faults befall it by itself for the first 25 s.
      *
      * @param nodes how many follow
-     * @param credulous whether they believe a single sentinel: a mistake that is to be found
+     * @param credulous whether they believe a single sentinel: an error that is to be found
      * @param faults whether there are any
      */
     public SimulatedSentinels(long seed, int nodes, boolean credulous, boolean faults) {
@@ -53,15 +56,15 @@ public final class SimulatedSentinels {
         for (int i = 0; i < schedule.redis(); i++) {
             listed.put(World.redisAt(i), new BackendId(SERVICE, World.redisAt(i)));
         }
-        TrackedService followed = new TrackedService(
-                SERVICE, World.MASTER, directory.configured(), listed, schedule.isolationTime());
+        TrackedService tracked =
+                new TrackedService(SERVICE, World.MASTER, directory.configured(), listed, schedule.isolationTime());
         for (int i = 0; i < nodes; i++) {
             world.outriders()
                     .add(new SimulatedOutrider(
                             i,
                             world,
                             directory,
-                            followed,
+                            tracked,
                             credulous ? BrokenElection.WITH_A_MAJORITY_OF_ONE : FailoverRules::decide,
                             invariants));
             if (schedule.silent() >= 0) {
@@ -132,13 +135,13 @@ public final class SimulatedSentinels {
         try {
             PrimaryStateFile memory = PrimaryStateFile.read(file);
             found = memory.services().containsKey(SERVICE)
-                    ? memory.services().get(SERVICE).standing()
+                    ? memory.services().get(SERVICE).lastDecision()
                     : LastPrimaryDecision.NONE;
         } catch (IOException unreadable) {
             found = LastPrimaryDecision.NONE;
         }
         SimulatedOutrider outrider = world.outriders().get(node);
-        if (!found.equals(outrider.follower().standing())) {
+        if (!found.equals(outrider.follower().lastDecision())) {
             // What it had decided last was not written, and so was never in force.
             invariants.forget(node);
         }

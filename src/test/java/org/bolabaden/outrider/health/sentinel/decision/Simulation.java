@@ -16,8 +16,8 @@ final class Simulation {
     /**
      * How a run ended.
      *
-     * @param agreed whether the right one was offered in the end; if not, the sentinels themselves did not agree on one that
-     *     works, or not for long enough
+     * @param agreed whether the right one was offered in the end; if not, the sentinels themselves did not agree on one
+     *     that works, or not for long enough
      * @param seen what happened in it
      * @param actions what the operator did afterwards
      */
@@ -26,7 +26,7 @@ final class Simulation {
     private static final ServiceName SERVICE = new ServiceName("redis-main");
     private static final long HEALING = 30_000;
     private static final long CALM = 15_000;
-    private static final long PATIENCE = 120_000;
+    private static final long TIMEOUT = 120_000;
 
     private final Schedule schedule;
     private final World world;
@@ -38,10 +38,10 @@ final class Simulation {
         world = new World(schedule, random);
         invariants = new Invariants(world);
         Directory directory = new Directory(schedule, random);
-        TrackedService followed = new TrackedService(
-                SERVICE, World.MASTER, directory.configured(), listed(), schedule.isolationTime());
+        TrackedService tracked =
+                new TrackedService(SERVICE, World.MASTER, directory.configured(), listed(), schedule.isolationTime());
         for (int i = 0; i < schedule.outriders(); i++) {
-            world.outriders().add(new SimulatedOutrider(i, world, directory, followed, election, invariants));
+            world.outriders().add(new SimulatedOutrider(i, world, directory, tracked, election, invariants));
             if (schedule.silent() >= 0) {
                 world.wires().silence(schedule.silent(), world.nodeOfOutrider(i));
             }
@@ -71,7 +71,7 @@ final class Simulation {
         world.redis().stream().filter(one -> !one.up()).forEach(one -> one.up(true));
         long calmSince = world.now();
         Optional<Integer> agreed = agreed();
-        while (world.now() < healed + PATIENCE) {
+        while (world.now() < healed + TIMEOUT) {
             world.time().runUntil(world.now() + 1_000);
             if (!agreed().equals(agreed)) {
                 agreed = agreed();
@@ -128,7 +128,7 @@ final class Simulation {
                 throw new Invariants.Violation("6 " + World.redisAt(primary) + " is agreed on and not offered: "
                         + outrider.follower().primary() + "; "
                         + outrider.follower().ruling() + "; "
-                        + outrider.follower().standing() + "; roster "
+                        + outrider.follower().lastDecision() + "; roster "
                         + outrider.follower().roster().size());
             }
         }

@@ -9,7 +9,9 @@ import org.bolabaden.outrider.health.sentinel.replies.SentinelEvent;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelId;
 import org.bolabaden.outrider.support.names.Endpoint;
 
-/** The sentinels and the Redis of one run, and the wires between them. Nodes are numbered: sentinels, Redis, Outriders. */
+/**
+ * The sentinels and the Redis of one run, and the wires between them. Nodes are numbered: sentinels, Redis, Outriders.
+ */
 final class World {
     static final String MASTER = "redis-main";
     private static final int MAX = 8;

@@ -94,8 +94,9 @@ class FailoverRisksTest {
         return List.copyOf(peers.values());
     }
 
-    private void says(Endpoint at, SentinelMasterReply view, int quorum, List<SentinelFailoverReadiness.Peer> peers) {
-        said.put(at, new SentinelFailoverReadiness(view, quorum, attached.size(), Optional.of(peers), List.of(), CALM));
+    private void says(Endpoint at, SentinelMasterReply reply, int quorum, List<SentinelFailoverReadiness.Peer> peers) {
+        said.put(
+                at, new SentinelFailoverReadiness(reply, quorum, attached.size(), Optional.of(peers), List.of(), CALM));
     }
 
     private void stops(Endpoint at, String why) {

@@ -19,7 +19,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Simulates every placement of up to five Sentinels on four hosts, seen from each host, under every cut. The primary is on host 1. */
+/**
+ * Simulates every placement of up to five Sentinels on four hosts, seen from each host, under every cut. The primary is
+ * on host 1.
+ */
 class CutOffPaceTest {
     private static final List<Integer> HOSTS = List.of(1, 2, 3, 4);
     private static final List<Set<Integer>> SIDES_OF_THE_PRIMARY = List.of(
@@ -87,7 +90,10 @@ class CutOffPaceTest {
                                         .toList()));
     }
 
-    /** A node that asks as often as its tracker wants. It begins just after an acknowledgement, when a cut stays hidden longest. */
+    /**
+     * A node that asks as often as its tracker wants. It begins just after an acknowledgement, when a cut stays hidden
+     * longest.
+     */
     private static final class Node {
         private final List<Integer> sentinels;
         private final List<Endpoint> places;
@@ -129,7 +135,7 @@ class CutOffPaceTest {
     @Test
     void questionsToThePrimaryFallIntoStepWithoutALongerPause() {
         long asked = 70;
-        for (int question = 0; question < 100; question++) {
+        for (int request = 0; request < 100; request++) {
             long answered = asked + 2;
             Duration untilShared = Duration.ofMillis(200 - answered % 200);
             long pause = RolePollingSession.closePause(2, untilShared).toMillis();

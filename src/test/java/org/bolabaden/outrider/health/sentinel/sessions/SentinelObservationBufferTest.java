@@ -38,7 +38,7 @@ class SentinelObservationBufferTest {
 
         @Override
         public void onNext(Message<SentinelObservationMessage> message) {
-            taken.add(message.getPayload().signal().at().getEpochSecond());
+            taken.add(message.getPayload().observation().at().getEpochSecond());
         }
 
         @Override

@@ -28,14 +28,16 @@ class SentinelObservationSequencerTest {
     private final List<SentinelObservation> passed = new ArrayList<>();
     private boolean room = true;
     private final SentinelObservationSequencer relay =
-            new SentinelObservationSequencer(PLACE, signal -> room && passed.add(signal));
+            new SentinelObservationSequencer(PLACE, observation -> room && passed.add(observation));
 
     private boolean viewed(SentinelId id) {
         return relay.viewed(NOW, id, VIEW, Map.of());
     }
 
     private List<String> kinds() {
-        return passed.stream().map(signal -> signal.getClass().getSimpleName()).toList();
+        return passed.stream()
+                .map(observation -> observation.getClass().getSimpleName())
+                .toList();
     }
 
     @Test

@@ -26,18 +26,18 @@ class AgentCheckReplyTest {
     private static final NodeName SELF = new NodeName("node1");
     private static final Backend BACKEND = TestBackends.peer("site", "node2", 80);
 
-    private static Optional<String> asked(String question, ServerPlan.Admin admin, int weight, Drains drains) {
+    private static Optional<String> asked(String request, ServerPlan.Admin admin, int weight, Drains drains) {
         Service service = TestBackends.service(BACKEND);
         ServerPlan server = ServerPlans.of(
                 BACKEND, admin, new Weight(weight), ServerPlan.Role.ACTIVE, Optional.empty(), "its check\nfailed");
         Plan plan = new Plan(
                 1,
                 Map.of(service.name(), new ServicePlan(service, List.of(server), Optional.empty(), Map.of(), false)));
-        return AgentCheckReply.to(question, SELF, plan, drains, Drains.NONE);
+        return AgentCheckReply.to(request, SELF, plan, drains, Drains.NONE);
     }
 
-    private static Optional<String> asked(String question, Drains drains) {
-        return asked(question, ServerPlan.Admin.READY, 100, drains);
+    private static Optional<String> asked(String request, Drains drains) {
+        return asked(request, ServerPlan.Admin.READY, 100, drains);
     }
 
     private static Drains drained(String node) {
@@ -66,10 +66,10 @@ class AgentCheckReplyTest {
 
     @Test
     void aBackendHasItsShareOrIsDrainedOrIsDownAndWhy() {
-        String question = "site/node2:80\r\n";
-        assertThat(asked(question, ServerPlan.Admin.READY, 25, Drains.NONE)).contains("up 25%\n");
-        assertThat(asked(question, ServerPlan.Admin.DRAIN, 0, Drains.NONE)).contains("up 0%\n");
-        assertThat(asked(question, ServerPlan.Admin.MAINT, 100, Drains.NONE)).contains("down #its check failed\n");
+        String request = "site/node2:80\r\n";
+        assertThat(asked(request, ServerPlan.Admin.READY, 25, Drains.NONE)).contains("up 25%\n");
+        assertThat(asked(request, ServerPlan.Admin.DRAIN, 0, Drains.NONE)).contains("up 0%\n");
+        assertThat(asked(request, ServerPlan.Admin.MAINT, 100, Drains.NONE)).contains("down #its check failed\n");
         assertThat(asked("site/node2:81", ServerPlan.Admin.READY, 100, Drains.NONE))
                 .isEmpty();
     }

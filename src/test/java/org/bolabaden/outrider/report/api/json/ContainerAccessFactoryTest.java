@@ -7,8 +7,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.RegistrySection;
+import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.config.registry.settings.TcpBindAddresses;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
@@ -19,11 +19,7 @@ import org.junit.jupiter.api.Test;
 /** The lines with which a container reaches a tcp service, and what keeps them from working. */
 class ContainerAccessFactoryTest {
     private static final Service DB = Service.ofContainers(
-            new ServiceName("db"),
-            RegistrySection.TCP,
-            OptionalInt.of(5432),
-            List.of(),
-            CopyPolicy.UNSAID);
+            new ServiceName("db"), RegistrySection.TCP, OptionalInt.of(5432), List.of(), CopyPolicy.UNSAID);
 
     private static ContainerAccess access(List<String> bound, Cause... causes) {
         return new ContainerAccessFactory(

@@ -30,7 +30,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Receivers as watcher.yaml names them: a real Alertmanager, and for hosted services the requests and answers of their published APIs. */
+/**
+ * Receivers as watcher.yaml names them: a real Alertmanager, and for hosted services the requests and answers of their
+ * published APIs.
+ */
 @Tag("slow")
 class ChannelsTest {
     @TempDir
@@ -114,8 +117,8 @@ class ChannelsTest {
             telegram: {url: "URL", token_file: token, chat: "@ourchannel"} | {"ok":false,"error_code":429,"parameters":{"retry_after":7}}
             matrix: {url: "URL", token_file: token, room: "!a:b.org"} | {"errcode":"M_LIMIT_EXCEEDED","retry_after_ms":7000}
             """)
-    void aLimitIsWaitedFor(String written, String answer) throws Exception {
-        server.answers(429, Map.of(), answer);
+    void aLimitIsWaitedFor(String written, String response) throws Exception {
+        server.answers(429, Map.of(), response);
 
         assertThat(((DeliveryOutcome.Failed) deliver(written)).retryAfter()).contains(Duration.ofSeconds(7));
     }

@@ -13,11 +13,11 @@ class DeliveryRetryScheduleTest {
     @ParameterizedTest
     @CsvSource({"LIMITED, 10", "REFUSED, 16", "SERVER_ERROR, 65", "NO_ANSWER, 80"})
     void anHourOfAnOutageHasFewAttempts(DeliveryOutcome.Failure failure, int most) {
-        DeliveryOutcome.Failed answer = new DeliveryOutcome.Failed("", Optional.empty(), failure);
+        DeliveryOutcome.Failed response = new DeliveryOutcome.Failed("", Optional.empty(), failure);
         int attempts = 0;
         for (Instant now = Instant.EPOCH;
                 now.getEpochSecond() < 3_600;
-                now = new DeliveryRetrySchedule(attempts, answer, now).next(true, now)) {
+                now = new DeliveryRetrySchedule(attempts, response, now).next(true, now)) {
             attempts++;
         }
 

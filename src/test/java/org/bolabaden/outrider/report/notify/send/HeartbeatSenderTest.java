@@ -89,9 +89,9 @@ class HeartbeatSenderTest {
     @ParameterizedTest
     @CsvSource({"WELL,true", "PLANNED,true", "DOWN,false"})
     void aNodeServesUnlessAllItsServicesAreDown(Condition other, boolean serves) {
-        Overview verdict =
+        Overview overview =
                 new Overview(Condition.DOWN, "", List.of(), Map.of("wiki", Condition.DOWN, "shop", other), Map.of());
 
-        assertThat(HeartbeatSender.showsService(verdict)).isEqualTo(serves);
+        assertThat(HeartbeatSender.showsService(overview)).isEqualTo(serves);
     }
 }

@@ -40,9 +40,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** From the event log to receivers that work, fail and hang. */
 @Tag("slow")
 class NotificationDispatcherTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-    // The answer of Apprise 1.13 for two targets, of which the second fails. The gap is for what it logs of the first.
+    // The response of Apprise 1.13 for two targets, of which the second fails. The gap is for what it logs of the
+    // first.
     private static final String APPRISE_424 = """
             {"error": "One or more notification could not be sent", "details": [\
             ["INFO", "2026-12-26 07:54:57,265", "Notifying 2 service(s) with threads."], %s, \
@@ -132,7 +133,7 @@ class NotificationDispatcherTest {
     }
 
     private void awaitSent(String path, int messages) {
-        await().atMost(PATIENCE).until(() -> sent(path).size() >= messages);
+        await().atMost(TIMEOUT).until(() -> sent(path).size() >= messages);
     }
 
     private double count(String receiver, String result) {
@@ -165,7 +166,7 @@ class NotificationDispatcherTest {
         assertThat(sent("/hook").get(1).path("items")).hasSize(2);
         assertThat(sent("/hook").get(1).path("items").get(0).path("kind").asText())
                 .isEqualTo("over");
-        await().atMost(PATIENCE).until(() -> count("hook", "success") == 2);
+        await().atMost(TIMEOUT).until(() -> count("hook", "success") == 2);
     }
 
     @Test
@@ -177,7 +178,7 @@ class NotificationDispatcherTest {
         awaitSent("/hook", 2);
         events.emit(down("node2:80"));
         server.answers(200, Map.of(), "ok");
-        await().atMost(PATIENCE).until(() -> !emitted("notification_recovered").isEmpty());
+        await().atMost(TIMEOUT).until(() -> !emitted("notification_recovered").isEmpty());
 
         assertThat(emitted("notification_failed")).hasSize(1);
         assertThat(emitted("notification_failed").getFirst().backend()).contains("hook");
@@ -195,7 +196,7 @@ class NotificationDispatcherTest {
         awaitSent("/hook", 1);
         server.answers(200, Map.of(), "ok");
 
-        await().atMost(PATIENCE).until(() -> count("hook", "success") == 1);
+        await().atMost(TIMEOUT).until(() -> count("hook", "success") == 1);
 
         assertThat(emitted("notification_failed")).isEmpty();
     }
@@ -212,7 +213,7 @@ class NotificationDispatcherTest {
         server.answers(status, Map.of(), body);
         notifications.follow(List.of(channel(NotificationReceiver.Messenger.MATTERMOST)));
         events.emit(down("node1:80"));
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(notifications.causes(Instant.now()))
                         .extracting(Cause::title)
                         .containsExactly("alerts cannot be delivered to the receiver channel"));
@@ -224,7 +225,7 @@ class NotificationDispatcherTest {
         server.answers(200, Map.of(), "ok");
         notifications.follow(List.of(channel(NotificationReceiver.Messenger.TEAMS)));
 
-        await().atMost(PATIENCE).until(() -> notifications.causes(Instant.now()).isEmpty());
+        await().atMost(TIMEOUT).until(() -> notifications.causes(Instant.now()).isEmpty());
     }
 
     @Test
@@ -247,7 +248,7 @@ class NotificationDispatcherTest {
         for (int i = 0; i < 10_000; i++) {
             events.emit(down("node2:" + i));
         }
-        await().atMost(PATIENCE).until(() -> quick.posted().size() >= 2);
+        await().atMost(TIMEOUT).until(() -> quick.posted().size() >= 2);
 
         assertThat(emitted("notification_failed")).isEmpty();
         quick.close();
@@ -258,7 +259,7 @@ class NotificationDispatcherTest {
         notifications.follow(List.of(receiver("hook", "/old", Duration.ZERO)));
         events.emit(down("node1:80"));
         awaitSent("/old", 1);
-        await().atMost(PATIENCE).until(() -> count("hook", "success") == 1);
+        await().atMost(TIMEOUT).until(() -> count("hook", "success") == 1);
 
         notifications.follow(List.of(receiver("hook", "/new", Duration.ZERO)));
         events.emit(up("node1:80"));
@@ -280,9 +281,9 @@ class NotificationDispatcherTest {
         notifications.follow(List.of(channel(NotificationReceiver.Messenger.APPRISE)));
 
         events.emit(down("node1:80"));
-        await().atMost(PATIENCE).until(() -> !emitted("notification_failed").isEmpty());
+        await().atMost(TIMEOUT).until(() -> !emitted("notification_failed").isEmpty());
         events.emit(down("node2:80"));
-        await().atMost(PATIENCE).until(() -> !about("node2:80").isEmpty());
+        await().atMost(TIMEOUT).until(() -> !about("node2:80").isEmpty());
 
         assertThat(about("node1:80")).singleElement().returns("info", posted -> posted.header("X-apprise-log-level"));
         assertThat(emitted("notification_failed").getFirst().reason().orElseThrow())
@@ -297,7 +298,7 @@ class NotificationDispatcherTest {
 
         events.emit(down("node1:80"));
 
-        await().atMost(PATIENCE).until(() -> about("node1:80").size() >= 2);
+        await().atMost(TIMEOUT).until(() -> about("node1:80").size() >= 2);
     }
 
     @Test
@@ -306,9 +307,9 @@ class NotificationDispatcherTest {
         notifications.follow(List.of(channel(NotificationReceiver.Messenger.MATRIX)));
 
         events.emit(down("node1:80"));
-        await().atMost(PATIENCE).until(() -> about("node1:80").size() >= 2);
+        await().atMost(TIMEOUT).until(() -> about("node1:80").size() >= 2);
         events.emit(down("node2:80"));
-        await().atMost(PATIENCE).until(() -> !about("node2:80").isEmpty());
+        await().atMost(TIMEOUT).until(() -> !about("node2:80").isEmpty());
 
         String first = server.posted().getFirst().path();
         assertThat(server.posted().get(1).path()).isEqualTo(first);

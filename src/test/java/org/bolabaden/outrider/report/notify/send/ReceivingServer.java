@@ -21,7 +21,7 @@ public final class ReceivingServer implements AutoCloseable {
     private final HttpServer server;
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final List<Posted> posted = new CopyOnWriteArrayList<>();
-    private volatile Answer answer = new Answer(200, Map.of(), "ok");
+    private volatile Answer response = new Answer(200, Map.of(), "ok");
     private volatile boolean hangs;
 
     /** A request as it came. */
@@ -62,7 +62,7 @@ public final class ReceivingServer implements AutoCloseable {
         if (hangs) {
             return;
         }
-        Answer now = answer;
+        Answer now = response;
         now.headers().forEach(exchange.getResponseHeaders()::add);
         byte[] bytes = now.body().getBytes(StandardCharsets.UTF_8);
         exchange.sendResponseHeaders(now.status(), bytes.length == 0 ? -1 : bytes.length);
@@ -72,7 +72,7 @@ public final class ReceivingServer implements AutoCloseable {
 
     /** From now on it answers so. */
     public void answers(int status, Map<String, String> headers, String body) {
-        answer = new Answer(status, headers, body);
+        response = new Answer(status, headers, body);
         hangs = false;
     }
 

@@ -26,17 +26,17 @@ final class AccountLogin {
 
     private AccountLogin() {}
 
-    static Login at(AcmeClient authority, AcmeSession open) throws AcmeException, OrderException {
-        if (authority.accountUrl().isPresent()) {
-            return open.session().login(AcmeSession.url(authority.accountUrl().get()), authority.account());
+    static Login at(AcmeClient ca, AcmeSession session) throws AcmeException, OrderException {
+        if (ca.accountUrl().isPresent()) {
+            return session.session().login(AcmeSession.url(ca.accountUrl().get()), ca.account());
         }
-        if (authority.external().isEmpty()) {
-            return withContact(authority).createLogin(open.session());
+        if (ca.external().isEmpty()) {
+            return withContact(ca).createLogin(session.session());
         }
         try {
-            return bind(withContact(authority), authority.external().get(), open);
+            return bind(withContact(ca), ca.external().get(), session);
         } catch (OrderException refusal) {
-            Optional<Login> existing = lookUp(authority, open);
+            Optional<Login> existing = lookUp(ca, session);
             if (existing.isEmpty()) {
                 throw refusal;
             }
@@ -44,22 +44,18 @@ final class AccountLogin {
         }
     }
 
-    private static AccountBuilder withContact(AcmeClient authority) {
-        return new AccountBuilder()
-                .addEmail(authority.email())
-                .agreeToTermsOfService()
-                .useKeyPair(authority.account());
+    private static AccountBuilder withContact(AcmeClient ca) {
+        return new AccountBuilder().addEmail(ca.email()).agreeToTermsOfService().useKeyPair(ca.account());
     }
 
     /**
-     * Finds an account whose binding key is spent or gone, and whose URL was not stored. step-ca refuses a look-up with a contact, and
-     * ZeroSSL one without.
+     * Finds an account whose binding key is spent or gone, and whose URL was not stored. step-ca refuses a look-up with
+     * a contact, and ZeroSSL one without.
      */
-    private static Optional<Login> lookUp(AcmeClient authority, AcmeSession open) throws AcmeException {
-        for (AccountBuilder form :
-                List.of(new AccountBuilder().useKeyPair(authority.account()), withContact(authority))) {
+    private static Optional<Login> lookUp(AcmeClient ca, AcmeSession session) throws AcmeException {
+        for (AccountBuilder form : List.of(new AccountBuilder().useKeyPair(ca.account()), withContact(ca))) {
             try {
-                return Optional.of(form.onlyExisting().createLogin(open.session()));
+                return Optional.of(form.onlyExisting().createLogin(session.session()));
             } catch (AcmeServerException refusal) {
                 if (type(refusal).equals("accountDoesNotExist")) {
                     break;
@@ -71,15 +67,15 @@ final class AccountLogin {
         return Optional.empty();
     }
 
-    private static Login bind(AccountBuilder account, ExternalAccount external, AcmeSession open)
+    private static Login bind(AccountBuilder account, ExternalAccount external, AcmeSession session)
             throws AcmeException, OrderException {
         try {
             // acme4j would choose the algorithm by the key's length, but not every CA accepts more than HS256.
             return account.withKeyIdentifier(external.keyId(), key(external.keyFile()))
                     .withMacAlgorithm("HS256")
-                    .createLogin(open.session());
+                    .createLogin(session.session());
         } catch (AcmeServerException refusal) {
-            OrderException failure = open.failure(refusal, OrderException.Kind.LOCAL);
+            OrderException failure = session.failure(refusal, OrderException.Kind.LOCAL);
             throw BAD_BINDING.contains(type(refusal))
                     ? OrderException.local(failure.reason(), CHECK_EXTERNAL)
                     : failure;

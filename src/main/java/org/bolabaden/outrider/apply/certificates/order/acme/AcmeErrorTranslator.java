@@ -14,11 +14,11 @@ import org.bolabaden.outrider.support.observe.PrintableText;
 import org.shredzone.acme4j.Problem;
 import org.shredzone.acme4j.exception.AcmeServerException;
 
-/** Explains a failure of the ACME authority, with the remedy. */
+/** Explains a failure of the CA, with the remedy. */
 public final class AcmeErrorTranslator {
     public static final String TRIED_AGAIN = "the request is tried again later";
 
-    private static final int LONGEST_DETAIL = 300;
+    private static final int MAX_DETAIL = 300;
     private static final String NO_ACCOUNT = "accountDoesNotExist";
     private static final Set<String> UNANSWERED =
             Set.of("connection", "dns", "tls", "unauthorized", "incorrectResponse");
@@ -32,30 +32,30 @@ public final class AcmeErrorTranslator {
      * @param reached the kind of failure that applies at the step that the order has reached
      */
     static OrderException of(Throwable thrown, URI directory, Kind reached, Duration retryAfter) {
-        String authority = "the CA at " + directory.getAuthority();
+        String ca = "the CA at " + directory.getAuthority();
         return switch (thrown) {
             case AcmeServerException refusal -> refused(refusal.getProblem(), reached, retryAfter);
             case SSLHandshakeException untrusted ->
                 new OrderException(
                         reached,
-                        authority + " shows a certificate that this node does not trust",
+                        ca + " shows a certificate that this node does not trust",
                         "add its issuer to certificates.ca_file or to the host's CAs, and check this node's clock",
                         retryAfter);
             case SocketTimeoutException late ->
-                new OrderException(reached, authority + " did not answer in time", CHECK_REACHABILITY, retryAfter);
+                new OrderException(reached, ca + " did not answer in time", CHECK_REACHABILITY, retryAfter);
             case UnknownHostException unknown ->
                 new OrderException(
                         reached,
-                        authority + " cannot be reached: its host name does not resolve",
+                        ca + " cannot be reached: its host name does not resolve",
                         CHECK_REACHABILITY,
                         retryAfter);
             case ConnectException closed ->
-                new OrderException(reached, authority + " cannot be reached", CHECK_REACHABILITY, retryAfter);
+                new OrderException(reached, ca + " cannot be reached", CHECK_REACHABILITY, retryAfter);
             default ->
                 thrown.getCause() == null
                         ? new OrderException(
                                 reached,
-                                authority + " failed: " + line(VertxHttpClient.words(thrown)),
+                                ca + " failed: " + line(VertxHttpClient.words(thrown)),
                                 CHECK_REACHABILITY,
                                 retryAfter)
                         : of(thrown.getCause(), directory, reached, retryAfter);
@@ -63,7 +63,7 @@ public final class AcmeErrorTranslator {
     }
 
     /**
-     * Converts an ACME problem document. An internal error of the authority does not count as a refusal of the order.
+     * Converts an ACME problem document. An internal error of the CA does not count as a refusal of the order.
      */
     static OrderException refused(Problem problem, Kind reached, Duration retryAfter) {
         String type = line(problem.getType().toString().replaceFirst(".*:", ""));
@@ -80,28 +80,28 @@ public final class AcmeErrorTranslator {
                 .ofProblem(meaning);
     }
 
-    /** Returns true if the authority has closed this node's account, or has forgotten it. */
+    /** Returns true if the CA has closed this node's account, or has forgotten it. */
     public static boolean isAccountClosed(OrderException failure) {
         return failure.problem().equals(NO_ACCOUNT);
     }
 
-    /** Returns true if a failed question about an order says nothing of that order. */
+    /** Returns true if a failed request about an order says nothing of that order. */
     public static boolean isTemporary(OrderException failure) {
         return failure.kind() == Kind.LOCAL || Set.of("rateLimited", "badNonce").contains(failure.problem());
     }
 
-    /** Returns true if an attempt has ended without the authority's refusal, so that its order may still succeed. */
+    /** Returns true if an attempt has ended without the CA's refusal, so that its order may still succeed. */
     public static boolean isUndecided(OrderException failure) {
         return failure.problem().isEmpty() || failure.problem().equals("serverInternal");
     }
 
-    /** Returns true if the authority looked for the answer to a challenge, and did not get it. */
+    /** Returns true if the CA looked for the response to a challenge, and did not get it. */
     public static boolean isUnanswered(OrderException failure) {
         return UNANSWERED.contains(failure.problem());
     }
 
     private static String line(String foreign) {
-        return PrintableText.line(foreign, LONGEST_DETAIL);
+        return PrintableText.line(foreign, MAX_DETAIL);
     }
 
     private static String remedy(String type) {

@@ -25,23 +25,23 @@ import javax.net.ssl.SSLSession;
 import org.bolabaden.outrider.support.http.BlockingHttpClient;
 import org.bolabaden.outrider.support.time.Deadline;
 
-/** Gives acme4j a {@link BlockingHttpClient} in the shape that it expects, so that any address of the authority serves. */
+/** Gives acme4j a {@link BlockingHttpClient} in the shape that it expects, so that any address of the CA serves. */
 final class AcmeHttpClientAdapter extends HttpClient {
-    private static final int LONGEST_ANSWER = 1024 * 1024;
+    private static final int MAX_RESPONSE = 1024 * 1024;
     private static final int MAX_REDIRECTS = 5;
     private static final Set<Integer> REDIRECTS = Set.of(301, 302, 303, 307, 308);
 
     private final SSLContext tls;
     private final BlockingHttpClient caller;
     private final Duration perRequest;
-    private final Deadline end;
+    private final Deadline deadline;
 
-    /** Creates a client whose requests all end by {@code end}. */
-    AcmeHttpClientAdapter(SSLContext tls, Duration perRequest, Deadline end) {
+    /** Creates a client whose requests all end by {@code deadline}. */
+    AcmeHttpClientAdapter(SSLContext tls, Duration perRequest, Deadline deadline) {
         this.tls = tls;
-        this.caller = new BlockingHttpClient(tls::getSocketFactory, LONGEST_ANSWER);
+        this.caller = new BlockingHttpClient(tls::getSocketFactory, MAX_RESPONSE);
         this.perRequest = perRequest;
-        this.end = end;
+        this.deadline = deadline;
     }
 
     private record Answer<T>(HttpRequest request, URI uri, int statusCode, HttpHeaders headers, T body)
@@ -69,7 +69,7 @@ final class AcmeHttpClientAdapter extends HttpClient {
         Map<String, String> headers = new HashMap<>();
         request.headers().map().forEach((name, values) -> headers.put(name, String.join(", ", values)));
         byte[] body = request.bodyPublisher().map(AcmeHttpClientAdapter::bytes).orElse(new byte[0]);
-        Deadline due = perRequest.compareTo(end.remaining()) < 0 ? Deadline.after(perRequest) : end;
+        Deadline due = perRequest.compareTo(deadline.remaining()) < 0 ? Deadline.after(perRequest) : deadline;
         URI url = request.uri();
         for (int redirects = 0; ; redirects++) {
             BlockingHttpClient.Response response = caller.call(request.method(), url, headers, body, due);

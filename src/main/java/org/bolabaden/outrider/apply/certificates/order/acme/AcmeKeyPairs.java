@@ -33,7 +33,7 @@ public final class AcmeKeyPairs {
     }
 
     /**
-     * Returns the account's thumbprint, which follows the token in every answer to its challenges (RFC 8555, 8.1). It
+     * Returns the account's thumbprint, which follows the token in every response to its challenges (RFC 8555, 8.1). It
      * is not a secret.
      */
     public static String thumbprint(KeyPair account) {

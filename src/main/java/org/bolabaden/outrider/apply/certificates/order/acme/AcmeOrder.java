@@ -29,20 +29,20 @@ import org.shredzone.acme4j.exception.AcmeRateLimitedException;
 import org.shredzone.acme4j.exception.AcmeServerException;
 
 /**
- * Takes one order to the certificate in three steps: {@link #place}, {@link #validate} and {@link #finish}. Each step may have a thread of
- * its own, but they must not overlap.
+ * Takes one order to the certificate in three steps: {@link #place}, {@link #validate} and {@link #finish}. Each step
+ * may have a thread of its own, but they must not overlap.
  */
 public final class AcmeOrder {
     // This is what is left of AcmeClient.LONGEST_ORDER after the usual wait for DNS. A later attempt takes a slower
     // validation up again.
-    private static final Duration LONGEST_VALIDATION = Duration.ofMinutes(5);
+    private static final Duration MAX_VALIDATION = Duration.ofMinutes(5);
     // No other order goes on meanwhile, so a slower certificate is collected later.
-    private static final Duration LONGEST_ISSUANCE = Duration.ofSeconds(90);
+    private static final Duration MAX_ISSUANCE = Duration.ofSeconds(90);
     private static final String STILL_ASKED = "this node keeps asking the CA for the result of this request";
     private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(10);
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(10);
 
-    private final AcmeSession open;
+    private final AcmeSession session;
     private final CertificateNames names;
     private final Order order;
     private final KeyPair key;
@@ -51,54 +51,57 @@ public final class AcmeOrder {
     /**
      * The result of an order.
      *
-     * @param replaces whether the authority accepted the certificate as the successor of another
+     * @param replaces whether the CA accepted the certificate as the successor of another
      */
     public record Issued(CertificateWithKey certificate, boolean replaces) {}
 
-    private AcmeOrder(AcmeSession open, CertificateNames names, Order order, KeyPair key) {
-        this.open = open;
+    private AcmeOrder(AcmeSession session, CertificateNames names, Order order, KeyPair key) {
+        this.session = session;
         this.key = key;
         this.names = names;
         this.order = order;
     }
 
-    /** Places the order, and publishes the answers to its challenges. The authority counts no validation yet. */
+    /** Places the order, and publishes the responses to its challenges. The CA counts no validation yet. */
     static AcmeOrder place(
-            AcmeSession open,
-            AcmeClient authority,
+            AcmeSession session,
+            AcmeClient ca,
             CertificateNames names,
             Optional<String> replaces,
             Optional<OrderHandle> earlier,
-            ChallengeSolver answers)
+            ChallengeSolver solver)
             throws OrderException, InterruptedException {
         try {
-            Login login = AccountLogin.at(authority, open);
+            Login login = AccountLogin.at(ca, session);
             Optional<AcmeOrder> resumed =
-                    earlier.isPresent() ? resumed(open, login, earlier.get(), answers) : Optional.empty();
+                    earlier.isPresent() ? resumed(session, login, earlier.get(), solver) : Optional.empty();
             AcmeOrder placed = resumed.isPresent()
                     ? resumed.get()
-                    : new AcmeOrder(open, names, create(open, login, names, replaces), AcmeKeyPairs.fresh());
-            placed.publishAnswers(answers);
+                    : new AcmeOrder(session, names, create(session, login, names, replaces), AcmeKeyPairs.fresh());
+            placed.publishAnswers(solver);
             return placed;
         } catch (AcmeException | RuntimeException failed) {
-            throw open.failure(failed, Kind.LOCAL);
+            throw session.failure(failed, Kind.LOCAL);
         }
     }
 
-    private static AcmeOrder fetched(AcmeSession open, Login login, OrderHandle handle) throws AcmeException {
+    private static AcmeOrder fetched(AcmeSession session, Login login, OrderHandle handle) throws AcmeException {
         Order order = login.bindOrder(AcmeSession.url(handle.url()));
         order.fetch();
-        return new AcmeOrder(open, handle.names(), order, handle.key());
+        return new AcmeOrder(session, handle.names(), order, handle.key());
     }
 
-    /** Returns empty if the order has failed or is gone, or if the authority is validating a challenge that these answers do not solve. */
+    /**
+     * Returns empty if the order has failed or is gone, or if the CA is validating a challenge that these answers do
+     * not solve.
+     */
     private static Optional<AcmeOrder> resumed(
-            AcmeSession open, Login login, OrderHandle handle, ChallengeSolver answers) throws AcmeException {
+            AcmeSession session, Login login, OrderHandle handle, ChallengeSolver solver) throws AcmeException {
         try {
-            return Optional.of(fetched(open, login, handle))
-                    .filter(one -> one.order.getStatus() != Status.INVALID && !one.awaitsOtherThan(answers.type()));
+            return Optional.of(fetched(session, login, handle))
+                    .filter(one -> one.order.getStatus() != Status.INVALID && !one.awaitsOtherThan(solver.type()));
         } catch (AcmeServerException refusal) {
-            if (AcmeErrorTranslator.isTemporary(open.failure(refusal, Kind.LOCAL))) {
+            if (AcmeErrorTranslator.isTemporary(session.failure(refusal, Kind.LOCAL))) {
                 throw refusal;
             }
             return Optional.empty();
@@ -113,15 +116,15 @@ public final class AcmeOrder {
                                 && !one.getType().equals(type));
     }
 
-    static Optional<Issued> collect(AcmeSession open, AcmeClient authority, OrderHandle handle, NodeName node)
+    static Optional<Issued> collect(AcmeSession session, AcmeClient ca, OrderHandle handle, NodeName node)
             throws OrderException {
         try {
-            AcmeOrder slow = fetched(open, AccountLogin.at(authority, open), handle);
+            AcmeOrder slow = fetched(session, AccountLogin.at(ca, session), handle);
             slow.finalizeIfReady();
             requireNotInvalid(slow.order, slow.order::getError);
             return slow.order.getStatus() == Status.VALID ? Optional.of(slow.issued(node)) : Optional.empty();
         } catch (AcmeException | GeneralSecurityException | RuntimeException failed) {
-            throw open.failure(failed, Kind.LOCAL);
+            throw session.failure(failed, Kind.LOCAL);
         }
     }
 
@@ -129,41 +132,44 @@ public final class AcmeOrder {
         return new OrderHandle(names, URI.create(order.getLocation().toString()), key);
     }
 
-    /** Asks the authority to validate each challenge, and waits until the order is ready or refused. */
+    /** Asks the CA to validate each challenge, and waits until the order is ready or refused. */
     public void validate() throws OrderException, InterruptedException {
         if (order.getStatus() != Status.PENDING) {
             return;
         }
-        Deadline end = Deadline.after(LONGEST_VALIDATION);
+        Deadline deadline = Deadline.after(MAX_VALIDATION);
         try {
             for (Challenge challenge : challenges) {
                 if (challenge.getStatus() == Status.PENDING) {
                     challenge.trigger();
                 }
-                await(challenge, Status.VALID, challenge::getError, Kind.REFUSED, end);
+                await(challenge, Status.VALID, challenge::getError, Kind.REFUSED, deadline);
             }
-            await(order, Status.READY, order::getError, Kind.REFUSED, end);
+            await(order, Status.READY, order::getError, Kind.REFUSED, deadline);
         } catch (AcmeException | RuntimeException failed) {
-            throw open.failure(failed, Kind.REFUSED);
+            throw session.failure(failed, Kind.REFUSED);
         }
     }
 
-    /** Has the certificate issued. An order that was taken up again may already count as issued, and does not count twice. */
+    /**
+     * Has the certificate issued. An order that was taken up again may already count as issued, and does not count
+     * twice.
+     */
     public Issued finish(NodeName node) throws OrderException, InterruptedException {
         Kind reached = order.getStatus() == Status.READY ? Kind.LOST : Kind.REFUSED;
         try {
             finalizeIfReady();
-            await(order, Status.VALID, order::getError, reached, Deadline.after(LONGEST_ISSUANCE));
+            await(order, Status.VALID, order::getError, reached, Deadline.after(MAX_ISSUANCE));
             return issued(node);
         } catch (AcmeException | GeneralSecurityException | RuntimeException failed) {
-            throw open.failure(failed, reached);
+            throw session.failure(failed, reached);
         }
     }
 
-    private static Order create(AcmeSession open, Login login, CertificateNames names, Optional<String> replaces)
+    private static Order create(AcmeSession session, Login login, CertificateNames names, Optional<String> replaces)
             throws AcmeException {
         if (replaces.isEmpty()
-                || open.session().resourceUrlOptional(Resource.RENEWAL_INFO).isEmpty()) {
+                || session.session().resourceUrlOptional(Resource.RENEWAL_INFO).isEmpty()) {
             return login.newOrder().domains(names.names()).create();
         }
         try {
@@ -180,7 +186,7 @@ public final class AcmeOrder {
         }
     }
 
-    private void publishAnswers(ChallengeSolver answers) throws OrderException, InterruptedException {
+    private void publishAnswers(ChallengeSolver solver) throws OrderException, InterruptedException {
         List<ChallengeSolver.Asked> asked = new ArrayList<>();
         for (Authorization authorization : order.getAuthorizations()) {
             if (authorization.getStatus() != Status.VALID) {
@@ -189,14 +195,14 @@ public final class AcmeOrder {
                     throw refusal("the CA sent a challenge for a name that was not requested");
                 }
                 Challenge challenge = authorization
-                        .<Challenge>findChallenge(answers.type())
-                        .orElseThrow(() -> refusal("the CA offers no " + answers.type() + " for " + name));
+                        .<Challenge>findChallenge(solver.type())
+                        .orElseThrow(() -> refusal("the CA offers no " + solver.type() + " for " + name));
                 challenges.add(challenge);
                 asked.add(new ChallengeSolver.Asked(
                         name, challenge instanceof Dns01Challenge dns ? dns.getDigest() : ""));
             }
         }
-        answers.show(asked);
+        solver.show(asked);
     }
 
     private static OrderException refusal(String reason) {
@@ -222,20 +228,24 @@ public final class AcmeOrder {
         }
     }
 
-    // This polls by itself, because acme4j's waiting compares the authority's clock with this node's and fails when
+    // This polls by itself, because acme4j's waiting compares the CA's clock with this node's and fails when
     // they differ.
     private void await(
-            PollableResource resource, Status wanted, Supplier<Optional<Problem>> problem, Kind reached, Deadline end)
+            PollableResource resource,
+            Status desired,
+            Supplier<Optional<Problem>> problem,
+            Kind reached,
+            Deadline deadline)
             throws AcmeException, OrderException, InterruptedException {
         Duration pause = FIRST_PAUSE;
-        while (resource.getStatus() != wanted) {
+        while (resource.getStatus() != desired) {
             requireNotInvalid(resource, problem);
-            if (end.hasPassed()) {
+            if (deadline.hasPassed()) {
                 throw new OrderException(reached, "the CA is still processing the request", STILL_ASKED, Duration.ZERO);
             }
             Thread.sleep(pause);
             resource.fetch();
-            pause = TimeMinMax.least(LONGEST_PAUSE, open.retryAfter().orElse(pause.multipliedBy(2)));
+            pause = TimeMinMax.least(MAX_PAUSE, session.retryAfter().orElse(pause.multipliedBy(2)));
         }
     }
 

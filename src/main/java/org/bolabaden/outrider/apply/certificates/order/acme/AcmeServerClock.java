@@ -6,7 +6,7 @@ import java.time.InstantSource;
 import java.util.Optional;
 
 /**
- * The time by which certificates are judged: the authority's once it is known, else this node's. So a node whose clock
+ * The time by which certificates are judged: the CA's once it is known, else this node's. So a node whose clock
  * is wrong orders neither early nor late, accepts a new certificate as valid, and reports times to its peers that they
  * can compare with their own.
  */
@@ -27,7 +27,7 @@ public final class AcmeServerClock implements InstantSource {
     }
 
     /**
-     * Adjusts the clock to the time that the authority has just reported. An empty value resets it to this node's time.
+     * Adjusts the clock to the time that the CA has just reported. An empty value resets it to this node's time.
      */
     public void set(Optional<Instant> theirs) {
         offset = theirs.filter(time -> differ(own.instant(), time))

@@ -28,7 +28,7 @@ import org.shredzone.acme4j.connector.HttpConnector;
 import org.shredzone.acme4j.connector.NetworkSettings;
 import org.shredzone.acme4j.provider.GenericAcmeProvider;
 
-/** One session with the ACME authority. It holds no connection, and sends nothing after its deadline. */
+/** One session with the CA. It holds no connection, and sends nothing after its deadline. */
 final class AcmeSession {
     // Traefik gives a whole request as long, of which 30 s for the response to begin.
     private static final Duration REQUEST = Duration.ofMinutes(2);
@@ -54,11 +54,11 @@ final class AcmeSession {
     /**
      * Creates the session without connecting.
      *
-     * @param caFile the CAs that signed the authority's server certificate; empty for the system's CAs
+     * @param caFile the CAs that signed the CA's server certificate; empty for the system's CAs
      */
-    AcmeSession(URI directory, Optional<Path> caFile, Duration longest) throws OrderException {
+    AcmeSession(URI directory, Optional<Path> caFile, Duration max) throws OrderException {
         this.directory = directory;
-        HttpClient client = new AcmeHttpClientAdapter(trusting(caFile), REQUEST, Deadline.after(longest));
+        HttpClient client = new AcmeHttpClientAdapter(trusting(caFile), REQUEST, Deadline.after(max));
         session = new Session(directory, new GenericAcmeProvider() {
             @Override
             public HttpClient createHttpClient(NetworkSettings ignored) {
@@ -100,12 +100,12 @@ final class AcmeSession {
         return AcmeErrorTranslator.of(thrown, directory, reached, retryAfter().orElse(Duration.ZERO));
     }
 
-    /** The authority's time at its last answer. */
+    /** The CA's time at its last response. */
     Optional<Instant> date() {
         return header("Date").flatMap(AcmeSession::instant);
     }
 
-    /** How long the authority asked to wait in its last answer. This node's clock has no part in it. */
+    /** How long the CA asked to wait in its last response. This node's clock has no part in it. */
     Optional<Duration> retryAfter() {
         return header("Retry-After")
                 .flatMap(text -> text.matches("[0-9]{1,9}")

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.apply.certificates.order.acme;
 
 import java.util.List;
 
-/** Makes the answers to an order's challenges visible to the authority, and takes them away when it is closed. */
+/** Makes the responses to an order's challenges visible to the CA, and takes them away when it is closed. */
 public interface ChallengeSolver extends AutoCloseable {
     /**
      * One challenge.
@@ -15,21 +15,21 @@ public interface ChallengeSolver extends AutoCloseable {
     /** Returns the challenge type as ACME names it: {@code http-01} or {@code dns-01}. */
     String type();
 
-    /** Finds out, without the authority, whether the answers can be published. */
+    /** Finds out, without the CA, whether the responses can be published. */
     default void prepare() throws OrderException, InterruptedException {}
 
-    /** Adds to the authority's refusal what this node knows of the challenge. */
+    /** Adds to the CA's refusal what this node knows of the challenge. */
     default OrderException explain(OrderException refusal) {
         return refusal;
     }
 
-    /** Publishes the answers. */
+    /** Publishes the responses. */
     default void show(List<Asked> challenges) throws OrderException, InterruptedException {}
 
-    /** Waits until the authority can see all answers. It changes nothing outside, so any thread may call it. */
+    /** Waits until the CA can see all answers. It changes nothing outside, so any thread may call it. */
     default void awaitVisible() throws InterruptedException {}
 
-    /** Returns true if the nodes must take the connections of port 80 until the authority has decided. */
+    /** Returns true if the nodes must take the connections of port 80 until the CA has decided. */
     default boolean needsPort() {
         return false;
     }

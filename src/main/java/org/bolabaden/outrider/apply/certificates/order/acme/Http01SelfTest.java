@@ -10,9 +10,9 @@ import org.bolabaden.outrider.support.time.Backoff;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**
- * Tests HTTP-01 for one name, on a thread of its own, by fetching a token from each of its addresses. Nothing has to be published for that:
- * every node's {@code Http01ChallengeServer} answers once that node has heard of the order. So the test also shows when the proxies are ready
- * for the authority.
+ * Tests HTTP-01 for one name, on a thread of its own, by fetching a token from each of its addresses. Nothing has to be
+ * published for that: every node's {@code Http01ChallengeServer} answers once that node has heard of the order. So the
+ * test also shows when the proxies are ready for the CA.
  */
 public final class Http01SelfTest {
     private static final Backoff PAUSES = new Backoff(Duration.ofMillis(500), Duration.ofSeconds(2));
@@ -29,7 +29,7 @@ public final class Http01SelfTest {
     /**
      * Prepares the test.
      *
-     * @param retry whether the authority has refused the name before, so that its dead addresses need not be waited for
+     * @param retry whether the CA has refused the name before, so that its dead addresses need not be waited for
      */
     public Http01SelfTest(Http01TokenFetcher fetcher, String name, String thumbprint, boolean retry) {
         this.fetcher = fetcher;
@@ -49,14 +49,16 @@ public final class Http01SelfTest {
 
     private Http01SelfTestResult test() throws InterruptedException {
         List<InetAddress> addresses = fetcher.addresses(name);
-        Deadline end = Deadline.after(fetcher.patience());
+        Deadline deadline = Deadline.after(fetcher.timeout());
         Http01SelfTestResult result = fetch(addresses, addresses);
         if (addresses.isEmpty()) {
-            // The authority may find an address all the same, and must then find the routers.
+            // The CA may find an address all the same, and must then find the routers.
             Thread.sleep(loaded.remaining());
             return result;
         }
-        for (int tries = 1; !result.passed() && !end.hasPassed() && !(retry && lacksOnlyDeadOnes(result)); tries++) {
+        for (int tries = 1;
+                !result.passed() && !deadline.hasPassed() && !(retry && lacksOnlyDeadOnes(result));
+                tries++) {
             Thread.sleep(PAUSES.after(tries));
             result = fetch(
                     addresses,

@@ -12,8 +12,8 @@ import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.names.HostResolver;
 
 /**
- * What this node saw when it fetched an HTTP-01 token as the authority will. It is advice only: a home router may answer for its own public
- * address, and an inner view of the zone may have other addresses or none.
+ * What this node saw when it fetched an HTTP-01 token as the CA will. It is advice only: a home router may answer for
+ * its own public address, and an inner view of the zone may have other addresses or none.
  *
  * @param addresses the name's addresses in DNS, as this node sees it
  */
@@ -22,8 +22,8 @@ public record Http01SelfTestResult(String name, List<InetAddress> addresses, Lis
             Pattern.compile("[0-9]+(\\.[0-9]+){3}|[0-9a-f]+:[0-9a-f]*:[0-9a-f:]*[0-9a-f]");
     private static final int MAX_NAMED = 3;
 
-    /** Hashes of the addresses and of their answers, which tell whether a later test sees the same. */
-    public record Digest(int addresses, int answers) {}
+    /** Hashes of the addresses and of their responses, which tell whether a later test sees the same. */
+    public record Digest(int addresses, int responses) {}
 
     public boolean passed() {
         return !addresses.isEmpty() && misses.isEmpty();
@@ -54,13 +54,13 @@ public record Http01SelfTestResult(String name, List<InetAddress> addresses, Lis
     }
 
     /**
-     * Returns the remedy for the authority's refusal, with what this test adds to it.
+     * Returns the remedy for the CA's refusal, with what this test adds to it.
      *
      * @param obstacle what in this node's Traefik is known to stop challenges, with its remedy
      */
     String remedy(OrderException refusal, Optional<String> obstacle) {
         if (addresses.isEmpty()) {
-            // An authority that got an answer has found an address.
+            // A CA that got a response has found an address.
             return Set.of("dns", "connection").contains(refusal.problem())
                             && named(refusal).isEmpty()
                     ? noAddress()
@@ -89,7 +89,10 @@ public record Http01SelfTestResult(String name, List<InetAddress> addresses, Lis
                 + where + (first.redirected() ? ", which redirects to HTTPS: " : ": ") + obstacle.orElse(remedy);
     }
 
-    /** Returns what is wrong already at the first try. A wrong answer is not, because the proxies may still be loading their routers. */
+    /**
+     * Returns what is wrong already at the first try. A wrong response is not, because the proxies may still be loading
+     * their routers.
+     */
     Optional<String> finding() {
         String silent = text(misses.stream().filter(miss -> !miss.answered()).map(Miss::address));
         if (addresses.isEmpty()) {
@@ -106,7 +109,7 @@ public record Http01SelfTestResult(String name, List<InetAddress> addresses, Lis
         return "no answer comes from port 80 of " + where + ": open that port, or take that address out of DNS";
     }
 
-    /** Returns the misses that can explain the refusal. If the authority names an address, no other one is blamed. */
+    /** Returns the misses that can explain the refusal. If the CA names an address, no other one is blamed. */
     private List<Miss> blamed(OrderException refusal) {
         Set<InetAddress> named = named(refusal);
         return refusal.problem().equals("dns")

@@ -5,17 +5,20 @@ import java.util.Optional;
 import org.bolabaden.outrider.fleet.traefik.AcmeChallengeReachability;
 
 /**
- * Answers HTTP-01, for which nothing has to be published: every node's {@code Http01ChallengeServer} answers once it has heard of the order.
+ * Answers HTTP-01, for which nothing has to be published: every node's {@code Http01ChallengeServer} answers once it
+ * has heard of the order.
  *
  * @param obstacle what in this node's Traefik is known to stop challenges, with its remedy
- * @param takeover how long the nodes need to take the connections of port 80; empty if the challenge gets through without that
+ * @param takeover how long the nodes need to take the connections of port 80; empty if the challenge gets through
+ *     without that
  */
 public record Http01Solver(Http01SelfTestResult test, Optional<String> obstacle, Optional<Duration> takeover)
         implements ChallengeSolver {
     /**
-     * Decides whether the nodes take port 80. That delays its visitors, so a middleware that may let the authority pass is tried first.
+     * Decides whether the nodes take port 80. That delays its clients, so a middleware that may let the CA pass is
+     * tried first.
      *
-     * @param refused whether the authority has refused the last order of the name
+     * @param refused whether the CA has refused the last order of the name
      */
     public static boolean needsPort(
             AcmeChallengeReachability.Barrier barrier, Http01SelfTestResult test, boolean refused) {
@@ -47,7 +50,7 @@ public record Http01Solver(Http01SelfTestResult test, Optional<String> obstacle,
         if (!AcmeErrorTranslator.isUnanswered(refusal)) {
             return refusal;
         }
-        // The authority tries one address of several. It may also have met a moment of trouble, or an old record in its
+        // The CA tries one address of several. It may also have met a moment of trouble, or an old record in its
         // cache.
         boolean promising = test.passedSomewhere()
                 || (refusal.problem().equals("connection") && !test.addresses().isEmpty());

@@ -21,15 +21,15 @@ import org.bolabaden.outrider.support.http.VertxHttpClient;
 import org.bolabaden.outrider.support.names.HostResolver;
 
 /**
- * Fetches an HTTP-01 token as an authority does: on port 80, and after a redirect by HTTPS without verifying the
+ * Fetches an HTTP-01 token as a CA does: on port 80, and after a redirect by HTTPS without verifying the
  * certificate.
  *
  * @param lookup public DNS, as this node sees it
- * @param patience how long the nodes may take to hear of an order, and their proxies to follow
+ * @param timeout how long the nodes may take to hear of an order, and their proxies to follow
  */
-public record Http01TokenFetcher(VertxHttpClient web, HostResolver.Lookup lookup, int port, Duration patience) {
+public record Http01TokenFetcher(VertxHttpClient http, HostResolver.Lookup lookup, int port, Duration timeout) {
     private static final Duration DEADLINE = Duration.ofSeconds(5);
-    private static final int LONGEST_ANSWER = 512;
+    private static final int MAX_RESPONSE = 512;
     private static final int TOKEN_BYTES = 24;
     private static final int HTTP = 80;
     private static final int HTTPS = 443;
@@ -37,7 +37,7 @@ public record Http01TokenFetcher(VertxHttpClient web, HostResolver.Lookup lookup
     /**
      * An address that did not return the expected token.
      *
-     * @param status the status of its answer; 0 if none came
+     * @param status the status of its response; 0 if none came
      * @param redirected whether it redirected the request to HTTPS
      */
     public record Miss(InetAddress address, int status, boolean redirected) {
@@ -46,11 +46,11 @@ public record Http01TokenFetcher(VertxHttpClient web, HostResolver.Lookup lookup
         }
     }
 
-    private record Fetched(VertxHttpClient.Answer answer, boolean redirected) {}
+    private record Fetched(VertxHttpClient.Answer response, boolean redirected) {}
 
     public static Http01TokenFetcher ofTheMachine(Vertx vertx) {
         return new Http01TokenFetcher(
-                new VertxHttpClient(vertx, DEADLINE, LONGEST_ANSWER),
+                new VertxHttpClient(vertx, DEADLINE, MAX_RESPONSE),
                 HostResolver.Lookup.ofTheMachine(),
                 HTTP,
                 Duration.ofSeconds(15));
@@ -58,7 +58,7 @@ public record Http01TokenFetcher(VertxHttpClient web, HostResolver.Lookup lookup
 
     /** Returns the time in which the proxies have usually loaded new routers. */
     public Duration loading() {
-        return patience.dividedBy(3);
+        return timeout.dividedBy(3);
     }
 
     /** Returns the name's addresses, or none if it has none or the lookup fails. */
@@ -82,8 +82,9 @@ public record Http01TokenFetcher(VertxHttpClient web, HostResolver.Lookup lookup
         for (Map.Entry<InetAddress, Future<Fetched>> one : asked.entrySet()) {
             try {
                 Fetched got = VertxHttpClient.await(one.getValue(), DEADLINE.multipliedBy(2));
-                if (got.answer().status() != 200 || !got.answer().body().strip().equals(token + "." + thumbprint)) {
-                    misses.add(new Miss(one.getKey(), got.answer().status(), got.redirected()));
+                if (got.response().status() != 200
+                        || !got.response().body().strip().equals(token + "." + thumbprint)) {
+                    misses.add(new Miss(one.getKey(), got.response().status(), got.redirected()));
                 }
             } catch (IOException silent) {
                 misses.add(new Miss(one.getKey(), 0, false));
@@ -94,17 +95,17 @@ public record Http01TokenFetcher(VertxHttpClient web, HostResolver.Lookup lookup
 
     private Future<Fetched> fetch(String name, InetAddress address, String token) {
         return send("http", name, address, port, token)
-                .compose(answer -> answer.status() / 100 == 3
+                .compose(response -> response.status() / 100 == 3
                         ? send("https", name, address, HTTPS, token)
-                                .otherwise(answer)
+                                .otherwise(response)
                                 .map(last -> new Fetched(last, true))
-                        : Future.succeededFuture(new Fetched(answer, false)));
+                        : Future.succeededFuture(new Fetched(response, false)));
     }
 
     private Future<VertxHttpClient.Answer> send(String scheme, String name, InetAddress address, int at, String token) {
         RequestOptions request = VertxHttpClient.request(
                         HttpMethod.GET, URI.create(scheme + "://" + name + AcmeChallengeRelayRouters.PATH + token))
                 .setServer(SocketAddress.inetSocketAddress(at, HostResolver.text(address)));
-        return web.send(request, "", new HttpClientOptions().setTrustAll(true).setVerifyHost(false));
+        return http.send(request, "", new HttpClientOptions().setTrustAll(true).setVerifyHost(false));
     }
 }

@@ -10,13 +10,13 @@ public final class OrderException extends Exception {
     /** How far a failed order got, which decides which nodes wait and for how long. */
     public enum Kind {
         /**
-         * The authority counted nothing: it was not reached, or not asked to validate. Another node may have more luck.
+         * The CA counted nothing: it was not reached, or not asked to validate. Another node may have more luck.
          */
         LOCAL,
-        /** The authority refused, or may have counted a failed validation. The whole fleet waits. */
+        /** The CA refused, or may have counted a failed validation. The whole fleet waits. */
         REFUSED,
         /**
-         * The authority may have issued a certificate that no node has. The order counts as both refused and issued.
+         * The CA may have issued a certificate that no node has. The order counts as both refused and issued.
          */
         LOST
     }
@@ -58,7 +58,7 @@ public final class OrderException extends Exception {
         return lost("Outrider was stopped in the middle of the request");
     }
 
-    /** Returns this failure as the authority's answer of that type. */
+    /** Returns this failure as the CA's response of that type. */
     public OrderException ofProblem(String type) {
         return new OrderException(kind, reason(), remedy, retryAfter, type, challenge);
     }
@@ -68,7 +68,7 @@ public final class OrderException extends Exception {
         return new OrderException(kind, reason(), betterRemedy, retryAfter, problem, Optional.of(failed));
     }
 
-    /** Returns the type of the authority's problem document, such as {@code connection}; empty if it sent none. */
+    /** Returns the type of the CA's problem document, such as {@code connection}; empty if it sent none. */
     public String problem() {
         return problem;
     }
@@ -89,7 +89,7 @@ public final class OrderException extends Exception {
         return remedy;
     }
 
-    /** Returns how long the authority has asked the fleet to wait. */
+    /** Returns how long the CA has asked the fleet to wait. */
     public Duration retryAfter() {
         return retryAfter;
     }

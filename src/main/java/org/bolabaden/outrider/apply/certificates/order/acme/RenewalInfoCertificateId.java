@@ -6,7 +6,7 @@ import java.util.Base64;
 import java.util.Optional;
 
 /**
- * The id by which an authority is asked about a certificate's renewal (RFC 9773, 4.1). Like {@link SigningRequest}, it
+ * The id by which a CA is asked about a certificate's renewal (RFC 9773, 4.1). Like {@link SigningRequest}, it
  * avoids Bouncy Castle.
  */
 public final class RenewalInfoCertificateId {

@@ -14,31 +14,31 @@ import org.bolabaden.outrider.apply.certificates.CertificateWithKey;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**
- * Asks the ACME authority for its time, and for when each certificate should be renewed. One thread asks, and any
+ * Asks the CA for its time, and for when each certificate should be renewed. One thread asks, and any
  * thread may read the results.
  */
 public final class RenewalInfoPoller {
     // The pauses between requests for renewal information follow RFC 9773, 4.3.2.
     private static final Duration USUAL_PAUSE = Duration.ofHours(6);
     private static final Duration MIN_PAUSE = Duration.ofMinutes(1);
-    private static final Duration LONGEST_PAUSE = Duration.ofDays(1);
+    private static final Duration MAX_PAUSE = Duration.ofDays(1);
     private static final Duration AFTER_FAILURE = Duration.ofMinutes(30);
 
-    private final AcmeClient authority;
+    private final AcmeClient ca;
     private final AcmeServerClock clock;
     private final Map<String, RenewalWindow> windows = new ConcurrentHashMap<>();
-    // For each certificate, the time at which the authority is next asked for its renewal window.
+    // For each certificate, the time at which the CA is next asked for its renewal window.
     private final Map<String, Deadline> nextWindowRequest = new HashMap<>();
     private Deadline nextTime = Deadline.now();
     private long askedAt = System.nanoTime();
     private Instant askedWhen = Instant.EPOCH;
 
-    public RenewalInfoPoller(AcmeClient authority, AcmeServerClock clock) {
-        this.authority = authority;
+    public RenewalInfoPoller(AcmeClient ca, AcmeServerClock clock) {
+        this.ca = ca;
         this.clock = clock;
     }
 
-    /** Returns the authority's time in whole seconds, the precision that reports use. */
+    /** Returns the CA's time in whole seconds, the precision that reports use. */
     public Instant now() {
         return clock.instant().truncatedTo(ChronoUnit.SECONDS);
     }
@@ -48,7 +48,7 @@ public final class RenewalInfoPoller {
     }
 
     /**
-     * Returns whether the authority's time should be fetched again: after six hours, or as soon as this node's clock
+     * Returns whether the CA's time should be fetched again: after six hours, or as soon as this node's clock
      * has jumped.
      */
     public boolean isTimeOld() {
@@ -59,7 +59,7 @@ public final class RenewalInfoPoller {
     public void askTime() throws OrderException {
         nextTime = Deadline.after(AFTER_FAILURE);
         try {
-            clock.set(authority.time());
+            clock.set(ca.time());
             nextTime = Deadline.after(USUAL_PAUSE);
         } finally {
             askedAt = System.nanoTime();
@@ -87,21 +87,21 @@ public final class RenewalInfoPoller {
     }
 
     /**
-     * Asks for a certificate's renewal window, and returns the pause before the next request. Without an answer, the
+     * Asks for a certificate's renewal window, and returns the pause before the next request. Without a response, the
      * last window or the certificate's dates decide.
      */
     private Duration ask(CertificateWithKey certificate) {
         Optional<String> id = RenewalInfoCertificateId.of(certificate.chain().getFirst());
         if (id.isEmpty() || certificate.facts().isExpired(now())) {
-            return LONGEST_PAUSE;
+            return MAX_PAUSE;
         }
         try {
-            AcmeClient.Suggestion said = authority.suggestion(id.get());
+            AcmeClient.Suggestion said = ca.suggestion(id.get());
             said.window().ifPresent(window -> windows.put(certificate.facts().fingerprint(), window));
             return TimeMinMax.greatest(
-                    MIN_PAUSE, TimeMinMax.least(said.askAgain().orElse(USUAL_PAUSE), LONGEST_PAUSE));
+                    MIN_PAUSE, TimeMinMax.least(said.askAgain().orElse(USUAL_PAUSE), MAX_PAUSE));
         } catch (OrderException unanswered) {
-            return TimeMinMax.greatest(AFTER_FAILURE, TimeMinMax.least(unanswered.retryAfter(), LONGEST_PAUSE));
+            return TimeMinMax.greatest(AFTER_FAILURE, TimeMinMax.least(unanswered.retryAfter(), MAX_PAUSE));
         }
     }
 }

@@ -2,5 +2,5 @@ package org.bolabaden.outrider.apply.certificates.order.acme;
 
 import java.time.Instant;
 
-/** When the authority wants a certificate renewed (RFC 9773). */
+/** When the CA wants a certificate renewed (RFC 9773). */
 public record RenewalWindow(Instant start, Instant end) {}

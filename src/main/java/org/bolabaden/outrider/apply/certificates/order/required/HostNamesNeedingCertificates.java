@@ -10,8 +10,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.RegistrySection;
+import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.certificates.CertificateNames;
@@ -29,8 +29,8 @@ public final class HostNamesNeedingCertificates {
     private HostNamesNeedingCertificates() {}
 
     /**
-     * Returns the names and wildcards from the registry, from this node's routers and from {@code dns:}. A name that only a peer's Traefik
-     * serves is ordered by that peer.
+     * Returns the names and wildcards from the registry, from this node's routers and from {@code dns:}. A name that
+     * only a peer's Traefik serves is ordered by that peer.
      *
      * @param traefik the configuration of this node's Traefik, as far as it is known
      */
@@ -56,8 +56,8 @@ public final class HostNamesNeedingCertificates {
     }
 
     /**
-     * Returns true if Traefik ends TLS for the row's host. Beside the entry point for visitors, an HTTP router must also name a resolver,
-     * since an inner entry point often has certificates of its own.
+     * Returns true if Traefik ends TLS for the row's host. Beside the entry point for clients, an HTTP router must also
+     * name a resolver, since an inner entry point often has certificates of its own.
      *
      * @param routers the routers of the row's name; empty until Traefik has been read
      */
@@ -81,8 +81,8 @@ public final class HostNamesNeedingCertificates {
     private static Stream<String> hosts(Service service) {
         return service.route()
                 .map(route -> route.variants().stream()
-                        .filter(variant -> variant.scheme() == EntryPointScheme.HTTPS)
-                        .map(variant -> route.host().text()))
+                        .filter(router -> router.scheme() == EntryPointScheme.HTTPS)
+                        .map(router -> route.host().text()))
                 // A star for part of the first label is widened to the whole label, which covers it.
                 .orElseGet(
                         () -> service.hosts().stream().map(host -> host.text().replaceFirst("^[^.]*\\*[^.]*", "*")));

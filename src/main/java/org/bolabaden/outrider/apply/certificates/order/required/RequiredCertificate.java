@@ -8,7 +8,7 @@ import org.bolabaden.outrider.fleet.certificates.CertificateNames;
  *
  * @param byDns whether its names are proven by DNS-01 alone; else by HTTP-01, for which DNS-01 may stand in
  * @param optional true for a wildcard that nothing asks for, and that only saves a certificate for each name
- * @param unsignable why the authority never signs these names, with the remedy
+ * @param unsignable why the CA never signs these names, with the remedy
  */
 public record RequiredCertificate(
         CertificateNames names, boolean byDns, boolean optional, Optional<String> unsignable) {
@@ -17,7 +17,7 @@ public record RequiredCertificate(
         this(names, byDns, false, Optional.empty());
     }
 
-    /** Returns false if an order cannot succeed. No authority proves a wildcard by HTTP-01. */
+    /** Returns false if an order cannot succeed. No CA proves a wildcard by HTTP-01. */
     public boolean canBeProven() {
         return unsignable.isEmpty() && (byDns || !hasWildcard(names));
     }

@@ -16,10 +16,11 @@ import org.bolabaden.outrider.fleet.certificates.CertificateNames;
  *
  * <p>In the zone of {@code dns:}, the domain and its wildcard are one certificate, and each deeper level, such as
  * {@code *.NODE}, is a separate wildcard. Every other name has a certificate of its own, so that one name that fails
- * holds up no other. A name under a wildcard is listed too: {@code OrderPlannerInput.needed} takes it only if the wildcard fails.
+ * holds up no other. A name under a wildcard is listed too: {@code OrderPlannerInput.needed} takes it only if the
+ * wildcard fails.
  */
 public final class RequiredCertificates {
-    // No public authority signs names under these domains (RFC 6761, RFC 6762, RFC 8375, and those that home routers
+    // No public CA signs names under these domains (RFC 6761, RFC 6762, RFC 8375, and those that home routers
     // use).
     private static final Pattern PRIVATE =
             Pattern.compile(".*\\.(local|localhost|localdomain|internal|lan|home|corp|arpa|test|example|invalid)");
@@ -29,7 +30,7 @@ public final class RequiredCertificates {
     /**
      * Returns the wanted sets, sorted by their names.
      *
-     * @param publicOnly whether the authority signs only public names
+     * @param publicOnly whether the CA signs only public names
      */
     public static List<RequiredCertificate> of(
             Collection<String> served, NodeName node, Optional<DnsSettings> dns, boolean publicOnly) {

@@ -25,7 +25,7 @@ public interface CheckKind {
     }
 
     /** Reports values that are valid individually but not together. Inherited values have already been merged in. */
-    default void verify(DecodedValuesByKey own, ErrorCollector mistakes) {}
+    default void verify(DecodedValuesByKey own, ErrorCollector errors) {}
 
     /** Builds the check, and fills in the remaining defaults. */
     HealthCheckDefinition build(HealthCheckDefinition.Common common, DecodedValuesByKey own);

@@ -45,7 +45,7 @@ public final class CheckSchema {
             FixedKeyMappingSchema.of(
                             "a mapping such as {type: tcp, port: 9000}",
                             keys(ADDRESS, PORT, TIMEOUT),
-                            fields -> one(fields, Optional.empty()))
+                            mapping -> one(mapping, Optional.empty()))
                     .refusing(Map.of(
                             "interval", "belongs to the whole check; move it up, next to 'all' or 'any'",
                             "all", "cannot be nested inside another 'all' or 'any'",
@@ -63,7 +63,7 @@ public final class CheckSchema {
     public static final Schema<DeclaredHealthCheck> FORM = FixedKeyMappingSchema.of(
             "a mapping such as {type: http, path: /_healthz}",
             keys(ALL, ANY, ADDRESS, PORT, INTERVAL, TIMEOUT),
-            fields -> one(fields, parts(fields)));
+            mapping -> one(mapping, parts(mapping)));
 
     private CheckSchema() {}
 
@@ -73,25 +73,25 @@ public final class CheckSchema {
                 .toList();
     }
 
-    private static DeclaredHealthCheck one(DecodedMapping fields, Optional<DeclaredHealthCheck.Parts> parts) {
-        DeclaredHealthCheck check = new DeclaredHealthCheck(fields.get(TYPE), fields, parts);
-        check.kind().ifPresent(kind -> check.refuseUnfit(kind, fields.where().mistakes()));
+    private static DeclaredHealthCheck one(DecodedMapping mapping, Optional<DeclaredHealthCheck.Parts> parts) {
+        DeclaredHealthCheck check = new DeclaredHealthCheck(mapping.get(TYPE), mapping, parts);
+        check.kind().ifPresent(kind -> check.refuseUnfit(kind, mapping.where().errors()));
         return check;
     }
 
-    private static Optional<DeclaredHealthCheck.Parts> parts(DecodedMapping fields) {
-        if (fields.has(ALL) && fields.has(ANY)) {
-            fields.error("has both 'all' and 'any', expected one of them");
+    private static Optional<DeclaredHealthCheck.Parts> parts(DecodedMapping mapping) {
+        if (mapping.has(ALL) && mapping.has(ANY)) {
+            mapping.error("has both 'all' and 'any', expected one of them");
         }
-        return parts(fields, ALL, HealthCheckDefinition.Several.Mode.ALL)
-                .or(() -> parts(fields, ANY, HealthCheckDefinition.Several.Mode.ANY));
+        return parts(mapping, ALL, HealthCheckDefinition.Several.Mode.ALL)
+                .or(() -> parts(mapping, ANY, HealthCheckDefinition.Several.Mode.ANY));
     }
 
     private static Optional<DeclaredHealthCheck.Parts> parts(
-            DecodedMapping fields, Key<List<DeclaredHealthCheck>> key, HealthCheckDefinition.Several.Mode mode) {
-        List<DeclaredHealthCheck> written = fields.list(key);
+            DecodedMapping mapping, Key<List<DeclaredHealthCheck>> key, HealthCheckDefinition.Several.Mode mode) {
+        List<DeclaredHealthCheck> written = mapping.list(key);
         if (written.size() > HealthCheckDefinition.Several.MAX) {
-            fields.error(key, "too many checks, expected at most " + HealthCheckDefinition.Several.MAX);
+            mapping.error(key, "too many checks, expected at most " + HealthCheckDefinition.Several.MAX);
         }
         List<DeclaredHealthCheck> parts =
                 written.stream().limit(HealthCheckDefinition.Several.MAX).toList();

@@ -50,11 +50,11 @@ public record DeclaredHealthCheck(Optional<CheckKind> kind, DecodedValuesByKey w
     }
 
     /** Reports the keys at this level that a check of the given kind cannot have. */
-    public void refuseUnfit(CheckKind actual, ErrorCollector mistakes) {
+    public void refuseUnfit(CheckKind actual, ErrorCollector errors) {
         for (Key<?> key : CheckKinds.KEYS) {
             written.located(key)
                     .filter(value -> !actual.takes(key, value.value()))
-                    .ifPresent(unfit -> mistakes.add(
+                    .ifPresent(unfit -> errors.add(
                             unfit,
                             "does not fit a check of type " + actual.word() + ", expected "
                                     + (actual.keys().contains(key) && actual == CheckKinds.HTTP
@@ -74,12 +74,12 @@ public record DeclaredHealthCheck(Optional<CheckKind> kind, DecodedValuesByKey w
             ValueWithPosition<?> serviceName,
             HealthCheckDefinition.Schedule defaultSchedule,
             UnaryOperator<String> addressOf,
-            ErrorCollector mistakes) {
-        actual.verify(written, mistakes);
+            ErrorCollector errors) {
+        actual.verify(written, errors);
         actual.required().stream()
                 .filter(key -> !written.has(key))
-                .forEach(key -> mistakes.add(
-                        serviceName.place(),
+                .forEach(key -> errors.add(
+                        serviceName.position(),
                         serviceName.path() + ".check." + key.name() + ": is missing for a check of type "
                                 + actual.word() + ", expected " + key.form().expected()));
         return actual.build(common(defaultSchedule, addressOf), written);

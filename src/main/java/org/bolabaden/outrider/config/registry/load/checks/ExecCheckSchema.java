@@ -14,7 +14,7 @@ final class ExecCheckSchema implements CheckKind {
             RestrictedSchema.command(
                     ExecCommandSchema.such("[\"/usr/lib/nagios/plugins/check_ntp\", \"-H\", \"node1\"]")),
             "The program and its arguments, run without a shell. Exit status 0 passes.");
-    // A placeholder for a missing command. The mistake was reported, so this registry never takes effect.
+    // A placeholder for a missing command. The error was reported, so this registry never takes effect.
     private static final List<String> MISSING = List.of("false");
 
     @Override

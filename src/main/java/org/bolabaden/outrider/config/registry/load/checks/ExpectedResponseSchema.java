@@ -16,9 +16,9 @@ import org.bolabaden.outrider.config.registry.yaml.DecodedValuesByKey;
 import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.InheritableSetting;
 import org.bolabaden.outrider.config.registry.yaml.Key;
-import org.bolabaden.outrider.config.registry.yaml.ShorthandSchema;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
+import org.bolabaden.outrider.config.registry.yaml.ShorthandSchema;
 import org.bolabaden.outrider.config.registry.yaml.ValueWithPosition;
 import org.bolabaden.outrider.config.registry.yaml.YamlDecodeCursor;
 import org.bolabaden.outrider.config.registry.yaml.YamlNode;
@@ -87,17 +87,17 @@ final class ExpectedResponseSchema {
     private static final FixedKeyMappingSchema<Expected> IN_FULL = FixedKeyMappingSchema.of(
             "a mapping such as {status: 200, body: ok}",
             List.of(STATUS, BODY, BODY_REGEX, HEADERS, JSON, IDENTITY),
-            fields -> new Expected(Optional.of(fields), Optional.empty()));
+            mapping -> new Expected(Optional.of(mapping), Optional.empty()));
     private static final Schema<Expected> EITHER =
-            new ShorthandSchema<>(IN_A_WORD, IN_FULL).then((written, where) -> Optional.of(withStatus(written)));
+            new ShorthandSchema<>(IN_A_WORD, IN_FULL).then((written, cursor) -> Optional.of(withStatus(written)));
 
     /** Accepts a mapping, a single value, or for HTTP a list of status codes. */
     private static final Schema<Expected> ANY = new Schema<>() {
         @Override
-        public Optional<Expected> decode(YamlNode value, YamlDecodeCursor where) {
+        public Optional<Expected> decode(YamlNode value, YamlDecodeCursor cursor) {
             return value instanceof YamlNode.Sequence
-                    ? CODES.located().decode(value, where).map(codes -> status(codes, Optional.empty()))
-                    : EITHER.decode(value, where);
+                    ? CODES.located().decode(value, cursor).map(codes -> status(codes, Optional.empty()))
+                    : EITHER.decode(value, cursor);
         }
 
         @Override
@@ -131,7 +131,7 @@ final class ExpectedResponseSchema {
             try {
                 HttpStatusRanges codes = HttpStatusRanges.parse(plain.octets().latin1());
                 return status(
-                        new ValueWithPosition<>(codes, written.place(), written.path()),
+                        new ValueWithPosition<>(codes, written.position(), written.path()),
                         written.value().tcp());
             } catch (IllegalArgumentException noCodes) {
                 return written.value();

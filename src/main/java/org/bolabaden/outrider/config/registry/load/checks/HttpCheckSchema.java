@@ -72,7 +72,7 @@ final class HttpCheckSchema implements CheckKind {
                         own.get(HEADERS).orElse(Map.of()),
                         own.value(FOLLOW)),
                 ExpectedResponseSchema.overHttp(
-                        own, isWritten ? HttpStatusRanges.DEFAULT : HttpStatusRanges.ANY_ANSWER),
+                        own, isWritten ? HttpStatusRanges.DEFAULT : HttpStatusRanges.ANY_RESPONSE),
                 own.get(TlsOptionsSchema.TLS),
                 own.value(VERSION));
     }

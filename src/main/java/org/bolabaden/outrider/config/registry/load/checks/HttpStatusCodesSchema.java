@@ -34,12 +34,12 @@ final class HttpStatusCodesSchema implements Schema<HttpStatusRanges> {
     private static final ListSchema<HttpStatusRanges> SEVERAL = new ListSchema<>(ONE, 1, WORDS);
 
     @Override
-    public Optional<HttpStatusRanges> decode(YamlNode value, YamlDecodeCursor where) {
+    public Optional<HttpStatusRanges> decode(YamlNode value, YamlDecodeCursor cursor) {
         if (!(value instanceof YamlNode.Sequence)) {
-            return ONE.decode(value, where);
+            return ONE.decode(value, cursor);
         }
         List<HttpStatusRanges.Range> all = new ArrayList<>();
-        SEVERAL.decode(value, where).ifPresent(sets -> sets.forEach(set -> all.addAll(set.ranges())));
+        SEVERAL.decode(value, cursor).ifPresent(sets -> sets.forEach(set -> all.addAll(set.ranges())));
         return all.isEmpty() ? Optional.empty() : Optional.of(new HttpStatusRanges(all));
     }
 

@@ -42,11 +42,10 @@ public final class RedisCheckSchema implements CheckKind {
     }
 
     @Override
-    public void verify(DecodedValuesByKey own, ErrorCollector mistakes) {
+    public void verify(DecodedValuesByKey own, ErrorCollector errors) {
         if (own.get(PASSWORD_FILE).isEmpty()) {
             own.located(USER)
-                    .ifPresent(
-                            user -> mistakes.add(user, "a user without a password, expected password_file beside it"));
+                    .ifPresent(user -> errors.add(user, "a user without a password, expected password_file beside it"));
         }
     }
 

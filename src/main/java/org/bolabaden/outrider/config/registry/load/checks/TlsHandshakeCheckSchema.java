@@ -27,10 +27,10 @@ final class TlsHandshakeCheckSchema implements CheckKind {
     }
 
     @Override
-    public void verify(DecodedValuesByKey own, ErrorCollector mistakes) {
+    public void verify(DecodedValuesByKey own, ErrorCollector errors) {
         own.located(TlsOptionsSchema.TLS)
-                .filter(tls -> !tls.value().wanted())
-                .ifPresent(off -> mistakes.add(off, "a check of type tls needs TLS, expected true or TLS settings"));
+                .filter(tls -> !tls.value().desired())
+                .ifPresent(off -> errors.add(off, "a check of type tls needs TLS, expected true or TLS settings"));
     }
 
     @Override

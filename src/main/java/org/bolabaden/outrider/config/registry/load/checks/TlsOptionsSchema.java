@@ -8,8 +8,8 @@ import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.yaml.DecodedMapping;
 import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.Key;
-import org.bolabaden.outrider.config.registry.yaml.ShorthandSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
+import org.bolabaden.outrider.config.registry.yaml.ShorthandSchema;
 import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 
 /** Describes {@code tls:} of a check, which is either true or false, or a mapping of settings. */
@@ -27,12 +27,12 @@ public final class TlsOptionsSchema {
     private static final FixedKeyMappingSchema<HealthCheckTlsSettings> IN_FULL = FixedKeyMappingSchema.of(
             "a mapping with ca, server_name, certificate or key",
             List.of(CA, SERVER_NAME, CERTIFICATE, KEY),
-            fields -> new HealthCheckTlsSettings(
-                    true, fields.get(CA), fields.get(SERVER_NAME), credentials(fields, CERTIFICATE, KEY)));
+            mapping -> new HealthCheckTlsSettings(
+                    true, mapping.get(CA), mapping.get(SERVER_NAME), credentials(mapping, CERTIFICATE, KEY)));
 
     public static final Schema<HealthCheckTlsSettings> FORM = new ShorthandSchema<>(
             ScalarSchemas.truth("a TLS setting")
-                    .map(wanted -> wanted ? HealthCheckTlsSettings.ON : HealthCheckTlsSettings.OFF),
+                    .map(desired -> desired ? HealthCheckTlsSettings.ON : HealthCheckTlsSettings.OFF),
             IN_FULL);
     static final Key<HealthCheckTlsSettings> TLS = Key.optional(
             "tls",
@@ -43,15 +43,15 @@ public final class TlsOptionsSchema {
 
     /**
      * Reads a certificate and its private key, which may be in the same file. A key without a certificate is reported
-     * as a mistake.
+     * as an error.
      */
     public static Optional<HealthCheckTlsSettings.Credentials> credentials(
-            DecodedMapping fields, Key<Path> certificate, Key<Path> key) {
-        if (fields.has(key) && !fields.has(certificate)) {
-            fields.error("'" + certificate.name() + "' is missing, expected the certificate that belongs to 'key'");
+            DecodedMapping mapping, Key<Path> certificate, Key<Path> key) {
+        if (mapping.has(key) && !mapping.has(certificate)) {
+            mapping.error("'" + certificate.name() + "' is missing, expected the certificate that belongs to 'key'");
         }
-        return fields.get(certificate)
+        return mapping.get(certificate)
                 .map(file -> new HealthCheckTlsSettings.Credentials(
-                        file, fields.get(key).orElse(file)));
+                        file, mapping.get(key).orElse(file)));
     }
 }

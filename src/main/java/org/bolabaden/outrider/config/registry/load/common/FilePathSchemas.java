@@ -9,16 +9,16 @@ import org.bolabaden.outrider.config.registry.yaml.Schema;
 
 /** The schemas of keys whose value is a file's path. */
 public final class FilePathSchemas {
-    private static final int LONGEST = 4096;
+    private static final int MAX = 4096;
 
     /** Accepts any path, and leaves it as it is written. */
     public static final ScalarSchema<Path> WRITTEN = ScalarSchema.text(
                     "a file's path",
-                    "a path of 1 to " + LONGEST + " characters",
+                    "a path of 1 to " + MAX + " characters",
                     text -> Optional.of(text)
-                            .filter(t -> !t.isBlank() && t.length() <= LONGEST && !ErrorHints.isForeignPath(t))
+                            .filter(t -> !t.isBlank() && t.length() <= MAX && !ErrorHints.isForeignPath(t))
                             .map(Path::of),
-                    schema -> schema.put("minLength", 1).put("maxLength", LONGEST))
+                    schema -> schema.put("minLength", 1).put("maxLength", MAX))
             .hinting(ErrorHints::path);
 
     /** Accepts any path, and resolves a relative one against the configuration directory. */
@@ -36,7 +36,7 @@ public final class FilePathSchemas {
     private FilePathSchemas() {}
 
     public static Schema<Path> resolved(ScalarSchema<Path> written) {
-        return written.then((file, where) -> Optional.of(where.file().resolve(file.value())));
+        return written.then((file, cursor) -> Optional.of(cursor.file().resolve(file.value())));
     }
 
     /** Returns an optional key whose value is a file's path. */

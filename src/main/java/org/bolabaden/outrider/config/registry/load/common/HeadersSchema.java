@@ -56,7 +56,7 @@ public final class HeadersSchema {
 
     /** Turns a table's rows into a map by name. If a name is repeated, the last row wins. */
     public static <V> Schema<Map<String, V>> byName(DictionarySchema<String, V> table) {
-        return table.then((rows, where) -> {
+        return table.then((rows, cursor) -> {
             Map<String, V> all = new LinkedHashMap<>();
             rows.value().forEach(row -> all.put(row.name().value(), row.value()));
             return Optional.of(all);

@@ -17,8 +17,8 @@ import org.bolabaden.outrider.config.registry.yaml.YamlNode;
  * @param form the schema without the restriction
  * @param refusal returns why a value is not allowed, or empty if it is allowed
  */
-public record RestrictedSchema<T>(
-        Schema<T> form, BiFunction<RegistryRightsCheck, T, Optional<String>> refusal) implements Schema<T> {
+public record RestrictedSchema<T>(Schema<T> form, BiFunction<RegistryRightsCheck, T, Optional<String>> refusal)
+        implements Schema<T> {
     /** Restricts a path to the files that the registry may read. */
     public static Schema<Path> file(Schema<Path> form) {
         return new RestrictedSchema<>(form, RegistryRightsCheck::ofFile);
@@ -35,12 +35,12 @@ public record RestrictedSchema<T>(
     }
 
     @Override
-    public Optional<T> decode(YamlNode value, YamlDecodeCursor where) {
-        Optional<T> decoded = form.decode(value, where);
-        decoded.flatMap(read -> where.file().limits().flatMap(limits -> refusal.apply(limits, read)))
-                .ifPresent(refused -> where.error(value.place(), refused));
+    public Optional<T> decode(YamlNode value, YamlDecodeCursor cursor) {
+        Optional<T> decoded = form.decode(value, cursor);
+        decoded.flatMap(read -> cursor.file().limits().flatMap(limits -> refusal.apply(limits, read)))
+                .ifPresent(refused -> cursor.error(value.position(), refused));
         if (decoded.filter(Path.class::isInstance).isPresent()) {
-            where.file().namesFile().accept(value.place());
+            cursor.file().namesFile().accept(value.position());
         }
         return decoded;
     }

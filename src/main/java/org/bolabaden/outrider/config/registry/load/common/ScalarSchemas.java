@@ -53,13 +53,13 @@ public final class ScalarSchemas {
 
     private ScalarSchemas() {}
 
-    public static ScalarSchema<Integer> wholeNumber(String noun, int least, int most) {
+    public static ScalarSchema<Integer> wholeNumber(String noun, int min, int max) {
         return new ScalarSchema<>(
                 noun,
-                least == most ? String.valueOf(least) : "a whole number from " + least + " to " + most,
+                min == max ? String.valueOf(min) : "a whole number from " + min + " to " + max,
                 Set.of(Scalar.Type.WHOLE_NUMBER),
-                text -> Optional.of(Integer.parseInt(text)).filter(n -> n >= least && n <= most),
-                s -> s.put("type", "integer").put("minimum", least).put("maximum", most),
+                text -> Optional.of(Integer.parseInt(text)).filter(n -> n >= min && n <= max),
+                s -> s.put("type", "integer").put("minimum", min).put("maximum", max),
                 ScalarSchema.Repeated.AMOUNTS);
     }
 
@@ -107,25 +107,24 @@ public final class ScalarSchemas {
 
     /** Returns the schema of a duration within bounds, which are given in the file's notation, such as {@code 50ms}. */
     public static ScalarSchema<Duration> duration(String least, String most) {
-        Duration shortest = DurationText.parse(least).orElseThrow();
-        Duration longest = DurationText.parse(most).orElseThrow();
+        Duration min = DurationText.parse(least).orElseThrow();
+        Duration max = DurationText.parse(most).orElseThrow();
         return ScalarSchema.text(
                         "a duration in range",
                         "a duration from " + least + " to " + most + ", such as 500ms, 2s or 1m30s",
-                        text -> DurationText.parse(text)
-                                .filter(d -> d.compareTo(shortest) >= 0 && d.compareTo(longest) <= 0),
+                        text -> DurationText.parse(text).filter(d -> d.compareTo(min) >= 0 && d.compareTo(max) <= 0),
                         s -> s.put("pattern", DurationText.SCHEMA_PATTERN))
                 .ofAmounts()
                 .hinting(ErrorHints::duration);
     }
 
     /** Returns the schema of a non-empty text of limited length. */
-    public static ScalarSchema<String> text(String noun, String expected, int most) {
+    public static ScalarSchema<String> text(String noun, String expected, int max) {
         return ScalarSchema.text(
                 noun,
                 expected,
-                onlyIf(text -> !text.isEmpty() && text.length() <= most),
-                s -> s.put("minLength", 1).put("maxLength", most));
+                onlyIf(text -> !text.isEmpty() && text.length() <= max),
+                s -> s.put("minLength", 1).put("maxLength", max));
     }
 
     /**
@@ -196,13 +195,13 @@ public final class ScalarSchemas {
      * Returns the schema of a size in bytes within bounds, which are given in the file's notation, such as
      * {@code 10MB}.
      */
-    public static ScalarSchema<Long> size(String least, String most) {
-        long smallest = bytes(least).orElseThrow();
-        long largest = bytes(most).orElseThrow();
+    public static ScalarSchema<Long> size(String min, String most) {
+        long smallest = bytes(min).orElseThrow();
+        long max = bytes(most).orElseThrow();
         return ScalarSchema.text(
                         "a size in range",
-                        "a size from " + least + " to " + most + ", such as 500kB, 10MB or 1GB",
-                        text -> bytes(text).filter(bytes -> bytes >= smallest && bytes <= largest),
+                        "a size from " + min + " to " + most + ", such as 500kB, 10MB or 1GB",
+                        text -> bytes(text).filter(bytes -> bytes >= smallest && bytes <= max),
                         schema -> schema.put("pattern", "^" + SIZE.pattern() + "$"))
                 .ofAmounts();
     }

@@ -1,6 +1,6 @@
 /**
  * The schemas that keys of several files share: single values, paths, URLs, headers and Traefik's names. In comes a
- * part of a YAML file; out goes its value, or a mistake with its place.
+ * part of a YAML file; out goes its value, or an error with its place.
  */
 @NullMarked
 package org.bolabaden.outrider.config.registry.load.common;

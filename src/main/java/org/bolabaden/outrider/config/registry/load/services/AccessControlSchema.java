@@ -21,9 +21,9 @@ import org.bolabaden.outrider.config.registry.yaml.DurationText;
 import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ListSchema;
-import org.bolabaden.outrider.config.registry.yaml.ShorthandSchema;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
+import org.bolabaden.outrider.config.registry.yaml.ShorthandSchema;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /** Describes the keys of a service that set its access rules and limits. */
@@ -62,7 +62,7 @@ public final class AccessControlSchema {
                             FixedKeyMappingSchema.of(
                                     "a mapping with url and headers",
                                     List.of(URL, HEADERS),
-                                    fields -> new Site.ForwardAuth(fields.value(URL), fields.list(HEADERS)))),
+                                    mapping -> new Site.ForwardAuth(mapping.value(URL), mapping.list(HEADERS)))),
                     (limits, auth) -> limits.ofHost(Endpoint.of(auth.url()).host())),
             "An auth server that checks each request. A 2xx response lets the request in.");
 

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.BackendProtocol;
-import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.BackendTls;
+import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.load.common.FilePathSchemas;
 import org.bolabaden.outrider.config.registry.load.common.RestrictedSchema;
@@ -59,11 +59,11 @@ final class BackendProtocolSchema {
             ScalarSchemas.flag("verify", true, "If false, any certificate is accepted.");
     static final Key<DecodedValuesByKey> TLS = Key.optional(
             "tls",
-            FixedKeyMappingSchema.of("a mapping with ca or server_name", List.of(CA, SERVER_NAME, VERIFY), fields -> {
-                if (!fields.value(VERIFY)) {
-                    fields.error(CA, "is ignored with 'verify: false', expected either 'ca' or 'verify: false'");
+            FixedKeyMappingSchema.of("a mapping with ca or server_name", List.of(CA, SERVER_NAME, VERIFY), mapping -> {
+                if (!mapping.value(VERIFY)) {
+                    mapping.error(CA, "is ignored with 'verify: false', expected either 'ca' or 'verify: false'");
                 }
-                return fields;
+                return mapping;
             }),
             "How the certificates of https backends are verified.");
 
@@ -73,7 +73,7 @@ final class BackendProtocolSchema {
     static BackendProtocol of(DecodedServiceEntry service, HealthCheckDefinition check) {
         DecodedValuesByKey keys = service.keys();
         Optional<Protocol> written = keys.get(PROTOCOL);
-        BackendProtocol wire = new BackendProtocol(
+        BackendProtocol protocol = new BackendProtocol(
                 written.map(Protocol::isTls)
                         .orElseGet(() -> checkedByTls(service, check).isPresent()),
                 keys.get(TLS).orElse(DecodedValuesByKey.NONE).value(VERIFY),
@@ -82,16 +82,16 @@ final class BackendProtocolSchema {
                                 () -> checksOfTrafficPort(service, check).anyMatch(HealthCheckDefinition::speaksHttp2)),
                 keys.get(SEND_PROXY).orElse(0),
                 keys.list(SiteSchema.HOSTS).stream().findFirst().map(host -> HostPattern.sample(host.value())));
-        return wire.equals(BackendProtocol.PLAIN) ? BackendProtocol.PLAIN : wire;
+        return protocol.equals(BackendProtocol.PLAIN) ? BackendProtocol.PLAIN : protocol;
     }
 
     /**
      * Returns how the backends' certificates are verified: as configured, else as the check does, else by the name that
      * clients ask for.
      */
-    static BackendTls tls(DecodedServiceEntry service, HealthCheckDefinition check, BackendProtocol wire) {
+    static BackendTls tls(DecodedServiceEntry service, HealthCheckDefinition check, BackendProtocol protocol) {
         DecodedValuesByKey written = service.keys().get(TLS).orElse(DecodedValuesByKey.NONE);
-        boolean direct = wire.tls()
+        boolean direct = protocol.tls()
                 && service.keys().list(ServiceSchema.BACKENDS).stream()
                         .allMatch(backend -> backend.value().url().isEmpty());
         Optional<HealthCheckDefinition> checked = direct ? checkedByTls(service, check) : Optional.empty();
@@ -102,7 +102,7 @@ final class BackendProtocolSchema {
                 written.get(CA)
                         .or(() -> checked.flatMap(HealthCheckDefinition::tls).flatMap(HealthCheckTlsSettings::ca)),
                 direct && checked.isEmpty()
-                        ? name.or(wire::host)
+                        ? name.or(protocol::host)
                                 .or(() -> Optional.of(service.name().value().value()))
                         : name);
     }
@@ -110,7 +110,7 @@ final class BackendProtocolSchema {
     private static Optional<HealthCheckDefinition> checkedByTls(
             DecodedServiceEntry service, HealthCheckDefinition check) {
         return checksOfTrafficPort(service, check)
-                .filter(one -> one.tls().filter(HealthCheckTlsSettings::wanted).isPresent())
+                .filter(one -> one.tls().filter(HealthCheckTlsSettings::desired).isPresent())
                 .findFirst();
     }
 

@@ -12,9 +12,9 @@ import org.bolabaden.outrider.config.registry.values.Weight;
 import org.bolabaden.outrider.config.registry.yaml.DecodedMapping;
 import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.Key;
-import org.bolabaden.outrider.config.registry.yaml.ShorthandSchema;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
+import org.bolabaden.outrider.config.registry.yaml.ShorthandSchema;
 import org.bolabaden.outrider.config.registry.yaml.SourcePosition;
 import org.bolabaden.outrider.config.registry.yaml.YamlNode;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -53,8 +53,7 @@ public final class BackendSchema {
             schema -> schema.put(
                     "pattern", "^(\\[[0-9A-Fa-f:.]+\\]|[A-Za-z0-9_.-]+):[0-9]{1,5}$|^[Hh][Tt][Tt][Pp][Ss]?://.+$"));
 
-    static final Schema<RawBackend> FORM =
-            new ShorthandSchema<>(IN_A_WORD, IN_FULL.preparedBy(BackendSchema::split));
+    static final Schema<RawBackend> FORM = new ShorthandSchema<>(IN_A_WORD, IN_FULL.preparedBy(BackendSchema::split));
 
     private BackendSchema() {}
 
@@ -90,17 +89,17 @@ public final class BackendSchema {
                 .map(at -> {
                     List<YamlNode.Entry> entries = new ArrayList<>(written.entries());
                     entries.remove(host.get());
-                    entries.add(entry(HOST, text.place(), at.host()));
-                    entries.add(entry(PORT, text.place(), String.valueOf(at.port())));
-                    return new YamlNode.Mapping(written.place(), entries);
+                    entries.add(entry(HOST, text.position(), at.host()));
+                    entries.add(entry(PORT, text.position(), String.valueOf(at.port())));
+                    return new YamlNode.Mapping(written.position(), entries);
                 })
                 .orElse(written);
     }
 
-    private static YamlNode.Entry entry(Key<?> key, SourcePosition place, String value) {
+    private static YamlNode.Entry entry(Key<?> key, SourcePosition position, String value) {
         return new YamlNode.Entry(
-                new YamlNode.Scalar(place, key.name(), YamlNode.Scalar.Type.TEXT),
-                new YamlNode.Scalar(place, value, YamlNode.Scalar.Type.ANY));
+                new YamlNode.Scalar(position, key.name(), YamlNode.Scalar.Type.TEXT),
+                new YamlNode.Scalar(position, value, YamlNode.Scalar.Type.ANY));
     }
 
     /** Returns the schema of a URL that has only a scheme, a host and optionally a port. */
@@ -114,11 +113,11 @@ public final class BackendSchema {
                         "^[Hh][Tt][Tt][Pp][Ss]?://(\\[[0-9A-Fa-f:.]+\\]|[A-Za-z0-9_.\\u0080-\\uffff-]+)(:[0-9]{1,5})?/?$"));
     }
 
-    private static Optional<RawBackend> build(DecodedMapping fields) {
-        Weight weight = new Weight(fields.value(WEIGHT));
-        Optional<URI> url = fields.get(URL);
+    private static Optional<RawBackend> build(DecodedMapping mapping) {
+        Weight weight = new Weight(mapping.value(WEIGHT));
+        Optional<URI> url = mapping.get(URL);
         Optional<Endpoint> direct =
-                fields.get(HOST).flatMap(host -> fields.get(PORT).map(port -> new Endpoint(host, port)));
+                mapping.get(HOST).flatMap(host -> mapping.get(PORT).map(port -> new Endpoint(host, port)));
         return direct.or(() -> url.map(Endpoint::of)).map(at -> new RawBackend(at, weight, url));
     }
 

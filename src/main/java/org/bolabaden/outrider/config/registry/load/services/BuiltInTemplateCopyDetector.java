@@ -9,9 +9,11 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 
-/** Recognises the copy of a built-in template by its heading, which survives the user's edits and Outrider's upgrades. */
+/**
+ * Recognises the copy of a built-in template by its heading, which survives the user's edits and Outrider's upgrades.
+ */
 public final class BuiltInTemplateCopyDetector {
-    private static final int LARGEST_TEMPLATE = 1 << 20;
+    private static final int MAX_TEMPLATE = 1 << 20;
     private static final Pattern HEADING =
             Pattern.compile("# Rendered by Outrider from the \\w+ services of the registry \\((" + Template.BUILTIN
                     + "(?:" + String.join("|", Template.BUILTINS) + "))\\)");
@@ -45,7 +47,7 @@ public final class BuiltInTemplateCopyDetector {
             return Optional.empty();
         }
         try (InputStream in = Files.newInputStream(file)) {
-            return Optional.of(new String(in.readNBytes(LARGEST_TEMPLATE), StandardCharsets.UTF_8))
+            return Optional.of(new String(in.readNBytes(MAX_TEMPLATE), StandardCharsets.UTF_8))
                     .filter(text -> !text.isBlank());
         } catch (IOException reportedByTheRenderer) {
             return Optional.empty();

@@ -17,28 +17,28 @@ import org.bolabaden.outrider.config.registry.yaml.SpellingSuggester;
 import org.bolabaden.outrider.config.registry.yaml.ValueWithPosition;
 import org.bolabaden.outrider.support.observe.ConfigExcerptRedactor;
 
-/** Reports mistakes in {@code depends_on}: unknown names, a service that depends on itself, cycles. */
+/** Reports errors in {@code depends_on}: unknown names, a service that depends on itself, cycles. */
 final class DependsOnValidator {
     private final Map<ServiceName, List<ValueWithPosition<ServiceName>>> parents = new LinkedHashMap<>();
-    private final ErrorCollector mistakes;
+    private final ErrorCollector errors;
 
-    private DependsOnValidator(List<DecodedServiceEntry> services, ErrorCollector mistakes) {
-        this.mistakes = mistakes;
+    private DependsOnValidator(List<DecodedServiceEntry> services, ErrorCollector errors) {
+        this.errors = errors;
         services.forEach(service ->
                 parents.putIfAbsent(service.name().value(), service.keys().list(ServiceSchema.DEPENDS_ON)));
     }
 
-    static void check(List<DecodedServiceEntry> services, ErrorCollector mistakes) {
-        DependsOnValidator dependencies = new DependsOnValidator(services, mistakes);
+    static void check(List<DecodedServiceEntry> services, ErrorCollector errors) {
+        DependsOnValidator dependencies = new DependsOnValidator(services, errors);
         dependencies.parents.forEach(dependencies::checkNames);
         dependencies.checkCycles();
     }
 
     private void checkNames(ServiceName service, List<ValueWithPosition<ServiceName>> named) {
-        DuplicateNameChecker once = new DuplicateNameChecker("duplicate dependency", mistakes);
+        DuplicateNameChecker once = new DuplicateNameChecker("duplicate dependency", errors);
         for (ValueWithPosition<ServiceName> parent : named) {
             if (parent.value().equals(service)) {
-                mistakes.add(
+                errors.add(
                         parent,
                         ConfigExcerptRedactor.name(service.value()) + " depends on itself, expected another service");
             } else if (!parents.containsKey(parent.value())) {
@@ -47,7 +47,7 @@ final class DependsOnValidator {
                 String remedy = SpellingSuggester.of(parent.value().value(), known)
                         .map(near -> "did you mean '" + near + "'?")
                         .orElse("expected the name of a service");
-                mistakes.add(
+                errors.add(
                         parent,
                         "no service "
                                 + ConfigExcerptRedactor.name(parent.value().value()) + ", " + remedy);
@@ -79,7 +79,7 @@ final class DependsOnValidator {
                 }
                 ValueWithPosition<ServiceName> parent = left.next();
                 if (open.containsKey(parent.value()) && !parent.value().equals(here)) {
-                    mistakes.add(
+                    errors.add(
                             parent,
                             "the services depend on each other: " + cycle(path, parent.value())
                                     + ", expected no cycle");

@@ -23,19 +23,19 @@ final class DiscoveredServiceOverrides {
     private final boolean expected;
     private final Set<NodeName> nodes;
     private final NodeLookup lookup;
-    private final ErrorCollector mistakes;
+    private final ErrorCollector errors;
     private final Map<String, DiscoveredHostnameSettings> all = new HashMap<>();
 
     /**
      * Creates an empty collection.
      *
-     * @param expected whether discovery is on; if it is not, an entry without backends is a mistake
+     * @param expected whether discovery is on; if it is not, an entry without backends is an error
      */
-    DiscoveredServiceOverrides(boolean expected, Set<NodeName> nodes, NodeLookup lookup, ErrorCollector mistakes) {
+    DiscoveredServiceOverrides(boolean expected, Set<NodeName> nodes, NodeLookup lookup, ErrorCollector errors) {
         this.expected = expected;
         this.nodes = nodes;
         this.lookup = lookup;
-        this.mistakes = mistakes;
+        this.errors = errors;
     }
 
     static boolean has(DecodedServiceEntry service) {
@@ -45,17 +45,17 @@ final class DiscoveredServiceOverrides {
     /** Adds an entry without backends, with its check if it has one. */
     void add(DecodedServiceEntry service, Optional<HealthCheckDefinition> check) {
         if (!expected) {
-            mistakes.add(
+            errors.add(
                     service.name(),
                     "'backends' is missing, expected a list of at least one backend, or 'discovery: {}' in this file if"
                             + " containers' labels say where it runs");
         }
         Optional<ClaimedHost> pattern = service.keys().list(SiteSchema.HOSTS).stream()
-                .filter(host -> host.place().equals(service.name().place()))
+                .filter(host -> host.position().equals(service.name().position()))
                 .map(host -> new ClaimedHost(NodeLookup.lower(host.value())))
                 .findFirst();
         if (pattern.filter(host -> !host.isPattern() || !host.isFull()).isPresent()) {
-            mistakes.add(
+            errors.add(
                     service.name(),
                     "this host pattern needs 'backends'; to refer to a pattern in container labels, put * before"
                             + " its domain, as in \"*.apps.example.org\"");
@@ -80,7 +80,7 @@ final class DiscoveredServiceOverrides {
         }
         service.keys()
                 .located(ServiceSchema.CHECK)
-                .ifPresent(at -> mistakes.add(
+                .ifPresent(at -> errors.add(
                         at,
                         "the health check of a discovered service goes through each node's Traefik, expected a"
                                 + " check of type http without address and port"));
@@ -94,7 +94,7 @@ final class DiscoveredServiceOverrides {
             if (nodes.contains(node)) {
                 found.add(node);
             } else {
-                mistakes.add(one, "is not a known node, expected one of " + nodes);
+                errors.add(one, "is not a known node, expected one of " + nodes);
             }
         }
         return found;

@@ -50,12 +50,12 @@ public final class DiscoverySchema {
     public static final Schema<DiscoverySettings> OF_NODE = FixedKeyMappingSchema.of(
             "a mapping such as {traefik: \"http://127.0.0.1:8080\"}, or {}",
             List.of(TRAEFIK, EDGE, CA_FILE, DOCKER, HOP_BIND),
-            fields -> new DiscoverySettings(
-                    fields.get(TRAEFIK),
-                    fields.get(EDGE),
-                    fields.get(CA_FILE),
-                    fields.get(DOCKER),
-                    fields.get(HOP_BIND).orElse(DiscoverySettings.USUAL_HOP_BIND)));
+            mapping -> new DiscoverySettings(
+                    mapping.get(TRAEFIK),
+                    mapping.get(EDGE),
+                    mapping.get(CA_FILE),
+                    mapping.get(DOCKER),
+                    mapping.get(HOP_BIND).orElse(DiscoverySettings.USUAL_HOP_BIND)));
 
     private static final Key<List<String>> NAMES = Key.optional(
             "names",
@@ -88,7 +88,7 @@ public final class DiscoverySchema {
     static final Schema<Written> OF_REGISTRY = FixedKeyMappingSchema.of(
             "a mapping such as {names: [\"!dozzle.example.org\"]}",
             List.of(NAMES, HARMLESS),
-            fields -> new Written(fields.list(NAMES), fields.list(HARMLESS)));
+            mapping -> new Written(mapping.list(NAMES), mapping.list(HARMLESS)));
 
     private DiscoverySchema() {}
 

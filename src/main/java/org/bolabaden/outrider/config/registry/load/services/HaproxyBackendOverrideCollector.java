@@ -23,15 +23,17 @@ final class HaproxyBackendOverrideCollector {
             MaintenanceSchema.KEY);
 
     private final boolean followed;
-    private final ErrorCollector mistakes;
+    private final ErrorCollector errors;
     private final Map<String, HaproxyBackendOverride> all = new HashMap<>();
 
-    HaproxyBackendOverrideCollector(boolean followed, ErrorCollector mistakes) {
+    HaproxyBackendOverrideCollector(boolean followed, ErrorCollector errors) {
         this.followed = followed;
-        this.mistakes = mistakes;
+        this.errors = errors;
     }
 
-    /** Returns true if the service is such an entry, and reports one that only a followed HAProxy would give a meaning. */
+    /**
+     * Returns true if the service is such an entry, and reports one that only a followed HAProxy would give a meaning.
+     */
     boolean accepts(DecodedServiceEntry service) {
         boolean bare = !service.keys().has(ServiceSchema.BACKENDS);
         if (service.readsOf().isPresent()) {
@@ -41,20 +43,20 @@ final class HaproxyBackendOverrideCollector {
             return true;
         }
         if (bare && service.section() == RegistrySection.TCP) {
-            mistakes.add(
+            errors.add(
                     service.name(),
                     "'backends' is missing, expected a port and a list of at least one backend, or haproxy.follow in watcher.yaml");
         } else {
             service.keys()
                     .located(ActionsSchema.KEY)
                     .filter(_ -> bare)
-                    .ifPresent(at -> mistakes.add(
+                    .ifPresent(at -> errors.add(
                             at,
                             "applies only to a backend from haproxy.cfg; remove this key, or add 'backends', or set"
                                     + " haproxy.follow in watcher.yaml"));
             service.keys()
                     .located(ServiceSchema.IGNORE)
-                    .ifPresent(at -> mistakes.add(
+                    .ifPresent(at -> errors.add(
                             at,
                             "applies only to a backend from haproxy.cfg; remove this key, or remove 'backends' and set"
                                     + " haproxy.follow in watcher.yaml"));
@@ -68,13 +70,13 @@ final class HaproxyBackendOverrideCollector {
                 .keys().stream()
                         .filter(key -> !ALLOWED.contains(key))
                         .forEach(key -> keys.located(key)
-                                .ifPresent(at -> mistakes.add(
+                                .ifPresent(at -> errors.add(
                                         at,
                                         "must be set in haproxy.cfg; an entry without backends accepts only check, sentinel,"
                                                 + " primary, standbys, maintenance, actions or ignore")));
         keys.located(RedisPrimarySchema.PRIMARY)
                 .filter(choice -> !choice.value().equals(RedisPrimarySchema.Choice.ROLE))
-                .ifPresent(at -> mistakes.add(
+                .ifPresent(at -> errors.add(
                         at,
                         "names a backend, but the service lists none; expected"
                                 + " 'primary: role', or a list of backends"));
@@ -83,7 +85,7 @@ final class HaproxyBackendOverrideCollector {
                 new HaproxyBackendOverride(
                         keys.value(ServiceSchema.IGNORE),
                         keys.get(ServiceSchema.CHECK).map(_ -> check),
-                        new PrimaryDetectionSettingsParser(lookup, mistakes).source(keys, check, List.of()),
+                        new PrimaryDetectionSettingsParser(lookup, errors).source(keys, check, List.of()),
                         keys.get(ServiceSchema.STANDBYS),
                         keys.list(MaintenanceSchema.KEY),
                         ActionsSchema.of(keys)));

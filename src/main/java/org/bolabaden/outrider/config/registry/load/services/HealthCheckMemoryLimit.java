@@ -11,8 +11,8 @@ import org.bolabaden.outrider.config.registry.checks.TcpExpectation;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 
 /**
- * Estimates and limits the memory that the texts and expressions of a registry's checks will take. A small file can ask for much, because
- * every backend gets its own copy of what it inherits from {@code defaults}.
+ * Estimates and limits the memory that the texts and expressions of a registry's checks will take. A small file can ask
+ * for much, because every backend gets its own copy of what it inherits from {@code defaults}.
  */
 final class HealthCheckMemoryLimit {
     // This is a quarter of the heap, and leaves 3 kB to each backend of the largest registry.
@@ -22,12 +22,12 @@ final class HealthCheckMemoryLimit {
     // An expected text comes with a search table of four bytes for each of its own.
     private static final int BYTES_OF_EXPECTED = 5;
 
-    private final ErrorCollector mistakes;
+    private final ErrorCollector errors;
     private final Set<Regex> compiled = new HashSet<>();
     private long bytes;
 
-    HealthCheckMemoryLimit(ErrorCollector mistakes) {
-        this.mistakes = mistakes;
+    HealthCheckMemoryLimit(ErrorCollector errors) {
+        this.errors = errors;
     }
 
     /** Returns true if the limit was passed. That was reported, and no more checks should be made. */
@@ -47,7 +47,7 @@ final class HealthCheckMemoryLimit {
                 .mapToLong(regex -> BYTES_OF_STEP * RegexSizeEstimator.of(regex.text()))
                 .sum();
         if (isExhausted()) {
-            mistakes.add(
+            errors.add(
                     service.name(),
                     "the checks of all backends need more than " + MAX_MIB
                             + " MiB of memory once this service is added, expected fewer or shorter headers,"

@@ -89,20 +89,21 @@ final class MaintenanceSchema {
 
     private MaintenanceSchema() {}
 
-    private static Optional<MaintenanceWindow> build(DecodedMapping fields) {
+    private static Optional<MaintenanceWindow> build(DecodedMapping mapping) {
         Optional<Timing> once =
-                fields.get(FROM).flatMap(from -> fields.get(UNTIL).flatMap(until -> once(fields, from, until)));
-        return once.or(() -> fields.get(AT).flatMap(at -> fields.get(FOR).map(length -> recurring(fields, at, length))))
-                .map(timing -> new MaintenanceWindow(timing, fields.value(MODE), fields.get(REASON)));
+                mapping.get(FROM).flatMap(from -> mapping.get(UNTIL).flatMap(until -> once(mapping, from, until)));
+        return once.or(() ->
+                        mapping.get(AT).flatMap(at -> mapping.get(FOR).map(length -> recurring(mapping, at, length))))
+                .map(timing -> new MaintenanceWindow(timing, mapping.value(MODE), mapping.get(REASON)));
     }
 
-    private static Optional<Timing> once(DecodedMapping fields, Instant from, Instant until) {
+    private static Optional<Timing> once(DecodedMapping mapping, Instant from, Instant until) {
         for (Key<?> key : List.of(DAYS, TIMEZONE)) {
-            fields.mapping()
+            mapping.mapping()
                     .find(key.name())
-                    .ifPresent(entry -> fields.where()
+                    .ifPresent(entry -> mapping.where()
                             .error(
-                                    entry.key().place(),
+                                    entry.key().position(),
                                     "'" + key.name()
                                             + "' belongs to a repeated window ('at' and 'for'), expected only"
                                             + " 'from' and 'until'"));
@@ -110,20 +111,20 @@ final class MaintenanceSchema {
         if (until.isAfter(from)) {
             return Optional.of(new Once(new Span(from, until)));
         }
-        fields.mapping()
+        mapping.mapping()
                 .find(UNTIL.name())
                 .ifPresent(entry ->
-                        fields.error(UNTIL, entry.value().shown() + " is not after 'from', expected a later time"));
+                        mapping.error(UNTIL, entry.value().shown() + " is not after 'from', expected a later time"));
         return Optional.empty();
     }
 
-    private static Timing recurring(DecodedMapping fields, LocalTime at, Duration length) {
-        List<DayOfWeek> named = fields.list(DAYS);
+    private static Timing recurring(DecodedMapping mapping, LocalTime at, Duration length) {
+        List<DayOfWeek> named = mapping.list(DAYS);
         return new Recurring(
                 named.isEmpty() ? EnumSet.allOf(DayOfWeek.class) : EnumSet.copyOf(named),
                 at,
                 length,
-                fields.value(TIMEZONE));
+                mapping.value(TIMEZONE));
     }
 
     private static String word(DayOfWeek day) {

@@ -9,12 +9,12 @@ import java.util.stream.IntStream;
 import org.bolabaden.outrider.config.registry.yaml.YamlReader;
 
 /**
- * The decoded services of one file, each with the place of its text. With them, an edit of a large file is parsed and decoded only
- * where the text differs: the services that stand in the unchanged beginning and end are {@linkplain #shorten cut out} and put back
- * afterwards. Immutable and pure.
+ * The decoded services of one file, each with the place of its text. With them, an edit of a large file is parsed and
+ * decoded only where the text differs: the services that stand in the unchanged beginning and end are
+ * {@linkplain #shorten cut out} and put back afterwards. Immutable and pure.
  *
- * <p>A service that is put back still has the positions of the text in which it was decoded. So a load that finds a mistake must be
- * repeated on the whole text.
+ * <p>A service that is put back still has the positions of the text in which it was decoded. So a load that finds an
+ * error must be repeated on the whole text.
  */
 public final class ParsedServicesCache {
     public static final ParsedServicesCache NONE = new ParsedServicesCache("", List.of(), 0);
@@ -24,7 +24,7 @@ public final class ParsedServicesCache {
 
     // The file has at most this many YAML values. The count of what is cut out is not known, so each edit only adds to
     // it.
-    private final int mostValues;
+    private final int maxValues;
 
     /**
      * A service in the text.
@@ -38,14 +38,14 @@ public final class ParsedServicesCache {
         }
     }
 
-    private ParsedServicesCache(String text, List<Entry> entries, int mostValues) {
+    private ParsedServicesCache(String text, List<Entry> entries, int maxValues) {
         this.text = text;
         this.entries = entries;
-        this.mostValues = mostValues;
+        this.maxValues = maxValues;
     }
 
     public int mostValues() {
-        return mostValues;
+        return maxValues;
     }
 
     public List<DecodedServiceEntry> services() {
@@ -54,12 +54,12 @@ public final class ParsedServicesCache {
 
     /** Finds the services that need not be read of the file's next text. */
     public Shortened shorten(String next) {
-        return new Shortened(next, mostValues, refersToOtherLines(next) ? List.of() : unchangedRuns(next));
+        return new Shortened(next, maxValues, refersToOtherLines(next) ? List.of() : unchangedRuns(next));
     }
 
     /**
-     * Returns true if the meaning of a line may depend on a distant one, by an anchor, a tag or a merge, or if a line may end
-     * without a line feed. It errs towards true.
+     * Returns true if the meaning of a line may depend on a distant one, by an anchor, a tag or a merge, or if a line
+     * may end without a line feed. It errs towards true.
      */
     private static boolean refersToOtherLines(String text) {
         return text.contains("<<")
@@ -72,7 +72,9 @@ public final class ParsedServicesCache {
         return IntStream.iterate(text.indexOf(letter), at -> at >= 0, at -> text.indexOf(letter, at + 1));
     }
 
-    /** Returns each run of three or more adjacent services whose text is unchanged, at their places in the next text. */
+    /**
+     * Returns each run of three or more adjacent services whose text is unchanged, at their places in the next text.
+     */
     private List<List<Entry>> unchangedRuns(String next) {
         int shorter = Math.min(text.length(), next.length());
         int shift = next.length() - text.length();
@@ -101,8 +103,8 @@ public final class ParsedServicesCache {
     }
 
     /**
-     * A text without the inner services of each unchanged run. The first and the last of a run stay, since they show whether the
-     * parser meets the run in the same state as before.
+     * A text without the inner services of each unchanged run. The first and the last of a run stay, since they show
+     * whether the parser meets the run in the same state as before.
      */
     public static final class Shortened {
         private final String whole;
@@ -119,7 +121,10 @@ public final class ParsedServicesCache {
             return runs.isEmpty();
         }
 
-        /** Returns the text to parse. It has empty lines in place of those that are cut out, so that all others keep their numbers. */
+        /**
+         * Returns the text to parse. It has empty lines in place of those that are cut out, so that all others keep
+         * their numbers.
+         */
         public String text() {
             StringBuilder text = new StringBuilder();
             int from = 0;
@@ -135,11 +140,12 @@ public final class ParsedServicesCache {
         }
 
         /**
-         * Puts the services that were cut out back among those of the parsed text. Empty if the whole text may mean something else,
-         * or may have too many values.
+         * Puts the services that were cut out back among those of the parsed text. Empty if the whole text may mean
+         * something else, or may have too many values.
          *
          * @param values how many YAML values the parsed text has
-         * @param linesWithFiles the lines that name a file. Whether that is allowed depends on the disk, so it is judged at each load
+         * @param linesWithFiles the lines that name a file. Whether that is allowed depends on the disk, so it is
+         *     judged at each load
          */
         public Optional<ParsedServicesCache> complete(
                 List<DecodedServiceEntry> decoded, int values, NavigableSet<Integer> linesWithFiles) {
@@ -186,14 +192,14 @@ public final class ParsedServicesCache {
         /** Returns the offset of the service's line, or -1 if anything stands before its name there. */
         private int begin(DecodedServiceEntry service, int[] lineEnds) {
             int begin = line(service) == 1 ? 0 : lineEnds[line(service) - 2] + 1;
-            return whole.substring(begin, begin + service.name().place().column() - 1)
+            return whole.substring(begin, begin + service.name().position().column() - 1)
                             .isBlank()
                     ? begin
                     : -1;
         }
 
         private static int line(DecodedServiceEntry service) {
-            return service.name().place().line();
+            return service.name().position().line();
         }
     }
 }

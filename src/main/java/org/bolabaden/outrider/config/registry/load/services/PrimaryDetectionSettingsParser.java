@@ -23,15 +23,14 @@ import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
  * Resolves the keys about a service's primary, once its backends and checks are known.
  *
  * @param nodes resolves hosts to the addresses of nodes
- * @param mistakes collects what is wrong in the files
+ * @param errors collects what is wrong in the files
  */
-record PrimaryDetectionSettingsParser(NodeLookup nodes, ErrorCollector mistakes) {
+record PrimaryDetectionSettingsParser(NodeLookup nodes, ErrorCollector errors) {
     /** Returns how the service's primary is determined, or empty if it has no primary. */
     Optional<PrimaryDetectionMethod> source(
             DecodedValuesByKey written, HealthCheckDefinition check, List<Backend> backends) {
         Optional<PrimaryDetectionMethod> sentinels = written.get(RedisPrimarySchema.SENTINEL)
-                .map(sentinel ->
-                        new PrimaryDetectionMethod.Sentinels(SentinelSchema.resolve(sentinel, nodes, mistakes)));
+                .map(sentinel -> new PrimaryDetectionMethod.Sentinels(SentinelSchema.resolve(sentinel, nodes, errors)));
         return sentinels.or(() -> written.located(RedisPrimarySchema.PRIMARY)
                 .flatMap(choice ->
                         choice.value().equals(Choice.ROLE) ? Optional.of(byRole(check)) : named(choice, backends)));
@@ -54,7 +53,7 @@ record PrimaryDetectionSettingsParser(NodeLookup nodes, ErrorCollector mistakes)
                     .map(backend ->
                             ConfigExcerptRedactor.part(backend.id().endpoint().toString()))
                     .collect(Collectors.joining(", "));
-            mistakes.add(
+            errors.add(
                     choice,
                     ConfigExcerptRedactor.name(choice.value().toString()) + " is "
                             + (meant.isEmpty() ? "none" : "more than one")
@@ -63,7 +62,7 @@ record PrimaryDetectionSettingsParser(NodeLookup nodes, ErrorCollector mistakes)
         return meant.size() == 1 ? Optional.of(new PrimaryDetectionMethod.Named(meant.getFirst())) : Optional.empty();
     }
 
-    /** Builds the read pool from another service's replicas. Returns empty if that service has a mistake. */
+    /** Builds the read pool from another service's replicas. Returns empty if that service has an error. */
     Optional<Service> readPool(DecodedServiceEntry written, Optional<Service> primary) {
         return primary.filter(parent ->
                         parent.primary().isPresent() && !parent.backends().isEmpty())
@@ -100,7 +99,7 @@ record PrimaryDetectionSettingsParser(NodeLookup nodes, ErrorCollector mistakes)
         Optional<HealthCheckTlsSettings> tls = asked.flatMap(HealthCheckDefinition.Redis::tls);
         if (parent.sentinel().isPresent()) {
             login = parent.sentinel().get().redis();
-            tls = Optional.of(parent.sentinel().get().redisTls()).filter(HealthCheckTlsSettings::wanted);
+            tls = Optional.of(parent.sentinel().get().redisTls()).filter(HealthCheckTlsSettings::desired);
         }
         return new HealthCheckDefinition.Redis(
                 asked.map(HealthCheckDefinition.Redis::common).orElse(new HealthCheckDefinition.Common(own.schedule())),

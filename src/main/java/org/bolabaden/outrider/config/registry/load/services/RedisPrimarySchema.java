@@ -42,7 +42,7 @@ final class RedisPrimarySchema {
                     + " Less than 10 s needs a shorter repl-ping-replica-period.");
     static final Key<DecodedValuesByKey> READ_POOL = Key.optional(
             "read_pool",
-            FixedKeyMappingSchema.of("a mapping with port", List.of(PORT, MAX_LAG), fields -> fields),
+            FixedKeyMappingSchema.of("a mapping with port", List.of(PORT, MAX_LAG), mapping -> mapping),
             "A second service, NAME-ro, with the replicas. While none is up, the primary answers.");
 
     private RedisPrimarySchema() {}
@@ -59,7 +59,7 @@ final class RedisPrimarySchema {
 
         boolean names(Endpoint backend) {
             return NodeLookup.lower(host).equals(NodeLookup.lower(backend.host()))
-                    && port.map(wanted -> wanted == backend.port()).orElse(true);
+                    && port.map(desired -> desired == backend.port()).orElse(true);
         }
 
         @Override
@@ -69,12 +69,12 @@ final class RedisPrimarySchema {
     }
 
     /** Reports keys about the primary that do not go together. */
-    static void verify(DecodedMapping fields) {
-        if (fields.has(SENTINEL) && fields.has(PRIMARY)) {
-            fields.error("has both 'sentinel' and 'primary', expected one of them");
+    static void verify(DecodedMapping mapping) {
+        if (mapping.has(SENTINEL) && mapping.has(PRIMARY)) {
+            mapping.error("has both 'sentinel' and 'primary', expected one of them");
         }
-        if (!fields.has(SENTINEL) && !fields.has(PRIMARY)) {
-            fields.error(READ_POOL, "the service has no primary, expected sentinel or primary beside it");
+        if (!mapping.has(SENTINEL) && !mapping.has(PRIMARY)) {
+            mapping.error(READ_POOL, "the service has no primary, expected sentinel or primary beside it");
         }
     }
 

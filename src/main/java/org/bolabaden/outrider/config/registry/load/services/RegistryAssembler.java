@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.BackendProtocol;
+import org.bolabaden.outrider.config.registry.BackendTls;
 import org.bolabaden.outrider.config.registry.DiscoveredHostnameSettings;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
 import org.bolabaden.outrider.config.registry.HaproxyBackendOverride;
@@ -17,16 +18,15 @@ import org.bolabaden.outrider.config.registry.LocalInterfaceAddresses;
 import org.bolabaden.outrider.config.registry.Node;
 import org.bolabaden.outrider.config.registry.NodeLookup;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.RegistrySection;
-import org.bolabaden.outrider.config.registry.BackendTls;
+import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.load.checks.CheckKind;
 import org.bolabaden.outrider.config.registry.load.checks.CheckKinds;
 import org.bolabaden.outrider.config.registry.load.checks.DeclaredHealthCheck;
 import org.bolabaden.outrider.config.registry.load.services.BackendSchema.RawBackend;
-import org.bolabaden.outrider.config.registry.routes.HopConfig;
 import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
+import org.bolabaden.outrider.config.registry.routes.HopConfig;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
@@ -40,14 +40,14 @@ import org.bolabaden.outrider.support.names.Endpoint;
 /** Combines the files of a registry. It checks that names are unique, and fills in inherited values. */
 public final class RegistryAssembler {
     // The size limit of a registry, which allows 6,000 services with three backends each.
-    private static final int LARGEST = 30_000;
+    private static final int MAX = 30_000;
     private static final int SERVICE_SIZE = 2;
 
     /** Every node keeps connections to every other, so their number has a limit of its own. */
     public static final int MAX_NODES = 1_000;
 
     private final NodeSettings settings;
-    private final ErrorCollector mistakes;
+    private final ErrorCollector errors;
     private final List<DecodedServiceEntry> services = new ArrayList<>();
     private final Map<NodeName, Node> nodes = new LinkedHashMap<>();
     private final DuplicateNameChecker nodeNames;
@@ -64,12 +64,12 @@ public final class RegistryAssembler {
      *
      * @param settings this node's name and the fallback defaults of checks
      */
-    public RegistryAssembler(NodeSettings settings, ErrorCollector mistakes) {
+    public RegistryAssembler(NodeSettings settings, ErrorCollector errors) {
         this.settings = settings;
-        this.mistakes = mistakes;
-        this.nodeNames = new DuplicateNameChecker("duplicate node", mistakes);
-        this.places = new ServiceOverlapValidator(mistakes);
-        this.checkMemory = new HealthCheckMemoryLimit(mistakes);
+        this.errors = errors;
+        this.nodeNames = new DuplicateNameChecker("duplicate node", errors);
+        this.places = new ServiceOverlapValidator(errors);
+        this.checkMemory = new HealthCheckMemoryLimit(errors);
     }
 
     public void add(DecodedRegistryFile file) {
@@ -87,7 +87,7 @@ public final class RegistryAssembler {
                                 row.value().get(RegistrySchema.ADDRESS),
                                 row.value().list(MaintenanceSchema.KEY)));
                 if (nodes.size() == MAX_NODES + 1) {
-                    mistakes.add(
+                    errors.add(
                             row.name(),
                             "more than " + MAX_NODES + " nodes, expected fewer; divide them into separate fleets");
                 }
@@ -96,9 +96,9 @@ public final class RegistryAssembler {
         for (DecodedServiceEntry service : file.services()) {
             size += SERVICE_SIZE + service.keys().list(ServiceSchema.BACKENDS).size();
             if (isTooLarge()) {
-                mistakes.add(
+                errors.add(
                         service.name(),
-                        "services.yaml is too large once this service is added, expected at most " + LARGEST
+                        "services.yaml is too large once this service is added, expected at most " + MAX
                                 + " backends in all its files, counting an overhead of " + SERVICE_SIZE
                                 + " backends per service; divide the services among several groups of nodes");
                 services.clear();
@@ -112,7 +112,7 @@ public final class RegistryAssembler {
      * Returns whether the registry has exceeded its size limit. That was reported, and no more files should be read.
      */
     public boolean isTooLarge() {
-        return size > LARGEST;
+        return size > MAX;
     }
 
     /**
@@ -122,7 +122,7 @@ public final class RegistryAssembler {
      */
     public Registry build(String version, UnaryOperator<Service> shared) {
         places.claim(services);
-        DependsOnValidator.check(services, mistakes);
+        DependsOnValidator.check(services, errors);
         LocalInterfaceAddresses machine = LocalInterfaceAddresses.read();
         NodeLookup lookup = new NodeLookup(nodes.values(), directHosts(), settings.node(), machine::has);
         ProxyLoopDetector binds = ProxyLoopDetector.here(settings, machine::has);
@@ -135,7 +135,7 @@ public final class RegistryAssembler {
                     .forEach(service -> build(service, lookup, built)
                             .map(made -> made.withPortConflicts(binds.among(made)))
                             .ifPresent(made -> {
-                                SiteSchema.verify(made, service.keys(), mistakes);
+                                SiteSchema.verify(made, service.keys(), errors);
                                 places.agree(made, service.name());
                                 built.putIfAbsent(made.name(), shared.apply(made));
                             }));
@@ -159,7 +159,7 @@ public final class RegistryAssembler {
     }
 
     private Map<String, HaproxyBackendOverride> entries(NodeLookup lookup) {
-        HaproxyBackendOverrideCollector entries = new HaproxyBackendOverrideCollector(followsHaproxy(), mistakes);
+        HaproxyBackendOverrideCollector entries = new HaproxyBackendOverrideCollector(followsHaproxy(), errors);
         services.stream()
                 .filter(entries::accepts)
                 .takeWhile(_ -> !checkMemory.isExhausted())
@@ -170,7 +170,7 @@ public final class RegistryAssembler {
     /** Returns the settings of the hosts whose backends come from container labels. */
     private Map<String, DiscoveredHostnameSettings> hosts(NodeLookup lookup) {
         DiscoveredServiceOverrides hosts = new DiscoveredServiceOverrides(
-                discovers || settings.discovery().isPresent(), nodes.keySet(), lookup, mistakes);
+                discovers || settings.discovery().isPresent(), nodes.keySet(), lookup, errors);
         services.stream()
                 .filter(service -> DiscoveredServiceOverrides.has(service) && !followsHaproxy())
                 .takeWhile(_ -> !checkMemory.isExhausted())
@@ -192,7 +192,7 @@ public final class RegistryAssembler {
 
         return service.readsOf().isEmpty()
                 ? Optional.of(build(service, lookup))
-                : new PrimaryDetectionSettingsParser(lookup, mistakes)
+                : new PrimaryDetectionSettingsParser(lookup, errors)
                         .readPool(
                                 service,
                                 service.readsOf().flatMap(of -> Optional.ofNullable(earlier.get(of.service()))));
@@ -201,17 +201,17 @@ public final class RegistryAssembler {
     private Service build(DecodedServiceEntry service, NodeLookup lookup) {
         DecodedValuesByKey keys = service.keys();
         HealthCheckDefinition check = check(service, lookup);
-        BackendProtocol wire = BackendProtocolSchema.of(service, check);
-        BackendTls tls = BackendProtocolSchema.tls(service, check, wire);
-        DuplicateNameChecker endpoints = new DuplicateNameChecker("duplicate backend", mistakes);
+        BackendProtocol protocol = BackendProtocolSchema.of(service, check);
+        BackendTls tls = BackendProtocolSchema.tls(service, check, protocol);
+        DuplicateNameChecker endpoints = new DuplicateNameChecker("duplicate backend", errors);
         List<Backend> backends = new ArrayList<>();
         for (ValueWithPosition<RawBackend> written : keys.list(ServiceSchema.BACKENDS)) {
             Endpoint at = written.value().endpoint();
             if (endpoints.claim(
                     new Endpoint(NodeLookup.lower(at.host()), at.port()),
-                    new ValueWithPosition<>(at, written.place(), written.path()))) {
-                backends.add(
-                        backend(new BackendId(service.name().value(), at), written.value(), tls, check, wire, lookup));
+                    new ValueWithPosition<>(at, written.position(), written.path()))) {
+                backends.add(backend(
+                        new BackendId(service.name().value(), at), written.value(), tls, check, protocol, lookup));
             }
         }
         return new Service(
@@ -223,7 +223,7 @@ public final class RegistryAssembler {
                 service.boundPort(),
                 keys.value(ServiceSchema.BALANCE),
                 keys.get(ServiceSchema.CACHE),
-                new PrimaryDetectionSettingsParser(lookup, mistakes).source(keys, check, backends),
+                new PrimaryDetectionSettingsParser(lookup, errors).source(keys, check, backends),
                 keys.list(ServiceSchema.DEPENDS_ON).stream()
                         .map(ValueWithPosition::value)
                         .toList(),
@@ -247,7 +247,7 @@ public final class RegistryAssembler {
                 RegistrySchema.inherited(defaults, service.section()).under(own);
         CheckKind kind = all.kind().orElse(CheckKinds.of(service.section()));
         if (own.kind().isEmpty()) {
-            own.refuseUnfit(kind, mistakes);
+            own.refuseUnfit(kind, errors);
         }
         if (all.parts().isEmpty()) {
             return single(all, kind, service, lookup);
@@ -275,7 +275,7 @@ public final class RegistryAssembler {
         DeclaredHealthCheck whole = ground.under(written);
         CheckKind kind = whole.kind().orElseThrow();
         if (written.kind().isEmpty()) {
-            written.refuseUnfit(kind, mistakes);
+            written.refuseUnfit(kind, errors);
         }
         return single(whole, kind, service, lookup);
     }
@@ -283,7 +283,7 @@ public final class RegistryAssembler {
     private HealthCheckDefinition single(
             DeclaredHealthCheck check, CheckKind kind, DecodedServiceEntry service, NodeLookup lookup) {
         HealthCheckDefinition made =
-                check.resolve(kind, service.name(), settings.healthChecks().schedule(), lookup::addressOf, mistakes);
+                check.resolve(kind, service.name(), settings.healthChecks().schedule(), lookup::addressOf, errors);
         checkMemory.add(service, made);
         return made;
     }
@@ -293,11 +293,12 @@ public final class RegistryAssembler {
             RawBackend written,
             BackendTls tls,
             HealthCheckDefinition check,
-            BackendProtocol wire,
+            BackendProtocol protocol,
             NodeLookup lookup) {
         String host = id.endpoint().host();
         NodeName node = written.url().isPresent() ? lookup.nodeOfUrl(host) : lookup.nodeOf(host);
         Endpoint address = new Endpoint(lookup.addressOf(host), id.endpoint().port());
-        return new Backend(id, node, address, lookup.isSelf(node), written.weight(), written.url(), tls, check, wire);
+        return new Backend(
+                id, node, address, lookup.isSelf(node), written.weight(), written.url(), tls, check, protocol);
     }
 }

@@ -32,9 +32,7 @@ public final class RegistrySchema {
                     IncludePattern.FORM.located(), 0, "a list of paths or globs such as [\"services.d/*.yaml\"]"),
             "More files with the same keys, relative to this one. `*`, `?`, `[]` and `**` are allowed.");
     static final Key<String> ADDRESS = Key.optional(
-            "address",
-            RestrictedSchema.host(ScalarSchemas.HOST),
-            "Where the node is reached, if not by its name.");
+            "address", RestrictedSchema.host(ScalarSchemas.HOST), "Where the node is reached, if not by its name.");
     static final Key<List<DictionarySchema.Row<String, DecodedValuesByKey>>> NODES = Key.optional(
             "nodes",
             new DictionarySchema<>(
@@ -42,14 +40,16 @@ public final class RegistrySchema {
                     FixedKeyMappingSchema.of(
                             "a mapping such as {address: 10.8.0.1}, or {}",
                             List.of(ADDRESS, MaintenanceSchema.KEY),
-                            fields -> fields),
+                            mapping -> mapping),
                     "a mapping of nodes"),
             "The nodes: their names and addresses.");
 
     private static final Key<DeclaredHealthCheck> CHECK =
             Key.optional("check", CheckSchema.FORM, "The keys that every check inherits.");
     private static final Schema<DeclaredHealthCheck> OF_SECTION = FixedKeyMappingSchema.of(
-            "a mapping with check", List.of(CHECK), fields -> fields.get(CHECK).orElse(DeclaredHealthCheck.NOTHING));
+            "a mapping with check",
+            List.of(CHECK),
+            mapping -> mapping.get(CHECK).orElse(DeclaredHealthCheck.NOTHING));
     private static final Key<DeclaredHealthCheck> OF_HTTP =
             Key.optional("http", OF_SECTION, "What http services inherit. Overrides the general defaults.");
     private static final Key<DeclaredHealthCheck> OF_TCP =
@@ -59,7 +59,7 @@ public final class RegistrySchema {
             FixedKeyMappingSchema.of(
                     "a mapping with check, actions, http or tcp",
                     List.of(CHECK, ActionsSchema.KEY, OF_HTTP, OF_TCP),
-                    fields -> fields),
+                    mapping -> mapping),
             "What all services inherit.");
     static final Key<Boolean> ALLOW_SHRINK = ScalarSchemas.flag(
             "allow_shrink",
@@ -119,18 +119,18 @@ public final class RegistrySchema {
                 .under(defaults.get(own).orElse(DeclaredHealthCheck.NOTHING));
     }
 
-    private static Optional<DecodedRegistryFile> build(DecodedMapping fields) {
+    private static Optional<DecodedRegistryFile> build(DecodedMapping mapping) {
         List<DecodedServiceEntry> services = new ArrayList<>();
-        fields.list(HTTP).forEach(row -> services.add(service(RegistrySection.HTTP, row)));
-        fields.list(TCP).forEach(row -> {
+        mapping.list(HTTP).forEach(row -> services.add(service(RegistrySection.HTTP, row)));
+        mapping.list(TCP).forEach(row -> {
             DecodedServiceEntry service = service(RegistrySection.TCP, row);
             services.add(service);
             row.value()
                     .located(RedisPrimarySchema.READ_POOL)
-                    .flatMap(pool -> readPool(service, pool, fields.where().mistakes()))
+                    .flatMap(pool -> readPool(service, pool, mapping.where().errors()))
                     .ifPresent(services::add);
         });
-        return Optional.of(new DecodedRegistryFile(fields, List.copyOf(services)));
+        return Optional.of(new DecodedRegistryFile(mapping, List.copyOf(services)));
     }
 
     private static DecodedServiceEntry service(
@@ -140,11 +140,12 @@ public final class RegistrySchema {
         // is named after an example host that matches it.
         DecodedValuesByKey keys = name.value().contains("*")
                 ? DecodedValuesByKey.of(
-                                SiteSchema.HOSTS, new ValueWithPosition<>(List.of(name), name.place(), name.path()))
+                                SiteSchema.HOSTS, new ValueWithPosition<>(List.of(name), name.position(), name.path()))
                         .under(row.value())
                 : row.value().detached();
         return new DecodedServiceEntry(
-                new ValueWithPosition<>(new ServiceName(HostPattern.sample(name.value())), name.place(), name.path()),
+                new ValueWithPosition<>(
+                        new ServiceName(HostPattern.sample(name.value())), name.position(), name.path()),
                 section,
                 row.value().located(ServiceSchema.PORT),
                 keys,
@@ -152,18 +153,18 @@ public final class RegistrySchema {
     }
 
     private static Optional<DecodedServiceEntry> readPool(
-            DecodedServiceEntry service, ValueWithPosition<DecodedValuesByKey> pool, ErrorCollector mistakes) {
+            DecodedServiceEntry service, ValueWithPosition<DecodedValuesByKey> pool, ErrorCollector errors) {
         ServiceName primary = service.name().value();
         String name = primary.value() + ENDING;
         if (ServiceSchema.TCP_NAME.parse(name).isEmpty()) {
-            mistakes.add(
+            errors.add(
                     pool,
                     "the service's name is too long for a read pool, expected at most "
-                            + (ServiceSchema.LONGEST_NAME - ENDING.length()) + " characters");
+                            + (ServiceSchema.MAX_NAME - ENDING.length()) + " characters");
             return Optional.empty();
         }
         return Optional.of(new DecodedServiceEntry(
-                new ValueWithPosition<>(new ServiceName(name), pool.place(), pool.path()),
+                new ValueWithPosition<>(new ServiceName(name), pool.position(), pool.path()),
                 RegistrySection.TCP,
                 pool.value().located(RedisPrimarySchema.PORT),
                 service.keys(),

@@ -35,8 +35,7 @@ final class SentinelSchema {
     private static final Key<List<ValueWithPosition<Endpoint>>> SENTINELS = Key.required(
             "sentinels",
             new ListSchema<>(
-                    new RestrictedSchema<>(
-                                    ScalarSchemas.ENDPOINT, (limits, sentinel) -> limits.ofHost(sentinel.host()))
+                    new RestrictedSchema<>(ScalarSchemas.ENDPOINT, (limits, sentinel) -> limits.ofHost(sentinel.host()))
                             .located(),
                     1,
                     "a list such as [\"node1:26379\", \"node2:26379\", \"node3:26379\"]"),
@@ -87,26 +86,26 @@ final class SentinelSchema {
 
     private SentinelSchema() {}
 
-    private static Optional<DecodedValuesByKey> verified(DecodedMapping fields) {
-        if (!fields.has(PASSWORD_FILE)) {
-            refuseUser(USER, "password-file", fields);
-            if (!fields.has(SENTINEL_PASSWORD_FILE)) {
-                refuseUser(SENTINEL_USER, "sentinel-password-file or password-file", fields);
+    private static Optional<DecodedValuesByKey> verified(DecodedMapping mapping) {
+        if (!mapping.has(PASSWORD_FILE)) {
+            refuseUser(USER, "password-file", mapping);
+            if (!mapping.has(SENTINEL_PASSWORD_FILE)) {
+                refuseUser(SENTINEL_USER, "sentinel-password-file or password-file", mapping);
             }
         }
         boolean complete =
-                fields.get(MASTER).isPresent() && !fields.list(SENTINELS).isEmpty();
-        return complete ? Optional.of(fields) : Optional.empty();
+                mapping.get(MASTER).isPresent() && !mapping.list(SENTINELS).isEmpty();
+        return complete ? Optional.of(mapping) : Optional.empty();
     }
 
-    private static void refuseUser(Key<String> user, String missing, DecodedMapping fields) {
-        if (fields.get(user).isPresent()) {
-            fields.error(user, "a user without a password, expected " + missing + " beside it");
+    private static void refuseUser(Key<String> user, String missing, DecodedMapping mapping) {
+        if (mapping.get(user).isPresent()) {
+            mapping.error(user, "a user without a password, expected " + missing + " beside it");
         }
     }
 
     /** Builds the Sentinel settings, once the addresses of the nodes are known. */
-    static SentinelSettings resolve(DecodedValuesByKey written, NodeLookup nodes, ErrorCollector mistakes) {
+    static SentinelSettings resolve(DecodedValuesByKey written, NodeLookup nodes, ErrorCollector errors) {
         Optional<String> own = written.get(SENTINEL_USER);
         Optional<LoginCredentials> redis =
                 written.get(PASSWORD_FILE).map(file -> new LoginCredentials(written.get(USER), file));
@@ -118,7 +117,7 @@ final class SentinelSchema {
         HealthCheckTlsSettings tls = written.value(TLS);
         return new SentinelSettings(
                 written.value(MASTER),
-                reached(written.value(SENTINELS), nodes, mistakes),
+                reached(written.value(SENTINELS), nodes, errors),
                 redis,
                 login,
                 tls,
@@ -131,8 +130,8 @@ final class SentinelSchema {
      * count twice in every majority.
      */
     private static List<Endpoint> reached(
-            List<ValueWithPosition<Endpoint>> sentinels, NodeLookup nodes, ErrorCollector mistakes) {
-        DuplicateNameChecker once = new DuplicateNameChecker("duplicate sentinel", mistakes);
+            List<ValueWithPosition<Endpoint>> sentinels, NodeLookup nodes, ErrorCollector errors) {
+        DuplicateNameChecker once = new DuplicateNameChecker("duplicate sentinel", errors);
         List<Endpoint> reached = new ArrayList<>();
         for (ValueWithPosition<Endpoint> written : sentinels) {
             Endpoint at = written.value();

@@ -21,7 +21,7 @@ import org.bolabaden.outrider.config.registry.yaml.ValueWithPosition;
  * have compatible settings.
  */
 final class ServiceOverlapValidator {
-    private final ErrorCollector mistakes;
+    private final ErrorCollector errors;
     private final DuplicateNameChecker names;
     private final DuplicateNameChecker hosts;
     private final DuplicateNameChecker paths;
@@ -29,13 +29,13 @@ final class ServiceOverlapValidator {
     private final DuplicateNameChecker serverNames;
     private final Map<Object, Service> first = new HashMap<>();
 
-    ServiceOverlapValidator(ErrorCollector mistakes) {
-        this.mistakes = mistakes;
-        this.names = new DuplicateNameChecker("duplicate name of a service", mistakes);
-        this.hosts = new DuplicateNameChecker("duplicate host", mistakes);
-        this.paths = new DuplicateNameChecker("duplicate path at the host", mistakes);
-        this.ports = new DuplicateNameChecker("duplicate port", mistakes);
-        this.serverNames = new DuplicateNameChecker("duplicate SNI name at this port", mistakes);
+    ServiceOverlapValidator(ErrorCollector errors) {
+        this.errors = errors;
+        this.names = new DuplicateNameChecker("duplicate name of a service", errors);
+        this.hosts = new DuplicateNameChecker("duplicate host", errors);
+        this.paths = new DuplicateNameChecker("duplicate path at the host", errors);
+        this.ports = new DuplicateNameChecker("duplicate port", errors);
+        this.serverNames = new DuplicateNameChecker("duplicate SNI name at this port", errors);
     }
 
     /**
@@ -81,7 +81,8 @@ final class ServiceOverlapValidator {
                         .filter(from -> keys.list(ServiceSchema.ALIASES).stream()
                                 .map(ValueWithPosition::value)
                                 .noneMatch(from::equalsIgnoreCase))
-                        .forEach(from -> whole.accept(from, new ValueWithPosition<>(from, all.place(), all.path()))));
+                        .forEach(
+                                from -> whole.accept(from, new ValueWithPosition<>(from, all.position(), all.path()))));
     }
 
     private void claimPaths(DecodedServiceEntry service, String host, ValueWithPosition<?> by) {
@@ -97,15 +98,15 @@ final class ServiceOverlapValidator {
     }
 
     /**
-     * Requires equal settings for what a proxy does before it knows the service: the addresses and the PROXY protocol of a shared port,
-     * and TLS options on a shared host.
+     * Requires equal settings for what a proxy does before it knows the service: the addresses and the PROXY protocol
+     * of a shared port, and TLS options on a shared host.
      */
     void agree(Service service, ValueWithPosition<?> at) {
         if (service.port().isPresent()) {
             agree(
                     service,
                     service.port().getAsInt(),
-                    entrance -> Set.copyOf(entrance.proxies()),
+                    entryPoint -> Set.copyOf(entryPoint.proxies()),
                     at,
                     "port",
                     "accept_proxy");
@@ -123,9 +124,9 @@ final class ServiceOverlapValidator {
             String shared,
             String key) {
         Service other = first.computeIfAbsent(place, free -> service);
-        if (!value.apply(other.site().entrance())
-                .equals(value.apply(service.site().entrance()))) {
-            mistakes.add(
+        if (!value.apply(other.site().entryPoint())
+                .equals(value.apply(service.site().entryPoint()))) {
+            errors.add(
                     at,
                     "shares a " + shared + " with " + other.name() + ", expected the same " + key
                             + " in both services");

@@ -28,12 +28,12 @@ import org.bolabaden.outrider.config.registry.yaml.ValueWithPosition;
 final class ServiceSchema {
 
     /** How many characters a tcp service's name may have. */
-    static final int LONGEST_NAME = 253;
+    static final int MAX_NAME = 253;
 
     static final ScalarSchema<String> TCP_NAME = ScalarSchemas.matching(
             "the name of a tcp service",
-            "1 to " + LONGEST_NAME + " letters, digits, dots, hyphens or underscores",
-            "[A-Za-z0-9][A-Za-z0-9._-]{0," + (LONGEST_NAME - 1) + "}");
+            "1 to " + MAX_NAME + " letters, digits, dots, hyphens or underscores",
+            "[A-Za-z0-9][A-Za-z0-9._-]{0," + (MAX_NAME - 1) + "}");
 
     private static final Schema<List<ValueWithPosition<RawBackend>>> SOME_BACKENDS = new ListSchema<>(
             new RestrictedSchema<>(
@@ -123,13 +123,13 @@ final class ServiceSchema {
                             RedisPrimarySchema.SENTINEL,
                             RedisPrimarySchema.PRIMARY,
                             RedisPrimarySchema.READ_POOL),
-                    fields -> {
-                        if (fields.has(BACKENDS) && !fields.has(PORT)) {
-                            fields.error(
+                    mapping -> {
+                        if (mapping.has(BACKENDS) && !mapping.has(PORT)) {
+                            mapping.error(
                                     "'port' is missing, expected " + PORT.form().expected());
                         }
-                        RedisPrimarySchema.verify(fields);
-                        return Optional.of(fields);
+                        RedisPrimarySchema.verify(mapping);
+                        return Optional.of(mapping);
                     })
             .refusing(Map.of(
                     "aliases",
@@ -161,19 +161,19 @@ final class ServiceSchema {
                 .toList();
     }
 
-    private static Optional<DecodedValuesByKey> http(DecodedMapping fields) {
-        if (fields.has(BACKENDS)) {
-            fields.error(NODES, "cannot be combined with 'backends', expected one of the two");
+    private static Optional<DecodedValuesByKey> http(DecodedMapping mapping) {
+        if (mapping.has(BACKENDS)) {
+            mapping.error(NODES, "cannot be combined with 'backends', expected one of the two");
         } else {
             Stream.concat(
                             Stream.<Key<?>>of(ALIASES, CACHE, MIDDLEWARES, BackendProtocolSchema.TLS, DEPENDS_ON),
                             SiteSchema.OF_HTTP.stream())
-                    .forEach(key -> fields.error(
+                    .forEach(key -> mapping.error(
                             key,
                             "applies only to a service with backends, expected this setting in the"
                                     + " containers' labels"));
         }
-        return Optional.of(fields);
+        return Optional.of(mapping);
     }
 
     private static Optional<CachePolicy> cache(String text) {

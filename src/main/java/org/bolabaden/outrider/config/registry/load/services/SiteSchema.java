@@ -119,9 +119,7 @@ public final class SiteSchema {
     private static final Key<List<Path>> ERROR_PAGES = Key.optional(
             "error_pages",
             new ListSchema<>(
-                    RestrictedSchema.file(FilePathSchemas.PLAIN_FORM),
-                    1,
-                    "a list of files, such as [503.html]"),
+                    RestrictedSchema.file(FilePathSchemas.PLAIN_FORM), 1, "a list of files, such as [503.html]"),
             "Files that replace HAProxy's error pages, named by their status, such as 503.html. HAProxy only.");
 
     // An error page must be named after a status that HAProxy generates. This also keeps a registry from publishing any
@@ -143,7 +141,7 @@ public final class SiteSchema {
             FixedKeyMappingSchema.of(
                     "a mapping with resolver, options or required",
                     List.of(RESOLVER, OPTIONS, REQUIRED),
-                    fields -> fields),
+                    mapping -> mapping),
             "TLS towards clients.");
     private static final Key<Path> CERTIFICATE = Key.optional(
             "certificate",
@@ -237,8 +235,8 @@ public final class SiteSchema {
     }
 
     /** Reports keys of a service that do not go together. */
-    static void verify(Service service, DecodedValuesByKey keys, ErrorCollector mistakes) {
-        BiConsumer<Key<?>, String> refuse = (key, why) -> keys.located(key).ifPresent(at -> mistakes.add(at, why));
+    static void verify(Service service, DecodedValuesByKey keys, ErrorCollector errors) {
+        BiConsumer<Key<?>, String> refuse = (key, why) -> keys.located(key).ifPresent(at -> errors.add(at, why));
         Site site = service.site();
         if (site.changes().stripPath() && site.reach().paths().isEmpty()) {
             refuse.accept(STRIP_PATH, "there is no path to strip, expected paths such as [/api] beside it");
@@ -268,8 +266,8 @@ public final class SiteSchema {
                     "would let caches serve protected pages to any client; move the public paths to a separate"
                             + " service, and cache only that");
         }
-        if (site.entrance().options().isPresent()
-                && (site.entrance().plain() || service.hosts().stream().anyMatch(HostPattern::isWild))) {
+        if (site.entryPoint().options().isPresent()
+                && (site.entryPoint().plain() || service.hosts().stream().anyMatch(HostPattern::isWild))) {
             refuse.accept(
                     HTTPS,
                     "TLS options apply neither to plain HTTP nor to wildcard hosts, expected full host names"

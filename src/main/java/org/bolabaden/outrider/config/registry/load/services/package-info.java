@@ -1,6 +1,6 @@
 /**
  * Defines the keys of services.yaml, and combines its files. In come the parsed files; out goes one consistent
- * registry, or mistakes with their places, such as two services that ask for one port.
+ * registry, or errors with their places, such as two services that ask for one port.
  */
 @NullMarked
 package org.bolabaden.outrider.config.registry.load.services;

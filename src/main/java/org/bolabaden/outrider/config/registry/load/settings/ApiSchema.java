@@ -47,9 +47,9 @@ final class ApiSchema {
                     + " always allowed.");
     private static final Key<CliSocketSetting> SOCKET = Key.optional(
             "socket",
-            socket().then((socket, where) -> Optional.of(
+            socket().then((socket, cursor) -> Optional.of(
                     socket.value() instanceof CliSocketSetting.At(Path path)
-                            ? new CliSocketSetting.At(where.file().resolve(path))
+                            ? new CliSocketSetting.At(cursor.file().resolve(path))
                             : socket.value())),
             "The UNIX socket for the commands on this node, open to Outrider's user and group. off: none. Default:"
                     + " api.sock in state_dir.");
@@ -69,23 +69,23 @@ final class ApiSchema {
             FixedKeyMappingSchema.of(
                     "a mapping with certificate_file, key_file or client_ca_file",
                     List.of(CERTIFICATE, KEY, CLIENT_CA),
-                    fields -> new ApiTls(
+                    mapping -> new ApiTls(
                             new HealthCheckTlsSettings.Credentials(
-                                    fields.value(CERTIFICATE), fields.get(KEY).orElse(fields.value(CERTIFICATE))),
-                            fields.get(CLIENT_CA))),
+                                    mapping.value(CERTIFICATE), mapping.get(KEY).orElse(mapping.value(CERTIFICATE))),
+                            mapping.get(CLIENT_CA))),
             "TLS for the HTTP interface.");
 
     static final Schema<Api> FORM = FixedKeyMappingSchema.of(
             "a mapping with listen or token_file",
             List.of(LISTEN, TOKEN_FILE, READ_TOKEN_FILE, SOCKET, AGENT_CHECK, HOSTS, TLS),
-            fields -> new Api(
-                    fields.value(LISTEN),
-                    fields.get(TOKEN_FILE),
-                    fields.get(READ_TOKEN_FILE),
-                    fields.get(AGENT_CHECK),
-                    fields.get(TLS),
-                    fields.list(HOSTS),
-                    fields.get(SOCKET).orElse(Api.DEFAULT.socket())));
+            mapping -> new Api(
+                    mapping.value(LISTEN),
+                    mapping.get(TOKEN_FILE),
+                    mapping.get(READ_TOKEN_FILE),
+                    mapping.get(AGENT_CHECK),
+                    mapping.get(TLS),
+                    mapping.list(HOSTS),
+                    mapping.get(SOCKET).orElse(Api.DEFAULT.socket())));
 
     private ApiSchema() {}
 

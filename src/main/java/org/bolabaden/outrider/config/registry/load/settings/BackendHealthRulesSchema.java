@@ -14,8 +14,8 @@ import org.bolabaden.outrider.config.registry.yaml.DurationText;
 import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ListSchema;
-import org.bolabaden.outrider.config.registry.yaml.ShorthandSchema;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
+import org.bolabaden.outrider.config.registry.yaml.ShorthandSchema;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /** Describes the keys of {@code health_checks:} that judge one backend. */
@@ -89,30 +89,30 @@ final class BackendHealthRulesSchema {
 
     private BackendHealthRulesSchema() {}
 
-    static HealthCheckDampingSettings build(DecodedMapping fields) {
+    static HealthCheckDampingSettings build(DecodedMapping mapping) {
         return new HealthCheckDampingSettings(
-                fields.value(SLOW_INTERVAL).map(interval -> new SlowPace(interval, fields.value(SLOW_AFTER))),
-                fields.value(FLAP),
-                fields.value(ISOLATION),
-                fields.has(FLAP));
+                mapping.value(SLOW_INTERVAL).map(interval -> new SlowPace(interval, mapping.value(SLOW_AFTER))),
+                mapping.value(FLAP),
+                mapping.value(ISOLATION),
+                mapping.has(FLAP));
     }
 
-    private static Optional<Optional<FlapDamping>> flap(DecodedMapping fields) {
-        int suppress = fields.value(SUPPRESS);
-        int reuse = fields.value(REUSE);
-        int ceiling = fields.value(CEILING);
+    private static Optional<Optional<FlapDamping>> flap(DecodedMapping mapping) {
+        int suppress = mapping.value(SUPPRESS);
+        int reuse = mapping.value(REUSE);
+        int ceiling = mapping.value(CEILING);
         if (reuse >= suppress || suppress > ceiling) {
-            fields.error("reuse is " + reuse + ", suppress " + suppress + " and ceiling " + ceiling
+            mapping.error("reuse is " + reuse + ", suppress " + suppress + " and ceiling " + ceiling
                     + ", expected reuse below suppress and suppress not above ceiling");
             return Optional.empty();
         }
-        return Optional.of(Optional.of(new FlapDamping(fields.value(HALF_LIFE), suppress, reuse, ceiling)));
+        return Optional.of(Optional.of(new FlapDamping(mapping.value(HALF_LIFE), suppress, reuse, ceiling)));
     }
 
-    private static Optional<IsolationGuard> isolation(DecodedMapping fields) {
-        List<Endpoint> witnesses = fields.list(WITNESSES);
+    private static Optional<IsolationGuard> isolation(DecodedMapping mapping) {
+        List<Endpoint> witnesses = mapping.list(WITNESSES);
         if (witnesses.size() > MAX_WITNESSES) {
-            fields.error(WITNESSES, witnesses.size() + " witnesses, expected at most " + MAX_WITNESSES);
+            mapping.error(WITNESSES, witnesses.size() + " witnesses, expected at most " + MAX_WITNESSES);
         }
         return Optional.of(new IsolationGuard(witnesses));
     }

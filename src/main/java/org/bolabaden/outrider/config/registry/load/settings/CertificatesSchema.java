@@ -48,18 +48,18 @@ final class CertificatesSchema {
             FixedKeyMappingSchema.of(
                     "a mapping with key_id and key_file",
                     List.of(KEY_ID, KEY_FILE),
-                    fields -> new CertificateSettings.ExternalAccount(fields.value(KEY_ID), fields.value(KEY_FILE))),
+                    mapping -> new CertificateSettings.ExternalAccount(mapping.value(KEY_ID), mapping.value(KEY_FILE))),
             "The credentials for a CA that demands external account binding (EAB). Default: none.");
 
     static final Schema<CertificateSettings> FORM = FixedKeyMappingSchema.of(
             "a mapping such as {email: admin@example.org}, or {}",
             List.of(EMAIL, DIRECTORY, CA_FILE, IMPORT_DIR, EXTERNAL_ACCOUNT),
-            fields -> new CertificateSettings(
-                    fields.get(EMAIL),
-                    fields.get(DIRECTORY).orElse(CertificateSettings.LETS_ENCRYPT),
-                    fields.get(CA_FILE),
-                    fields.get(IMPORT_DIR),
-                    fields.get(EXTERNAL_ACCOUNT)));
+            mapping -> new CertificateSettings(
+                    mapping.get(EMAIL),
+                    mapping.get(DIRECTORY).orElse(CertificateSettings.LETS_ENCRYPT),
+                    mapping.get(CA_FILE),
+                    mapping.get(IMPORT_DIR),
+                    mapping.get(EXTERNAL_ACCOUNT)));
 
     private CertificatesSchema() {}
 

@@ -72,49 +72,49 @@ public final class DistributionSchema {
 
     private DistributionSchema() {}
 
-    private static Optional<DistributionSettings> build(DecodedMapping fields) {
-        return fields.get(METHOD).flatMap(method -> {
+    private static Optional<DistributionSettings> build(DecodedMapping mapping) {
+        return mapping.get(METHOD).flatMap(method -> {
             if (method != Method.GIT) {
-                OF_GIT.forEach(key -> fields.error(
+                OF_GIT.forEach(key -> mapping.error(
                         key,
                         "applies only to method: git; with " + method.key()
                                 + (method == Method.PEERS ? " the other nodes bring" : " something else writes")
                                 + " services.yaml, expected only 'method'"));
                 return Optional.of(new DistributionSettings(method, Optional.empty()));
             }
-            if (!fields.has(REPO)) {
-                fields.error("'repo' is missing, expected it for method: git");
+            if (!mapping.has(REPO)) {
+                mapping.error("'repo' is missing, expected it for method: git");
             }
-            return fields.get(REPO).map(repo -> {
-                judge(fields, repo);
-                return new DistributionSettings(method, Optional.of(git(fields, repo)));
+            return mapping.get(REPO).map(repo -> {
+                judge(mapping, repo);
+                return new DistributionSettings(method, Optional.of(git(mapping, repo)));
             });
         });
     }
 
-    private static void judge(DecodedMapping fields, String repo) {
-        GitUrlValidator.fault(repo).ifPresent(fault -> fields.error(REPO, fault));
+    private static void judge(DecodedMapping mapping, String repo) {
+        GitUrlValidator.fault(repo).ifPresent(fault -> mapping.error(REPO, fault));
         if (!GitUrlValidator.overSsh(repo)) {
             List.of(KEY_FILE, KNOWN_HOSTS_FILE)
-                    .forEach(key -> fields.error(key, "is for ssh, expected a 'repo' such as git@host:path"));
+                    .forEach(key -> mapping.error(key, "is for ssh, expected a 'repo' such as git@host:path"));
         }
         if (!GitUrlValidator.keepsSecrets(repo)) {
-            fields.error(TOKEN_FILE, "is for https, expected a 'repo' that begins with https://");
+            mapping.error(TOKEN_FILE, "is for https, expected a 'repo' that begins with https://");
         }
     }
 
-    private static DistributionSettings.Git git(DecodedMapping fields, String repo) {
+    private static DistributionSettings.Git git(DecodedMapping mapping, String repo) {
         return new DistributionSettings.Git(
                 repo,
-                fields.value(BRANCH),
-                fields.get(PATH)
+                mapping.value(BRANCH),
+                mapping.get(PATH)
                         .map(path -> Path.of(path).normalize().toString())
                         .filter(path -> !path.isEmpty()),
-                fields.value(INTERVAL),
-                fields.value(TIMEOUT),
-                fields.get(KEY_FILE),
-                fields.get(KNOWN_HOSTS_FILE),
-                fields.get(TOKEN_FILE),
-                fields.get(ALLOWED_SIGNERS_FILE));
+                mapping.value(INTERVAL),
+                mapping.value(TIMEOUT),
+                mapping.get(KEY_FILE),
+                mapping.get(KNOWN_HOSTS_FILE),
+                mapping.get(TOKEN_FILE),
+                mapping.get(ALLOWED_SIGNERS_FILE));
     }
 }

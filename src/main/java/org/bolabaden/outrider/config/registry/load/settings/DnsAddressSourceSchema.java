@@ -14,9 +14,9 @@ import org.bolabaden.outrider.config.registry.yaml.DecodedMapping;
 import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ListSchema;
-import org.bolabaden.outrider.config.registry.yaml.ShorthandSchema;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
+import org.bolabaden.outrider.config.registry.yaml.ShorthandSchema;
 import org.bolabaden.outrider.support.names.HostName;
 
 /** Describes {@code dns.address}. */
@@ -58,39 +58,39 @@ final class DnsAddressSourceSchema {
 
     private DnsAddressSourceSchema() {}
 
-    private static Optional<AddressSource> build(DecodedMapping fields) {
-        onlyWith(fields, PRIVATE, INTERFACE);
-        onlyWith(fields, AGREE, ECHO);
-        refuseSecond(fields);
-        Optional<AddressSource> written = fields.get(STATIC).map(AddressSource.Static::new);
+    private static Optional<AddressSource> build(DecodedMapping mapping) {
+        onlyWith(mapping, PRIVATE, INTERFACE);
+        onlyWith(mapping, AGREE, ECHO);
+        refuseSecond(mapping);
+        Optional<AddressSource> written = mapping.get(STATIC).map(AddressSource.Static::new);
         return written.or(() ->
-                        fields.get(INTERFACE).map(name -> new AddressSource.OfInterface(name, fields.value(PRIVATE))))
-                .or(() -> fields.get(ECHO).map(services -> echo(fields, services)));
+                        mapping.get(INTERFACE).map(name -> new AddressSource.OfInterface(name, mapping.value(PRIVATE))))
+                .or(() -> mapping.get(ECHO).map(services -> echo(mapping, services)));
     }
 
-    private static AddressSource echo(DecodedMapping fields, List<URI> services) {
-        int agree = fields.value(AGREE);
+    private static AddressSource echo(DecodedMapping mapping, List<URI> services) {
+        int agree = mapping.value(AGREE);
         int different = new HashSet<>(services).size();
         if (agree > different) {
-            fields.error("'agree' is " + agree + ", but 'echo' lists " + different
+            mapping.error("'agree' is " + agree + ", but 'echo' lists " + different
                     + " distinct URLs; add URLs, or lower 'agree'");
         }
         return new AddressSource.Echo(services, agree);
     }
 
-    private static void refuseSecond(DecodedMapping fields) {
+    private static void refuseSecond(DecodedMapping mapping) {
         Set<RecordType> types = new HashSet<>();
-        fields.list(STATIC).stream()
+        mapping.list(STATIC).stream()
                 .map(RecordType::of)
                 .filter(type -> !types.add(type))
                 .findFirst()
                 .ifPresent(type ->
-                        fields.error("'static' has two addresses for " + type + ", expected one per address family"));
+                        mapping.error("'static' has two addresses for " + type + ", expected one per address family"));
     }
 
-    private static void onlyWith(DecodedMapping fields, Key<?> key, Key<?> other) {
-        if (fields.has(key) && !fields.has(other)) {
-            fields.error("'" + key.name() + "' is valid only together with '" + other.name() + "'; remove it");
+    private static void onlyWith(DecodedMapping mapping, Key<?> key, Key<?> other) {
+        if (mapping.has(key) && !mapping.has(other)) {
+            mapping.error("'" + key.name() + "' is valid only together with '" + other.name() + "'; remove it");
         }
     }
 }

@@ -112,14 +112,14 @@ final class DnsSchema {
             FixedKeyMappingSchema.of(
                     "a mapping with drain or unhealthy_edge",
                     List.of(ON_DRAIN, EDGE),
-                    fields -> new Withdrawal(fields.value(ON_DRAIN), fields.get(EDGE), Optional.empty())),
+                    mapping -> new Withdrawal(mapping.value(ON_DRAIN), mapping.get(EDGE), Optional.empty())),
             "When to remove this node's records. A name's last record is never removed.");
     private static final Key<Duration> DEAD_AFTER = Key.required(
             "after", ScalarSchemas.duration("1m", "7d"), "How long a majority of the nodes must see the node down.");
     private static final Key<Duration> DEAD_PEERS = Key.optional(
             "withdraw_dead_peers",
             FixedKeyMappingSchema.of(
-                    "a mapping such as {after: 1m}", List.of(DEAD_AFTER), fields -> fields.value(DEAD_AFTER)),
+                    "a mapping such as {after: 1m}", List.of(DEAD_AFTER), mapping -> mapping.value(DEAD_AFTER)),
             "Remove the records of a dead node. Default: never; the installer writes `{after: 1m}`.");
 
     private static final Key<Endpoint> SERVER =
@@ -159,51 +159,52 @@ final class DnsSchema {
 
     private DnsSchema() {}
 
-    private static Optional<DnsSettings> build(DecodedMapping fields) {
-        refuseOfOthers(fields);
-        List<String> names = names(fields);
-        // The provider is read first, so that its mistakes are reported even if the names are missing.
-        Optional<DnsSettings.Provider> chosen = provider(fields);
+    private static Optional<DnsSettings> build(DecodedMapping mapping) {
+        refuseOfOthers(mapping);
+        List<String> names = names(mapping);
+        // The provider is read first, so that its errors are reported even if the names are missing.
+        Optional<DnsSettings.Provider> chosen = provider(mapping);
         if (names.isEmpty()) {
             return Optional.empty();
         }
-        return chosen.flatMap(provider -> fields.get(ADDRESS)
+        return chosen.flatMap(provider -> mapping.get(ADDRESS)
                 .map(address -> new DnsSettings(
                         provider,
                         names,
-                        types(fields, address),
-                        fields.value(TTL),
-                        fields.value(PROXIED),
+                        types(mapping, address),
+                        mapping.value(TTL),
+                        mapping.value(PROXIED),
                         address,
-                        fields.value(ADOPT),
-                        fields.value(INTERVAL),
-                        withdrawal(fields))));
+                        mapping.value(ADOPT),
+                        mapping.value(INTERVAL),
+                        withdrawal(mapping))));
     }
 
-    private static Optional<EdgeCheck> edgeCheck(DecodedMapping fields) {
-        if (!fields.has(CHECK) && (fields.has(HOST) || fields.has(STATUS))) {
-            fields.error("'check' is missing, expected the URL to which 'host' and 'status' belong");
+    private static Optional<EdgeCheck> edgeCheck(DecodedMapping mapping) {
+        if (!mapping.has(CHECK) && (mapping.has(HOST) || mapping.has(STATUS))) {
+            mapping.error("'check' is missing, expected the URL to which 'host' and 'status' belong");
         }
-        return Optional.of(new EdgeCheck(fields.get(CHECK), fields.get(HOST), fields.get(STATUS), fields.value(AFTER)));
+        return Optional.of(
+                new EdgeCheck(mapping.get(CHECK), mapping.get(HOST), mapping.get(STATUS), mapping.value(AFTER)));
     }
 
-    private static Withdrawal withdrawal(DecodedMapping fields) {
-        Withdrawal own = fields.get(WITHDRAW_ON).orElse(Withdrawal.DEFAULT);
-        return new Withdrawal(own.onDrain(), own.edge(), fields.get(DEAD_PEERS));
+    private static Withdrawal withdrawal(DecodedMapping mapping) {
+        Withdrawal own = mapping.get(WITHDRAW_ON).orElse(Withdrawal.DEFAULT);
+        return new Withdrawal(own.onDrain(), own.edge(), mapping.get(DEAD_PEERS));
     }
 
     /** Returns the record names, and reports any that is repeated or lies outside the zone. */
-    private static List<String> names(DecodedMapping fields) {
-        ErrorCollector mistakes = fields.where().mistakes();
-        Optional<String> zone = fields.get(ZONE);
+    private static List<String> names(DecodedMapping mapping) {
+        ErrorCollector errors = mapping.where().errors();
+        Optional<String> zone = mapping.get(ZONE);
         Set<String> known = new LinkedHashSet<>();
-        for (ValueWithPosition<String> name : fields.list(NAMES)) {
+        for (ValueWithPosition<String> name : mapping.list(NAMES)) {
             String shown = ConfigExcerptRedactor.name(name.value());
             if (!known.add(name.value())) {
-                mistakes.add(name, shown + " is listed twice, expected it once");
+                errors.add(name, shown + " is listed twice, expected it once");
             }
             if (zone.isPresent() && !isIn(name.value(), zone.get())) {
-                mistakes.add(
+                errors.add(
                         name,
                         shown + " is not in the zone, expected a name in " + ConfigExcerptRedactor.part(zone.get()));
             }
@@ -215,15 +216,15 @@ final class DnsSchema {
         return name.equals(zone) || name.endsWith("." + zone);
     }
 
-    private static Set<RecordType> types(DecodedMapping fields, AddressSource address) {
+    private static Set<RecordType> types(DecodedMapping mapping, AddressSource address) {
         Set<RecordType> types = EnumSet.noneOf(RecordType.class);
-        types.addAll(fields.list(TYPES));
+        types.addAll(mapping.list(TYPES));
         if (address instanceof AddressSource.Static written) {
             Set<RecordType> there = EnumSet.noneOf(RecordType.class);
             written.addresses().forEach(one -> there.add(RecordType.of(one)));
             types.stream()
                     .filter(type -> !there.contains(type))
-                    .forEach(type -> fields.error("'types' has " + type
+                    .forEach(type -> mapping.error("'types' has " + type
                             + ", and 'address' has none of that kind; expected such an address, or remove that type"));
             types.addAll(types.isEmpty() ? there : Set.of());
         }
@@ -233,37 +234,37 @@ final class DnsSchema {
         return types;
     }
 
-    private static Optional<DnsSettings.Provider> provider(DecodedMapping fields) {
-        return fields.get(PROVIDER)
-                .flatMap(word -> word.equals(CLOUDFLARE) ? Optional.of(cloudflare(fields)) : rfc2136(fields));
+    private static Optional<DnsSettings.Provider> provider(DecodedMapping mapping) {
+        return mapping.get(PROVIDER)
+                .flatMap(word -> word.equals(CLOUDFLARE) ? Optional.of(cloudflare(mapping)) : rfc2136(mapping));
     }
 
-    private static DnsSettings.Provider cloudflare(DecodedMapping fields) {
-        if (fields.value(PROXIED) && fields.has(TTL)) {
-            fields.error(
+    private static DnsSettings.Provider cloudflare(DecodedMapping mapping) {
+        if (mapping.value(PROXIED) && mapping.has(TTL)) {
+            mapping.error(
                     "'ttl' has no effect with 'proxied: true', because Cloudflare sets the TTL; remove 'ttl' or 'proxied'");
         }
         return new Cloudflare(
-                fields.value(API_URL),
-                fields.get(ZONE),
-                fields.get(TOKEN_FILE),
-                fields.where().file().resolve(Path.of("secrets.env")));
+                mapping.value(API_URL),
+                mapping.get(ZONE),
+                mapping.get(TOKEN_FILE),
+                mapping.where().file().resolve(Path.of("secrets.env")));
     }
 
-    private static Optional<DnsSettings.Provider> rfc2136(DecodedMapping fields) {
+    private static Optional<DnsSettings.Provider> rfc2136(DecodedMapping mapping) {
         for (Key<?> needed : List.of(SERVER, ZONE)) {
-            if (!fields.has(needed)) {
-                fields.error("'" + needed.name() + "' is missing, expected "
+            if (!mapping.has(needed)) {
+                mapping.error("'" + needed.name() + "' is missing, expected "
                         + needed.form().expected() + " with provider: rfc2136");
             }
         }
-        return fields.get(SERVER)
-                .flatMap(server -> fields.get(ZONE).map(zone -> new Rfc2136(server, zone, fields.get(KEY_FILE))));
+        return mapping.get(SERVER)
+                .flatMap(server -> mapping.get(ZONE).map(zone -> new Rfc2136(server, zone, mapping.get(KEY_FILE))));
     }
 
     /** Reports keys that belong to the other DNS provider, which would otherwise be ignored silently. */
-    private static void refuseOfOthers(DecodedMapping fields) {
-        String provider = fields.get(PROVIDER).orElse("");
+    private static void refuseOfOthers(DecodedMapping mapping) {
+        String provider = mapping.get(PROVIDER).orElse("");
         List<Key<?>> others =
                 switch (provider) {
                     case CLOUDFLARE -> List.of(SERVER, KEY_FILE);
@@ -271,8 +272,8 @@ final class DnsSchema {
                     default -> List.of();
                 };
         others.stream()
-                .filter(fields::has)
-                .forEach(key -> fields.error(
+                .filter(mapping::has)
+                .forEach(key -> mapping.error(
                         "'" + key.name() + "' does not belong to provider: " + provider + "; remove that key"));
     }
 }

@@ -25,7 +25,7 @@ final class EventLogFileSchema {
     static final Schema<Events> FORM = FixedKeyMappingSchema.of(
             "a mapping such as {file: /var/log/outrider/events.jsonl, max_size: 10MB, keep: 5}",
             List.of(FILE, MAX_SIZE, KEEP),
-            fields -> new Events(fields.get(FILE), fields.value(MAX_SIZE), fields.value(KEEP)));
+            mapping -> new Events(mapping.get(FILE), mapping.value(MAX_SIZE), mapping.value(KEEP)));
 
     private EventLogFileSchema() {}
 }

@@ -35,8 +35,8 @@ final class FrontDoorSchema {
                             FixedKeyMappingSchema.of(
                                     "a mapping such as {ca_file: clients-ca.pem}",
                                     List.of(CERTIFICATES, DNS, CA_FILE),
-                                    fields -> Optional.of(new FrontDoorSettings(
-                                            fields.value(CERTIFICATES), fields.value(DNS), fields.get(CA_FILE))))),
+                                    mapping -> Optional.of(new FrontDoorSettings(
+                                            mapping.value(CERTIFICATES), mapping.value(DNS), mapping.get(CA_FILE))))),
                     "Probe each site through this node's proxy, and report those that are not served or have a"
                             + " bad certificate.")
             .byDefault(Optional.of(FrontDoorSettings.DEFAULT), "on");

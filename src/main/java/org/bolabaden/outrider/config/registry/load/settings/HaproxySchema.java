@@ -28,9 +28,9 @@ public final class HaproxySchema {
                     "the path of a UNIX socket, or host:port",
                     text -> Optional.of(HaproxyAddressNormalizer.socket(text)).filter(HaproxySchema::isSocket),
                     schema -> schema.put("minLength", 1).put("maxLength", 1024))
-            .then((socket, where) -> Optional.of(
+            .then((socket, cursor) -> Optional.of(
                     isPath(socket.value())
-                            ? where.file().resolve(Path.of(socket.value())).toString()
+                            ? cursor.file().resolve(Path.of(socket.value())).toString()
                             : socket.value()));
     private static final ScalarSchema<String> BIND_FORM = ScalarSchemas.matching(
                     "a bind",
@@ -108,20 +108,20 @@ public final class HaproxySchema {
                     CONFIG,
                     SiteSchema.ACCEPT_PROXY,
                     TRUSTED_PROXIES),
-            fields -> new Haproxy(
-                    fields.get(FOLLOW).or(() -> fields.get(SOCKET)),
-                    fields.get(MASTER_SOCKET),
-                    fields.value(HTTP_BIND),
-                    fields.value(HTTPS_BIND),
-                    fields.get(CERTIFICATE),
-                    new TcpBindAddresses(fields.list(TCP_BIND)),
-                    fields.get(PROGRAM),
-                    fields.get(LOG),
-                    fields.get(CONFIG),
-                    fields.list(SiteSchema.ACCEPT_PROXY),
-                    fields.get(TRUSTED_PROXIES),
-                    fields.get(FOLLOW).isPresent(),
-                    fields.value(OBSERVE)));
+            mapping -> new Haproxy(
+                    mapping.get(FOLLOW).or(() -> mapping.get(SOCKET)),
+                    mapping.get(MASTER_SOCKET),
+                    mapping.value(HTTP_BIND),
+                    mapping.value(HTTPS_BIND),
+                    mapping.get(CERTIFICATE),
+                    new TcpBindAddresses(mapping.list(TCP_BIND)),
+                    mapping.get(PROGRAM),
+                    mapping.get(LOG),
+                    mapping.get(CONFIG),
+                    mapping.list(SiteSchema.ACCEPT_PROXY),
+                    mapping.get(TRUSTED_PROXIES),
+                    mapping.get(FOLLOW).isPresent(),
+                    mapping.value(OBSERVE)));
 
     private HaproxySchema() {}
 

@@ -94,17 +94,17 @@ final class HealthChecksSchema {
                             List.of(FrontDoorSchema.KEY))
                     .<Key<?>>flatMap(List::stream)
                     .toList(),
-            fields -> new HealthChecks(
-                    new HealthCheckDefinition.Schedule(fields.value(INTERVAL), fields.value(TIMEOUT)),
-                    fields.value(FAILURES),
-                    fields.value(RECOVERY),
-                    fields.value(FAST_INTERVAL),
-                    fields.value(JITTER),
-                    fields.value(MAX_CONCURRENT),
-                    fields.value(PASSIVE),
-                    BackendHealthRulesSchema.build(fields),
-                    LoadBalancingRulesSchema.build(fields),
-                    fields.value(FrontDoorSchema.KEY)));
+            mapping -> new HealthChecks(
+                    new HealthCheckDefinition.Schedule(mapping.value(INTERVAL), mapping.value(TIMEOUT)),
+                    mapping.value(FAILURES),
+                    mapping.value(RECOVERY),
+                    mapping.value(FAST_INTERVAL),
+                    mapping.value(JITTER),
+                    mapping.value(MAX_CONCURRENT),
+                    mapping.value(PASSIVE),
+                    BackendHealthRulesSchema.build(mapping),
+                    LoadBalancingRulesSchema.build(mapping),
+                    mapping.value(FrontDoorSchema.KEY)));
 
     private HealthChecksSchema() {}
 

@@ -30,7 +30,7 @@ final class LoadBalancingRulesSchema {
                                     Optional.of(LatencyWeights.DEFAULT), Optional.empty()),
                             FixedKeyMappingSchema.of(
                                     "a mapping such as {floor: 25%}",
-                                    List.of(FLOOR), fields -> Optional.of(new LatencyWeights(fields.value(FLOOR))))),
+                                    List.of(FLOOR), mapping -> Optional.of(new LatencyWeights(mapping.value(FLOOR))))),
                     "Give less traffic to a backend with a higher latency than the others.")
             .byDefault(Optional.of(LatencyWeights.DEFAULT), "on");
     private static final Key<Boolean> LOCAL_FIRST = Key.optional(
@@ -48,8 +48,11 @@ final class LoadBalancingRulesSchema {
 
     private LoadBalancingRulesSchema() {}
 
-    static LoadBalancingSettings build(DecodedMapping fields) {
+    static LoadBalancingSettings build(DecodedMapping mapping) {
         return new LoadBalancingSettings(
-                fields.get(SLOW_START), fields.value(LATENCY_WEIGHTS), fields.get(PANIC), fields.value(LOCAL_FIRST));
+                mapping.get(SLOW_START),
+                mapping.value(LATENCY_WEIGHTS),
+                mapping.get(PANIC),
+                mapping.value(LOCAL_FIRST));
     }
 }

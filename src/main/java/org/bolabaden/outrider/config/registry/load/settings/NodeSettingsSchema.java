@@ -103,34 +103,36 @@ public final class NodeSettingsSchema {
                     CERTIFICATES,
                     REGISTRY_MAY,
                     STATE_DIR),
-            fields -> new NodeSettings(
-                    fields.get(NODE).map(NodeName::new).orElseGet(LocalHostnameReader::read),
-                    fields.has(NODE),
-                    fields.get(SOURCE).orElseGet(() -> fields.where().file().resolve(fields.value(SOURCE))),
-                    fields.list(TEMPLATES),
-                    fields.get(HEALTH_CHECKS).orElse(HealthChecks.DEFAULT),
-                    haproxy(fields),
-                    fields.get(TRAEFIK).orElse(Traefik.DEFAULT),
-                    fields.get(API).orElse(Api.DEFAULT),
-                    fields.get(PEERS).orElse(Peers.DEFAULT),
-                    fields.get(OTLP).orElse(Otlp.NONE),
-                    fields.get(EVENTS).orElse(Events.DEFAULT),
-                    fields.list(NOTIFY),
-                    fields.get(DNS),
-                    fields.value(STATE_DIR),
-                    fields.get(REGISTRY_MAY),
-                    fields.get(DISCOVERY),
-                    fields.get(STATUS_PAGE),
-                    fields.get(CERTIFICATES),
-                    fields.get(HEARTBEAT)));
+            mapping -> new NodeSettings(
+                    mapping.get(NODE).map(NodeName::new).orElseGet(LocalHostnameReader::read),
+                    mapping.has(NODE),
+                    mapping.get(SOURCE).orElseGet(() -> mapping.where().file().resolve(mapping.value(SOURCE))),
+                    mapping.list(TEMPLATES),
+                    mapping.get(HEALTH_CHECKS).orElse(HealthChecks.DEFAULT),
+                    haproxy(mapping),
+                    mapping.get(TRAEFIK).orElse(Traefik.DEFAULT),
+                    mapping.get(API).orElse(Api.DEFAULT),
+                    mapping.get(PEERS).orElse(Peers.DEFAULT),
+                    mapping.get(OTLP).orElse(Otlp.NONE),
+                    mapping.get(EVENTS).orElse(Events.DEFAULT),
+                    mapping.list(NOTIFY),
+                    mapping.get(DNS),
+                    mapping.value(STATE_DIR),
+                    mapping.get(REGISTRY_MAY),
+                    mapping.get(DISCOVERY),
+                    mapping.get(STATUS_PAGE),
+                    mapping.get(CERTIFICATES),
+                    mapping.get(HEARTBEAT)));
 
     private NodeSettingsSchema() {}
 
-    /** Following and observing are for a haproxy.cfg that its owner writes, so they exclude whatever writes for a proxy. */
-    private static Haproxy haproxy(DecodedMapping fields) {
-        Haproxy haproxy = fields.get(HAPROXY).orElse(Haproxy.NONE);
+    /**
+     * Following and observing are for a haproxy.cfg that its owner writes, so they exclude whatever writes for a proxy.
+     */
+    private static Haproxy haproxy(DecodedMapping mapping) {
+        Haproxy haproxy = mapping.get(HAPROXY).orElse(Haproxy.NONE);
         if (haproxy.observed() && haproxy.socket().isEmpty()) {
-            fields.error(
+            mapping.error(
                     HAPROXY,
                     "there is no HAProxy to observe, expected --haproxy SOCKET, haproxy.follow or haproxy.socket");
         }
@@ -138,11 +140,11 @@ public final class NodeSettingsSchema {
             String clash = "does not go with "
                     + (haproxy.observed() ? "--observe or haproxy.observe" : "--haproxy or haproxy.follow")
                     + ", expected one of the two";
-            if (!fields.list(TEMPLATES).isEmpty()) {
-                fields.error(TEMPLATES, clash);
+            if (!mapping.list(TEMPLATES).isEmpty()) {
+                mapping.error(TEMPLATES, clash);
             }
-            fields.error(DISCOVERY, clash);
-            fields.error(CERTIFICATES, clash);
+            mapping.error(DISCOVERY, clash);
+            mapping.error(CERTIFICATES, clash);
         }
         return haproxy;
     }

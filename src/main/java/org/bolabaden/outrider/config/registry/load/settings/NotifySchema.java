@@ -91,10 +91,10 @@ final class NotifySchema {
             ScalarSchemas.orOff(ScalarSchemas.duration("1m", "30d"), Duration.ZERO),
             Pace.DEFAULT.repeatAfter(),
             "How often to repeat unresolved alerts, or off.");
-    private static final Key<Integer> MOST_PER_HOUR = Key.optional(
+    private static final Key<Integer> MAX_PER_HOUR = Key.optional(
             "most_per_hour",
             ScalarSchemas.wholeNumber("a number of messages", 1, 1_000),
-            Pace.DEFAULT.mostPerHour(),
+            Pace.DEFAULT.maxPerHour(),
             "The maximum number of messages per hour; further ones are combined into one. Alerts for a site or node"
                     + " that is down are exempt.");
 
@@ -112,7 +112,7 @@ final class NotifySchema {
                                                     ALERT_AFTER,
                                                     GROUP_FOR,
                                                     REPEAT_AFTER,
-                                                    MOST_PER_HOUR))
+                                                    MAX_PER_HOUR))
                                     .<Key<?>>flatMap(List::stream)
                                     .toList(),
                             NotifySchema::build)
@@ -127,39 +127,39 @@ final class NotifySchema {
         return Key.optional(service.word(), NotifyTargetSchemas.of(service), what);
     }
 
-    private static Pace usualPace(DecodedMapping fields) {
-        if (fields.has(ALERTMANAGER)) {
+    private static Pace usualPace(DecodedMapping mapping) {
+        if (mapping.has(ALERTMANAGER)) {
             return Pace.ALERTMANAGER;
         }
-        return fields.has(WEBHOOK) ? Pace.WEBHOOK : Pace.DEFAULT;
+        return mapping.has(WEBHOOK) ? Pace.WEBHOOK : Pace.DEFAULT;
     }
 
-    private static Optional<ValueWithPosition<NotificationReceiver>> build(DecodedMapping fields) {
+    private static Optional<ValueWithPosition<NotificationReceiver>> build(DecodedMapping mapping) {
         Selection selection = new Selection(
-                fields.value(MIN_LEVEL), Set.copyOf(fields.list(EVENTS)), Set.copyOf(fields.list(SERVICES)));
-        Pace usual = usualPace(fields);
+                mapping.value(MIN_LEVEL), Set.copyOf(mapping.list(EVENTS)), Set.copyOf(mapping.list(SERVICES)));
+        Pace usual = usualPace(mapping);
         Pace pace = new Pace(
-                fields.get(ALERT_AFTER).orElse(usual.alertAfter()),
-                fields.value(GROUP_FOR),
-                fields.get(REPEAT_AFTER).orElse(usual.repeatAfter()),
-                fields.get(MOST_PER_HOUR).orElse(usual.mostPerHour()));
+                mapping.get(ALERT_AFTER).orElse(usual.alertAfter()),
+                mapping.value(GROUP_FOR),
+                mapping.get(REPEAT_AFTER).orElse(usual.repeatAfter()),
+                mapping.get(MAX_PER_HOUR).orElse(usual.maxPerHour()));
         return TARGETS.stream()
-                .flatMap(key -> fields.get(key).stream())
+                .flatMap(key -> mapping.get(key).stream())
                 .findFirst()
                 .map(to -> new ValueWithPosition<>(
                         new NotificationReceiver(
-                                fields.get(NAME).orElse(to.kind()), to, fields.get(CA), selection, pace),
-                        fields.located(NAME)
-                                .map(ValueWithPosition::place)
-                                .orElse(fields.mapping().place()),
-                        fields.where().path()));
+                                mapping.get(NAME).orElse(to.kind()), to, mapping.get(CA), selection, pace),
+                        mapping.located(NAME)
+                                .map(ValueWithPosition::position)
+                                .orElse(mapping.mapping().position()),
+                        mapping.where().path()));
     }
 
     /**
      * Refuses an unknown event name. A misspelt name would never match, and the missing notifications would go
      * unnoticed.
      */
-    private static Optional<String> event(ValueWithPosition<String> name, YamlDecodeCursor where) {
+    private static Optional<String> event(ValueWithPosition<String> name, YamlDecodeCursor cursor) {
         List<String> known = Stream.concat(
                         EventNames.ALL.stream(), Stream.of(AlertType.values()).map(AlertType::word))
                 .toList();
@@ -169,17 +169,17 @@ final class NotifySchema {
         String remedy = SpellingSuggester.of(name.value(), known)
                 .map(near -> "did you mean '" + near + "'?")
                 .orElse("expected one of those in docs/reference/events.md, such as backend_down");
-        where.mistakes().add(name, "there is no event " + ConfigExcerptRedactor.name(name.value()) + ", " + remedy);
+        cursor.errors().add(name, "there is no event " + ConfigExcerptRedactor.name(name.value()) + ", " + remedy);
         return Optional.empty();
     }
 
     /** Returns the receivers, and reports any two that have the same name. */
     private static Optional<List<NotificationReceiver>> distinct(
-            ValueWithPosition<List<ValueWithPosition<NotificationReceiver>>> written, YamlDecodeCursor where) {
+            ValueWithPosition<List<ValueWithPosition<NotificationReceiver>>> written, YamlDecodeCursor cursor) {
         Set<String> names = new HashSet<>();
         written.value().stream()
                 .filter(receiver -> !names.add(receiver.value().name()))
-                .forEach(second -> where.mistakes()
+                .forEach(second -> cursor.errors()
                         .add(
                                 second,
                                 "another receiver is called "

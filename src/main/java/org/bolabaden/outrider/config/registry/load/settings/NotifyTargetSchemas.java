@@ -42,7 +42,7 @@ final class NotifyTargetSchemas {
                     "http:// or https:// with a host and a path, without user and fragment",
                     text -> UrlSchemas.parse(text).filter(NotifyTargetSchemas::isWeb),
                     schema -> schema.put("pattern", "^[hH][tT][tT][pP][sS]?://[^/@#]+(/[^#]*)?$")
-                            .put("maxLength", UrlSchemas.LONGEST))
+                            .put("maxLength", UrlSchemas.MAX))
             .neverShown();
     private static final Key<URI> URL = Key.optional("url", SECRET_URL, "The URL to post to. Never shown.");
     private static final Key<URI> PING_URL = Key.optional("url", SECRET_URL, "The URL to call by GET. Never shown.");
@@ -121,7 +121,7 @@ final class NotifyTargetSchemas {
     static final Schema<HeartbeatSettings> HEARTBEAT = FixedKeyMappingSchema.<HeartbeatSettings>checked(
                     "a mapping with url or url_file",
                     List.of(PING_URL, URL_FILE, CA),
-                    fields -> address(fields, PING_URL).map(url -> new HeartbeatSettings(url, fields.get(CA))))
+                    mapping -> address(mapping, PING_URL).map(url -> new HeartbeatSettings(url, mapping.get(CA))))
             .eitherOf(List.of(List.of(PING_URL), List.of(URL_FILE)));
     static final Schema<Target> WEBHOOK = FixedKeyMappingSchema.checked(
                     "a mapping with url or url_file",
@@ -131,8 +131,9 @@ final class NotifyTargetSchemas {
     static final Schema<Target> NTFY = FixedKeyMappingSchema.<Target>checked(
                     "a mapping such as {url: \"https://ntfy.sh/TOPIC\"}",
                     List.of(URL, URL_FILE, PRIORITY, TAGS, TOKEN_FILE),
-                    fields -> address(fields)
-                            .map(url -> new Ntfy(url, fields.get(PRIORITY), fields.list(TAGS), fields.get(TOKEN_FILE))))
+                    mapping -> address(mapping)
+                            .map(url ->
+                                    new Ntfy(url, mapping.get(PRIORITY), mapping.list(TAGS), mapping.get(TOKEN_FILE))))
             .eitherOf(ONE_URL);
     static final Schema<Target> DISCORD = channel(Discord::new);
     static final Schema<Target> SLACK = channel(Slack::new);
@@ -149,11 +150,11 @@ final class NotifyTargetSchemas {
                 FixedKeyMappingSchema.of(
                         "a mapping with token_file and chat",
                         List.of(URL, OWN_TOKEN, CHAT),
-                        fields -> new NotificationReceiver.Channel(
+                        mapping -> new NotificationReceiver.Channel(
                                 service,
-                                new Address.Written(fields.get(URL).orElse(URI.create("https://api.telegram.org"))),
-                                fields.get(OWN_TOKEN),
-                                fields.value(CHAT)));
+                                new Address.Written(mapping.get(URL).orElse(URI.create("https://api.telegram.org"))),
+                                mapping.get(OWN_TOKEN),
+                                mapping.value(CHAT)));
             case GOTIFY -> server(service, OWN_TOKEN, List.of());
             case MATRIX -> server(service, OWN_TOKEN, List.of(ROOM));
             case ALERTMANAGER -> server(service, TOKEN_FILE, List.of());
@@ -168,9 +169,9 @@ final class NotifyTargetSchemas {
                         "a mapping with url and token_file",
                         Stream.<Key<?>>concat(Stream.of(URL, URL_FILE, token), room.stream())
                                 .toList(),
-                        fields -> address(fields)
+                        mapping -> address(mapping)
                                 .map(url -> new NotificationReceiver.Channel(
-                                        service, url, fields.get(token), room.isEmpty() ? "" : fields.value(ROOM))))
+                                        service, url, mapping.get(token), room.isEmpty() ? "" : mapping.value(ROOM))))
                 .eitherOf(ONE_URL);
     }
 
@@ -182,41 +183,41 @@ final class NotifyTargetSchemas {
         return FixedKeyMappingSchema.checked(
                         "a mapping with url or url_file",
                         List.of(URL, URL_FILE),
-                        fields -> address(fields).map(at))
+                        mapping -> address(mapping).map(at))
                 .eitherOf(ONE_URL);
     }
 
-    private static Optional<Address> address(DecodedMapping fields) {
-        return address(fields, URL);
+    private static Optional<Address> address(DecodedMapping mapping) {
+        return address(mapping, URL);
     }
 
-    private static Optional<Address> address(DecodedMapping fields, Key<URI> url) {
-        return fields.get(url)
+    private static Optional<Address> address(DecodedMapping mapping, Key<URI> url) {
+        return mapping.get(url)
                 .<Address>map(Address.Written::new)
-                .or(() -> fields.get(URL_FILE).map(Address.InFile::new));
+                .or(() -> mapping.get(URL_FILE).map(Address.InFile::new));
     }
 
-    private static Optional<Target> webhook(DecodedMapping fields) {
-        Optional<Token> token = fields.get(TOKEN_FILE).map(file -> new Token(fields.get(TOKEN_HEADER), file));
-        if (fields.has(TOKEN_HEADER) && !fields.has(TOKEN_FILE)) {
-            fields.error("'token_file' is missing, expected the file with the token to send in that header");
+    private static Optional<Target> webhook(DecodedMapping mapping) {
+        Optional<Token> token = mapping.get(TOKEN_FILE).map(file -> new Token(mapping.get(TOKEN_HEADER), file));
+        if (mapping.has(TOKEN_HEADER) && !mapping.has(TOKEN_FILE)) {
+            mapping.error("'token_file' is missing, expected the file with the token to send in that header");
         }
-        return address(fields).map(url -> new Webhook(url, token, fields.get(SIGNATURE_FILE)));
+        return address(mapping).map(url -> new Webhook(url, token, mapping.get(SIGNATURE_FILE)));
     }
 
-    private static Target email(DecodedMapping fields) {
-        if (fields.has(USER) != fields.has(PASSWORD_FILE)) {
-            fields.error("'" + (fields.has(USER) ? PASSWORD_FILE.name() : USER.name())
+    private static Target email(DecodedMapping mapping) {
+        if (mapping.has(USER) != mapping.has(PASSWORD_FILE)) {
+            mapping.error("'" + (mapping.has(USER) ? PASSWORD_FILE.name() : USER.name())
                     + "' is missing, expected user and password_file together");
         }
-        Endpoint server = fields.value(SERVER);
+        Endpoint server = mapping.value(SERVER);
         return new Email(
                 server,
-                fields.get(TLS).orElse(server.port() == IMPLICIT_TLS_PORT ? MailTls.TLS : MailTls.STARTTLS),
-                fields.get(USER)
+                mapping.get(TLS).orElse(server.port() == IMPLICIT_TLS_PORT ? MailTls.TLS : MailTls.STARTTLS),
+                mapping.get(USER)
                         .flatMap(user ->
-                                fields.get(PASSWORD_FILE).map(file -> new LoginCredentials(Optional.of(user), file))),
-                fields.value(FROM),
-                fields.value(TO));
+                                mapping.get(PASSWORD_FILE).map(file -> new LoginCredentials(Optional.of(user), file))),
+                mapping.value(FROM),
+                mapping.value(TO));
     }
 }

@@ -33,11 +33,11 @@ final class OtlpSchema {
     static final Schema<Otlp> FORM = FixedKeyMappingSchema.of(
             "a mapping such as {endpoint: \"http://127.0.0.1:4318\"}",
             List.of(ENDPOINT, SIGNALS, INTERVAL, HEADERS),
-            fields -> new Otlp(
-                    fields.get(ENDPOINT),
-                    fields.get(SIGNALS).<Set<Signal>>map(Set::copyOf).orElse(Otlp.NONE.signals()),
-                    fields.value(INTERVAL),
-                    fields.get(HEADERS)));
+            mapping -> new Otlp(
+                    mapping.get(ENDPOINT),
+                    mapping.get(SIGNALS).<Set<Signal>>map(Set::copyOf).orElse(Otlp.NONE.signals()),
+                    mapping.value(INTERVAL),
+                    mapping.get(HEADERS)));
 
     private OtlpSchema() {}
 }

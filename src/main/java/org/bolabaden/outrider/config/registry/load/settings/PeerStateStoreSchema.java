@@ -81,36 +81,36 @@ public final class PeerStateStoreSchema {
             FixedKeyMappingSchema.of(
                     "a mapping such as {endpoints: [\"http://10.8.0.1:2379\"]}",
                     List.of(ENDPOINTS, USER, PASSWORD, CA, CERTIFICATE, KEY, ETCD_PREFIX),
-                    fields -> new PeerStateStoreSettings.Etcd(
-                            fields.get(ENDPOINTS)
+                    mapping -> new PeerStateStoreSettings.Etcd(
+                            mapping.get(ENDPOINTS)
                                     .filter(list -> !list.isEmpty())
                                     .orElse(ETCD_DEFAULT.endpoints()),
-                            login(fields),
-                            fields.get(CA),
-                            TlsOptionsSchema.credentials(fields, CERTIFICATE, KEY),
-                            fields.value(ETCD_PREFIX))),
+                            login(mapping),
+                            mapping.get(CA),
+                            TlsOptionsSchema.credentials(mapping, CERTIFICATE, KEY),
+                            mapping.value(ETCD_PREFIX))),
             "The etcd connection for `via: etcd`.");
 
     private PeerStateStoreSchema() {}
 
-    private static PeerStateStoreSettings.Redis redis(DecodedMapping fields) {
-        if (fields.has(SERVICE) && fields.has(ADDRESS)) {
-            fields.error("has both 'service' and 'address', expected one of them");
+    private static PeerStateStoreSettings.Redis redis(DecodedMapping mapping) {
+        if (mapping.has(SERVICE) && mapping.has(ADDRESS)) {
+            mapping.error("has both 'service' and 'address', expected one of them");
         }
         return new PeerStateStoreSettings.Redis(
-                fields.get(SERVICE),
-                fields.get(ADDRESS),
-                login(fields),
-                fields.get(CA),
-                TlsOptionsSchema.credentials(fields, CERTIFICATE, KEY),
-                fields.value(TLS) || fields.has(CA) || fields.has(CERTIFICATE),
-                fields.value(REDIS_PREFIX));
+                mapping.get(SERVICE),
+                mapping.get(ADDRESS),
+                login(mapping),
+                mapping.get(CA),
+                TlsOptionsSchema.credentials(mapping, CERTIFICATE, KEY),
+                mapping.value(TLS) || mapping.has(CA) || mapping.has(CERTIFICATE),
+                mapping.value(REDIS_PREFIX));
     }
 
-    private static Optional<LoginCredentials> login(DecodedMapping fields) {
-        if (fields.has(USER) && !fields.has(PASSWORD)) {
-            fields.error("a user without a password, expected password_file beside it");
+    private static Optional<LoginCredentials> login(DecodedMapping mapping) {
+        if (mapping.has(USER) && !mapping.has(PASSWORD)) {
+            mapping.error("a user without a password, expected password_file beside it");
         }
-        return fields.get(PASSWORD).map(file -> new LoginCredentials(fields.get(USER), file));
+        return mapping.get(PASSWORD).map(file -> new LoginCredentials(mapping.get(USER), file));
     }
 }

@@ -29,13 +29,13 @@ final class PeersSchema {
                             FixedKeyMappingSchema.of(
                                     "a mapping such as {node: node2, url: \"http://10.8.0.2:9180\"}",
                                     List.of(NODE, URL),
-                                    fields -> new Peer(new NodeName(fields.value(NODE)), fields.value(URL))),
+                                    mapping -> new Peer(new NodeName(mapping.value(NODE)), mapping.value(URL))),
                             0,
                             "a list of peers")
-                    .then((peers, where) -> {
+                    .then((peers, cursor) -> {
                         if (peers.value().size() > RegistryAssembler.MAX_NODES) {
-                            where.error(
-                                    peers.place(),
+                            cursor.error(
+                                    peers.position(),
                                     "more than " + RegistryAssembler.MAX_NODES + " peers, expected fewer");
                         }
                         return Optional.of(peers.value());
@@ -94,29 +94,29 @@ final class PeersSchema {
 
     private PeersSchema() {}
 
-    private static Peers build(DecodedMapping fields) {
-        Via via = fields.value(VIA);
-        refuseUnless(via == Via.REDIS, PeerStateStoreSchema.REDIS, fields);
-        refuseUnless(via == Via.ETCD, PeerStateStoreSchema.ETCD, fields);
+    private static Peers build(DecodedMapping mapping) {
+        Via via = mapping.value(VIA);
+        refuseUnless(via == Via.REDIS, PeerStateStoreSchema.REDIS, mapping);
+        refuseUnless(via == Via.ETCD, PeerStateStoreSchema.ETCD, mapping);
         return new Peers(
-                fields.list(LIST),
-                fields.value(INTERVAL),
-                fields.get(TOKEN),
-                fields.get(CA),
-                TlsOptionsSchema.credentials(fields, CERTIFICATE, KEY),
+                mapping.list(LIST),
+                mapping.value(INTERVAL),
+                mapping.get(TOKEN),
+                mapping.get(CA),
+                TlsOptionsSchema.credentials(mapping, CERTIFICATE, KEY),
                 switch (via) {
                     case HTTP -> Optional.empty();
                     case REDIS ->
-                        Optional.of(fields.get(PeerStateStoreSchema.REDIS).orElse(PeerStateStoreSchema.REDIS_DEFAULT));
+                        Optional.of(mapping.get(PeerStateStoreSchema.REDIS).orElse(PeerStateStoreSchema.REDIS_DEFAULT));
                     case ETCD ->
-                        Optional.of(fields.get(PeerStateStoreSchema.ETCD).orElse(PeerStateStoreSchema.ETCD_DEFAULT));
+                        Optional.of(mapping.get(PeerStateStoreSchema.ETCD).orElse(PeerStateStoreSchema.ETCD_DEFAULT));
                 },
-                fields.value(OBSERVERS));
+                mapping.value(OBSERVERS));
     }
 
-    private static void refuseUnless(boolean used, Key<?> key, DecodedMapping fields) {
-        if (!used && fields.has(key)) {
-            fields.error("'" + key.name() + "' is not used, expected 'via: " + key.name() + "' beside it");
+    private static void refuseUnless(boolean used, Key<?> key, DecodedMapping mapping) {
+        if (!used && mapping.has(key)) {
+            mapping.error("'" + key.name() + "' is not used, expected 'via: " + key.name() + "' beside it");
         }
     }
 }

@@ -11,21 +11,21 @@ import org.bolabaden.outrider.config.registry.yaml.ErrorHints;
 import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ListSchema;
-import org.bolabaden.outrider.config.registry.yaml.ShorthandSchema;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
+import org.bolabaden.outrider.config.registry.yaml.ShorthandSchema;
 
 /** Describes {@code registry_may:}. A right that is not listed is denied, so a short list is a strict one. */
 final class RegistryRightsSchema {
-    private static final Set<String> ANSWERS = Set.of("yes", "no", "true", "false", "on", "off");
+    private static final Set<String> RESPONSES = Set.of("yes", "no", "true", "false", "on", "off");
     private static final Key<Boolean> RUN_COMMANDS =
             ScalarSchemas.flag("run_commands", false, "Run commands as checks (type: exec).");
     private static final Key<List<Path>> READ_FILES_IN = Key.optional(
             "read_files_in",
             new ListSchema<>(
                     FilePathSchemas.resolved(FilePathSchemas.WRITTEN
-                            .onlyIf(path -> !ANSWERS.contains(path.toString()))
-                            .hinting(text -> ANSWERS.contains(text)
+                            .onlyIf(path -> !RESPONSES.contains(path.toString()))
+                            .hinting(text -> RESPONSES.contains(text)
                                     ? "name a directory, or leave the key out: then services.yaml may read no files"
                                     : ErrorHints.path(text))),
                     0,
@@ -43,10 +43,10 @@ final class RegistryRightsSchema {
             FixedKeyMappingSchema.of(
                     "a mapping with run_commands, read_files_in or use_loopback",
                     List.of(RUN_COMMANDS, READ_FILES_IN, USE_LOOPBACK),
-                    fields -> new RegistryRights(
-                            fields.value(RUN_COMMANDS),
-                            Optional.of(fields.list(READ_FILES_IN)),
-                            fields.value(USE_LOOPBACK))));
+                    mapping -> new RegistryRights(
+                            mapping.value(RUN_COMMANDS),
+                            Optional.of(mapping.list(READ_FILES_IN)),
+                            mapping.value(USE_LOOPBACK))));
 
     private RegistryRightsSchema() {}
 }

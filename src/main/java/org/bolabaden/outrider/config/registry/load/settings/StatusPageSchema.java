@@ -24,7 +24,7 @@ final class StatusPageSchema {
     static final Schema<StatusPageSettings> FORM = FixedKeyMappingSchema.of(
             "a mapping such as {listen: \"127.0.0.1:9182\", services: [www.example.org]}",
             List.of(LISTEN, TITLE, SERVICES),
-            fields -> new StatusPageSettings(fields.value(LISTEN), fields.value(TITLE), fields.value(SERVICES)));
+            mapping -> new StatusPageSettings(mapping.value(LISTEN), mapping.value(TITLE), mapping.value(SERVICES)));
 
     private StatusPageSchema() {}
 }

@@ -28,19 +28,19 @@ public final class TemplateOutputPathValidator {
      * @param watcher watcher.yaml as written
      * @param directory what relative paths are relative to
      */
-    public static void check(YamlNode watcher, Path directory, ErrorCollector mistakes) {
-        DuplicateNameChecker outputs = new DuplicateNameChecker("two templates write the same file", mistakes);
+    public static void check(YamlNode watcher, Path directory, ErrorCollector errors) {
+        DuplicateNameChecker outputs = new DuplicateNameChecker("two templates write the same file", errors);
         List<YamlNode> templates =
                 value(watcher, "templates") instanceof YamlNode.Sequence list ? list.items() : List.of();
         Set<Path> read = read(watcher, templates, directory);
         for (int i = 0; i < templates.size(); i++) {
             String key = "templates[" + i + "].output";
             path(templates.get(i), "output").ifPresent(written -> {
-                ValueWithPosition<Path> output = new ValueWithPosition<>(written.value(), written.place(), key);
+                ValueWithPosition<Path> output = new ValueWithPosition<>(written.value(), written.position(), key);
                 Path file = absolute(directory, output.value());
                 outputs.claim(file, output);
                 if (read.contains(file)) {
-                    mistakes.add(
+                    errors.add(
                             output,
                             ConfigExcerptRedactor.name(output.value().toString())
                                     + " is a file that Outrider reads, expected a different output path");
@@ -68,7 +68,7 @@ public final class TemplateOutputPathValidator {
         return value(mapping, key) instanceof YamlNode.Scalar text
                 ? FilePathSchemas.WRITTEN
                         .parse(text.text())
-                        .map(path -> new ValueWithPosition<>(path, text.place(), key))
+                        .map(path -> new ValueWithPosition<>(path, text.position(), key))
                 : Optional.empty();
     }
 

@@ -27,10 +27,10 @@ final class TemplateSchema {
                             schema -> schema.put(
                                     "pattern", "^(?!builtin:).+|^builtin:(" + String.join("|", BUILTINS) + ")$"))
                     .hinting(ErrorHints::path)
-                    .then((input, where) -> Optional.of(
+                    .then((input, cursor) -> Optional.of(
                             input.value().startsWith(Template.BUILTIN)
                                     ? input.value()
-                                    : where.file()
+                                    : cursor.file()
                                             .resolve(Path.of(input.value()))
                                             .toString())),
             "The template: built in, or a file.");
@@ -45,12 +45,12 @@ final class TemplateSchema {
     static final Schema<Template> FORM = FixedKeyMappingSchema.of(
             "a mapping with input and output",
             List.of(INPUT, OUTPUT, VALIDATE, RELOAD),
-            fields -> new Template(
-                    fields.value(INPUT),
-                    fields.value(OUTPUT),
-                    fields.list(VALIDATE),
-                    fields.list(RELOAD),
-                    BuiltInTemplateCopyDetector.of(fields.value(INPUT), fields.value(OUTPUT))));
+            mapping -> new Template(
+                    mapping.value(INPUT),
+                    mapping.value(OUTPUT),
+                    mapping.list(VALIDATE),
+                    mapping.list(RELOAD),
+                    BuiltInTemplateCopyDetector.of(mapping.value(INPUT), mapping.value(OUTPUT))));
 
     private TemplateSchema() {}
 

@@ -76,19 +76,19 @@ final class TraefikSchema {
 
     private TraefikSchema() {}
 
-    private static Traefik build(DecodedMapping fields) {
-        if (!fields.has(HTTPS)) {
-            fields.error(RESOLVER, "there is no HTTPS without an entry point, expected https_entrypoint beside it");
+    private static Traefik build(DecodedMapping mapping) {
+        if (!mapping.has(HTTPS)) {
+            mapping.error(RESOLVER, "there is no HTTPS without an entry point, expected https_entrypoint beside it");
         }
         return new Traefik(
-                fields.get(HTTP),
-                fields.get(HTTPS),
-                fields.get(RESOLVER),
-                fields.get(METRICS),
-                fields.value(PASSIVE),
-                fields.get(VERSION),
-                fields.get(API),
-                fields.list(MIDDLEWARES));
+                mapping.get(HTTP),
+                mapping.get(HTTPS),
+                mapping.get(RESOLVER),
+                mapping.get(METRICS),
+                mapping.value(PASSIVE),
+                mapping.get(VERSION),
+                mapping.get(API),
+                mapping.list(MIDDLEWARES));
     }
 
     private static ScalarSchema<URI> url(String noun, String expected) {
@@ -98,6 +98,6 @@ final class TraefikSchema {
                 text -> UrlSchemas.parse(text)
                         .filter(url -> "http".equals(url.getScheme()) && url.getRawQuery() == null),
                 schema -> schema.put("pattern", "^http://[^/?#@\\s]+(/[^?#\\s]*)?$")
-                        .put("maxLength", UrlSchemas.LONGEST));
+                        .put("maxLength", UrlSchemas.MAX));
     }
 }

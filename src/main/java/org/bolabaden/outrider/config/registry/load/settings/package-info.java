@@ -1,6 +1,6 @@
 /**
  * Defines the keys of watcher.yaml and distribution.yaml, with one schema for each section. In come the parsed files;
- * out go this node's settings, or mistakes with their places.
+ * out go this node's settings, or errors with their places.
  */
 @NullMarked
 package org.bolabaden.outrider.config.registry.load.settings;

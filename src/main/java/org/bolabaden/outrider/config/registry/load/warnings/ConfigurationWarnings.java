@@ -22,10 +22,10 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
  * Warns of configuration that is valid but weaker than it looks. The warnings come from the files alone, without I/O.
  */
 public final class ConfigurationWarnings {
-    private static final int FEWEST_SENTINELS = 3;
+    private static final int MIN_SENTINELS = 3;
     private static final int CLOUDFLARE_MIN_TTL = 60;
     // The longest node name that fits into a record's comment, which has 100 characters in Cloudflare's free plan.
-    private static final int CLOUDFLARE_LONGEST_NODE = 78;
+    private static final int CLOUDFLARE_MAX_NODE = 78;
 
     private final List<String> lines = new ArrayList<>();
 
@@ -33,35 +33,35 @@ public final class ConfigurationWarnings {
 
     /** Returns one line for each warning. Each line begins with the path of the key. */
     public static List<String> of(NodeSettings settings, Registry registry) {
-        ConfigurationWarnings advice = new ConfigurationWarnings();
+        ConfigurationWarnings remedy = new ConfigurationWarnings();
         registry.services().values().stream()
                 .filter(service -> service.primary().isPresent())
-                .forEach(advice::check);
+                .forEach(remedy::check);
         registry.services()
                 .values()
                 .forEach(service -> PortConflictWarning.of(service)
-                        .ifPresent(warning -> advice.warn(service.section().key() + "." + service.name(), warning)));
-        settings.receivers().forEach(receiver -> advice.check(receiver, registry));
-        settings.dns().ifPresent(dns -> advice.check(dns, settings.node()));
+                        .ifPresent(warning -> remedy.warn(service.section().key() + "." + service.name(), warning)));
+        settings.receivers().forEach(receiver -> remedy.check(receiver, registry));
+        settings.dns().ifPresent(dns -> remedy.check(dns, settings.node()));
         settings.dns()
-                .ifPresent(dns -> advice.check(
+                .ifPresent(dns -> remedy.check(
                         dns.withdrawal(), PeerList.of(settings, registry).size() + 1));
-        settings.peers().store().ifPresent(store -> advice.check(store, registry));
-        advice.check(settings, registry.services().values());
-        CertificateSettingsWarnings.tell(settings, registry, advice::warn);
-        UnsupportedProxySettingWarnings.tell(settings, registry.services().values(), advice::warn);
+        settings.peers().store().ifPresent(store -> remedy.check(store, registry));
+        remedy.check(settings, registry.services().values());
+        CertificateSettingsWarnings.tell(settings, registry, remedy::warn);
+        UnsupportedProxySettingWarnings.tell(settings, registry.services().values(), remedy::warn);
         if (settings.discovery().isEmpty()) {
             settings.statusPage().stream()
                     .flatMap(page -> page.services().stream())
                     .filter(name -> registry.service(name).isEmpty())
-                    .forEach(name -> advice.warn(
+                    .forEach(name -> remedy.warn(
                             "status_page.services",
                             "names " + name
                                     + ", which services.yaml lacks, so the status page shows it as"
                                     + " unknown; expected the name of a service"));
             registry.discovery().hosts().keySet().stream()
                     .sorted()
-                    .forEach(host -> advice.warn(
+                    .forEach(host -> remedy.warn(
                             "http." + host,
                             "has no backends, so this node does not serve it; to find its backends from"
                                     + " container labels, add 'discovery: {}' in watcher.yaml"));
@@ -69,13 +69,13 @@ public final class ConfigurationWarnings {
         boolean anyPrimary = registry.services().values().stream()
                 .anyMatch(service -> service.primary().isPresent());
         if (anyPrimary && settings.haproxy().masterSocket().isEmpty()) {
-            advice.warn(
+            remedy.warn(
                     "haproxy.master_socket",
                     "is not set, so after a failover Outrider cannot close sessions to the former primary in old"
                             + " HAProxy workers (left by a reload); start HAProxy with '-W -S /run/haproxy/master.sock,mode,660',"
                             + " and write 'master_socket: /run/haproxy/master.sock' below 'haproxy:' in watcher.yaml");
         }
-        return List.copyOf(advice.lines);
+        return List.copyOf(remedy.lines);
     }
 
     private void check(NodeSettings settings, Collection<Service> services) {
@@ -145,11 +145,11 @@ public final class ConfigurationWarnings {
                 if ("http".equals(cloudflare.api().getScheme())) {
                     warn("dns.api_url", "is not https, so the token is sent unencrypted; expected https://");
                 }
-                if (node.value().length() > CLOUDFLARE_LONGEST_NODE) {
+                if (node.value().length() > CLOUDFLARE_MAX_NODE) {
                     warn(
                             "node",
                             "is too long for the comment that marks a record at Cloudflare; expected at most "
-                                    + CLOUDFLARE_LONGEST_NODE + " characters");
+                                    + CLOUDFLARE_MAX_NODE + " characters");
                 }
             }
             case DnsSettings.Rfc2136 server -> {
@@ -160,7 +160,10 @@ public final class ConfigurationWarnings {
         }
     }
 
-    /** A single node has the last record, which always stays, and two nodes have no majority that could call one of them dead. */
+    /**
+     * A single node has the last record, which always stays, and two nodes have no majority that could call one of them
+     * dead.
+     */
     private void check(DnsSettings.Withdrawal withdrawal, int nodes) {
         if (nodes > 2 && withdrawal.deadPeersAfter().isEmpty()) {
             warn(
@@ -195,10 +198,8 @@ public final class ConfigurationWarnings {
     }
 
     private void checkSentinelCount(String path, int sentinels) {
-        if (sentinels < FEWEST_SENTINELS) {
-            warn(
-                    path,
-                    "has " + sentinels + ", so the quorum is lost if one fails; expected at least " + FEWEST_SENTINELS);
+        if (sentinels < MIN_SENTINELS) {
+            warn(path, "has " + sentinels + ", so the quorum is lost if one fails; expected at least " + MIN_SENTINELS);
         } else if (sentinels % 2 == 0) {
             warn(
                     path,

@@ -13,8 +13,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.settings.HaproxySchema;
-import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.DistributionSettings;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.LoopbackHostMatcher;
 import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.secret.PathWritableByOtherUsers;
@@ -36,13 +36,13 @@ public final class InsecureAccessWarnings {
      * distributed registry may do.
      */
     public static List<String> of(NodeSettings settings, Registry registry, DistributionSettings distribution) {
-        InsecureAccessWarnings advice = new InsecureAccessWarnings(settings);
-        advice.checkApi();
-        advice.checkPeers(registry);
-        advice.checkForwardedHeaders();
+        InsecureAccessWarnings remedy = new InsecureAccessWarnings(settings);
+        remedy.checkApi();
+        remedy.checkPeers(registry);
+        remedy.checkForwardedHeaders();
         if (distribution.method() != DistributionSettings.Method.NONE
                 && settings.registryMay().isEmpty()) {
-            advice.warn(
+            remedy.warn(
                     "registry_may",
                     "is not set, so every user who can change services.yaml at its source (distribution.yaml, method: "
                             + distribution.method().key()
@@ -51,12 +51,12 @@ public final class InsecureAccessWarnings {
         }
         if (distribution.method() == DistributionSettings.Method.PEERS
                 && settings.peers().tokenFile().isEmpty()) {
-            advice.warn(
+            remedy.warn(
                     "peers.token_file",
                     "is not set, so services.yaml is not shared (distribution.yaml, method: peers); expected a file with the"
                             + " same token on all nodes: openssl rand -hex 32");
         }
-        return advice.lines;
+        return remedy.lines;
     }
 
     private void checkApi() {
@@ -132,11 +132,11 @@ public final class InsecureAccessWarnings {
             Registry registry,
             Collection<Path> files,
             Function<Path, Optional<PathWritableByOtherUsers>> writers) {
-        InsecureAccessWarnings advice = new InsecureAccessWarnings(settings);
+        InsecureAccessWarnings remedy = new InsecureAccessWarnings(settings);
         Set<Path> reported = new HashSet<>();
         Look look = (setting, path, consequence) -> writers.apply(path)
                 .filter(open -> reported.add(open.at()))
-                .ifPresent(open -> advice.warn(
+                .ifPresent(open -> remedy.warn(
                         setting,
                         open.at() + " can be written by " + open.who() + ", which is enough to " + consequence
                                 + "; expected " + open.remedy()));
@@ -160,7 +160,7 @@ public final class InsecureAccessWarnings {
                         place,
                         "make services.yaml read other files through" + " symbolic links"));
         look.at("state_dir", settings.stateDir(), "change what is served after a restart");
-        return advice.lines;
+        return remedy.lines;
     }
 
     /** Checks who can write a path, and adds a warning with the given consequence. */
@@ -175,11 +175,11 @@ public final class InsecureAccessWarnings {
      * @param isForEverybody tests whether the UNIX socket at a path is open to all users
      */
     public static List<String> ofSockets(NodeSettings settings, Predicate<Path> isForEverybody) {
-        InsecureAccessWarnings advice = new InsecureAccessWarnings(settings);
+        InsecureAccessWarnings remedy = new InsecureAccessWarnings(settings);
         NodeSettings.Haproxy haproxy = settings.haproxy();
-        haproxy.socket().ifPresent(socket -> advice.checkSocket("haproxy.socket", socket, isForEverybody));
-        haproxy.masterSocket().ifPresent(socket -> advice.checkSocket("haproxy.master_socket", socket, isForEverybody));
-        return advice.lines;
+        haproxy.socket().ifPresent(socket -> remedy.checkSocket("haproxy.socket", socket, isForEverybody));
+        haproxy.masterSocket().ifPresent(socket -> remedy.checkSocket("haproxy.master_socket", socket, isForEverybody));
+        return remedy.lines;
     }
 
     private void checkSocket(String setting, String socket, Predicate<Path> isForEverybody) {

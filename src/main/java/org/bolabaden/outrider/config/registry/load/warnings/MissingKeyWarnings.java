@@ -63,7 +63,10 @@ public final class MissingKeyWarnings {
                         : ""));
     }
 
-    /** The servers behind a lone load balancer are no nodes. Hosts may be if this node is one of them, or is named like them. */
+    /**
+     * The servers behind a lone load balancer are no nodes. Hosts may be if this node is one of them, or is named like
+     * them.
+     */
     private List<String> likelyNodes() {
         List<Backend> listed = registry.services().values().stream()
                 .filter(service -> service.route().isEmpty() && !service.isFollowed())
@@ -90,8 +93,8 @@ public final class MissingKeyWarnings {
     private Optional<String> metrics() {
         boolean byTraefik = settings.templates().stream().anyMatch(one -> ProxyKind.of(one) == ProxyKind.TRAEFIK)
                 && settings.templates().stream().noneMatch(one -> one.kind().equals("builtin:haproxy-http"));
-        boolean sites = registry.services().values().stream()
-                .anyMatch(service -> service.section() == RegistrySection.HTTP);
+        boolean sites =
+                registry.services().values().stream().anyMatch(service -> service.section() == RegistrySection.HTTP);
         if (!byTraefik || !sites || settings.traefik().metrics().isPresent()) {
             return Optional.empty();
         }

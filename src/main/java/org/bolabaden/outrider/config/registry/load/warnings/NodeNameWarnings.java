@@ -19,12 +19,12 @@ import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostName;
 
 /**
- * Warns of likely mistakes about which node a backend runs on: a registry with no local backend, and hosts that are
+ * Warns of likely errors about which node a backend runs on: a registry with no local backend, and hosts that are
  * nearly a node's name.
  */
 public final class NodeNameWarnings {
     // Shorter names are not checked for typing errors, because they often differ on purpose: web and webs, db and dbs.
-    private static final int SHORTEST_MISSPELT = 5;
+    private static final int MIN_MISSPELT = 5;
 
     private final NodeSettings settings;
     private final Registry registry;
@@ -38,8 +38,8 @@ public final class NodeNameWarnings {
 
     /** Returns one line for each warning. Each line begins with the key that it concerns. */
     public static List<String> of(NodeSettings settings, Registry registry) {
-        NodeNameWarnings advice = new NodeNameWarnings(settings, registry);
-        return Stream.of(advice.nothingLocal(), advice.otherNameInStore(), advice.nearNames(), advice.sharedAddresses())
+        NodeNameWarnings remedy = new NodeNameWarnings(settings, registry);
+        return Stream.of(remedy.nothingLocal(), remedy.otherNameInStore(), remedy.nearNames(), remedy.sharedAddresses())
                 .flatMap(List::stream)
                 .toList();
     }
@@ -128,7 +128,7 @@ public final class NodeNameWarnings {
      * letter or digit does not count, because node names usually differ that way: node-a and node-b.
      */
     private static boolean isMisspelt(String written, String meant) {
-        if (Math.min(written.length(), meant.length()) < SHORTEST_MISSPELT) {
+        if (Math.min(written.length(), meant.length()) < MIN_MISSPELT) {
             return false;
         }
         int at = 0;

@@ -1,8 +1,8 @@
 package org.bolabaden.outrider.config.registry.load.warnings;
 
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.RegistrySection;
+import org.bolabaden.outrider.config.registry.Service;
 
 /**
  * The warning that a local backend has the port that HAProxy would bind, and what this node loses by that. {@code lint}

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.RegistrySection;
+import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.Site;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 
@@ -59,13 +59,13 @@ final class UnsupportedProxySettingWarnings {
     }
 
     private static void ofHaproxy(Site site, BiConsumer<String, String> say) {
-        site.entrance()
+        site.entryPoint()
                 .options()
                 .ifPresent(options -> say.accept(
                         ".https.options",
                         "work only in Traefik and may require mTLS, so HAProxy answers 503 for this service; serve"
                                 + " it with the template builtin:traefik-http"));
-        site.entrance()
+        site.entryPoint()
                 .resolver()
                 .ifPresent(
                         resolver -> say.accept(
@@ -74,7 +74,7 @@ final class UnsupportedProxySettingWarnings {
     }
 
     private static void ofTraefik(Service service, NodeSettings.Traefik traefik, BiConsumer<String, String> say) {
-        Site.Entrance entrance = service.site().entrance();
+        Site.Entrance entryPoint = service.site().entryPoint();
         if (service.site().maxSessions().isPresent()) {
             say.accept(
                     ".max_sessions",
@@ -91,10 +91,10 @@ final class UnsupportedProxySettingWarnings {
                             + " or backends that read X-Forwarded-For");
         }
         if (traefik.httpsEntryPoint().isEmpty()
-                && entrance.options().or(entrance::resolver).isPresent()) {
+                && entryPoint.options().or(entryPoint::resolver).isPresent()) {
             say.accept(
                     ".https",
-                    "cannot be applied" + (entrance.options().isPresent() ? ", so no client is served" : "")
+                    "cannot be applied" + (entryPoint.options().isPresent() ? ", so no client is served" : "")
                             + "; set traefik.https_entrypoint in watcher.yaml");
         }
     }

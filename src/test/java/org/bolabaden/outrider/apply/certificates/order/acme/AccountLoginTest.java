@@ -27,10 +27,10 @@ class AccountLoginTest {
             throws Exception {
         try (PebbleServer pebble = new PebbleServer(directory, FreePorts.next(), FreePorts.next()).start()) {
             Path key = directory.resolve("eab.key");
-            AcmeClient authority = pebble.boundBy(key);
+            AcmeClient ca = pebble.boundBy(key);
             for (String wrong : List.of("x9".repeat(32), "c2hvcnQx", "not base64!")) {
                 Files.writeString(key, wrong);
-                OrderException failure = catchThrowableOfType(OrderException.class, () -> account(authority));
+                OrderException failure = catchThrowableOfType(OrderException.class, () -> account(ca));
 
                 assertThat(failure.remedy()).contains("certificates.external_account");
                 assertThat(failure.reason()).doesNotContain(wrong);
@@ -38,10 +38,10 @@ class AccountLoginTest {
             }
 
             Files.writeString(key, Authority.EXTERNAL_KEY + "\n");
-            URL created = account(authority);
+            URL created = account(ca);
             Files.delete(key);
 
-            assertThat(account(authority)).isEqualTo(created);
+            assertThat(account(ca)).isEqualTo(created);
         }
     }
 
@@ -64,22 +64,20 @@ class AccountLoginTest {
         try (PebbleServer pebble = new PebbleServer(directory, FreePorts.next(), FreePorts.next()).start()) {
             CaFront front = pebble.behindAFront();
             front.accountPolicy = habit.policy;
-            AcmeClient authority =
-                    pebble.boundBy(Files.writeString(directory.resolve("eab.key"), Authority.EXTERNAL_KEY));
-            URL created = account(authority);
+            AcmeClient ca = pebble.boundBy(Files.writeString(directory.resolve("eab.key"), Authority.EXTERNAL_KEY));
+            URL created = account(ca);
 
             if (habit != Habit.DEMANDS_THE_BINDING) {
                 front.accountPolicy = asked ->
                         asked.has("externalAccountBinding") ? Optional.of("unauthorized") : habit.policy.apply(asked);
             }
 
-            assertThat(account(authority)).as("after the key is spent").isEqualTo(created);
+            assertThat(account(ca)).as("after the key is spent").isEqualTo(created);
         }
     }
 
-    private static URL account(AcmeClient authority) throws Exception {
-        return AccountLogin.at(
-                        authority, new AcmeSession(authority.directory(), authority.caFile(), Duration.ofMinutes(1)))
+    private static URL account(AcmeClient ca) throws Exception {
+        return AccountLogin.at(ca, new AcmeSession(ca.directory(), ca.caFile(), Duration.ofMinutes(1)))
                 .getAccount()
                 .getLocation();
     }

@@ -37,7 +37,7 @@ class AcmeClientTest {
         server.start();
         try {
             URI directory = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/directory");
-            AcmeClient authority = new AcmeClient(
+            AcmeClient ca = new AcmeClient(
                     directory,
                     Optional.empty(),
                     "admin@example.org",
@@ -46,7 +46,7 @@ class AcmeClientTest {
                     Optional.empty());
             return catchThrowableOfType(
                     OrderException.class,
-                    () -> authority.order(OrderingFleet.SHOP, () -> "http-01", Optional.empty(), Optional.empty()));
+                    () -> ca.order(OrderingFleet.SHOP, () -> "http-01", Optional.empty(), Optional.empty()));
         } finally {
             server.stop(0);
         }

@@ -54,10 +54,10 @@ public final class CaFront implements AutoCloseable {
     private final SSLContext trust;
     private final int pebblePort;
 
-    CaFront(Pki.Issued own, Path authority, int pebblePort) throws IOException, GeneralSecurityException {
+    CaFront(Pki.Issued own, Path ca, int pebblePort) throws IOException, GeneralSecurityException {
         this.pebblePort = pebblePort;
         try {
-            trust = SystemTrustManager.context(Optional.of(authority));
+            trust = SystemTrustManager.context(Optional.of(ca));
         } catch (PemFiles.UnreadableException unreadable) {
             throw new IOException(unreadable);
         }

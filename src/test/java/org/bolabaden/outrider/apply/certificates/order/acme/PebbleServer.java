@@ -22,7 +22,10 @@ import org.junit.jupiter.api.Assumptions;
 import org.shredzone.acme4j.AccountBuilder;
 import org.shredzone.acme4j.exception.AcmeException;
 
-/** The test authority of Let's Encrypt on loopback, in a release that knows renewal windows. It asks the test's own name server. */
+/**
+ * The test CA of Let's Encrypt on loopback, in a release that knows renewal windows. It asks the test's own name
+ * server.
+ */
 public final class PebbleServer implements AutoCloseable {
     private final Path directory;
     private final Pki pki;
@@ -105,11 +108,11 @@ public final class PebbleServer implements AutoCloseable {
 
     /** Deactivates an account, as its owner does after its key has leaked. */
     public void deactivate(KeyPair account) throws OrderException, AcmeException {
-        AcmeSession open = new AcmeSession(url(), Optional.of(pki.authority()), Duration.ofMinutes(1));
+        AcmeSession session = new AcmeSession(url(), Optional.of(pki.authority()), Duration.ofMinutes(1));
         new AccountBuilder()
                 .onlyExisting()
                 .useKeyPair(account)
-                .create(open.session())
+                .create(session.session())
                 .deactivate();
     }
 
@@ -126,7 +129,7 @@ public final class PebbleServer implements AutoCloseable {
             throws IOException, GeneralSecurityException {
         String pem = "-----BEGIN CERTIFICATE-----\n" + Base64.getEncoder().encodeToString(certificate.getEncoded())
                 + "\n-----END CERTIFICATE-----\n";
-        String answer =
+        String response =
                 "{\"suggestedWindow\": {\"start\": \"%s\", \"end\": \"%s\"}}".formatted(window.start(), window.end());
         Pki.Programs.Ended ended = Pki.Programs.run(
                 directory,
@@ -140,7 +143,7 @@ public final class PebbleServer implements AutoCloseable {
                 JsonNodeFactory.instance
                         .objectNode()
                         .put("Certificate", pem)
-                        .put("ARIResponse", answer)
+                        .put("ARIResponse", response)
                         .toString(),
                 "https://127.0.0.1:" + management + "/set-renewal-info/");
         assertThat(ended.exit()).as(ended.text()).isZero();

@@ -39,10 +39,10 @@ class RequiredCertificatesTest {
     private List<String> wanted(String watcher, String services) throws IOException, ConfigurationException {
         Files.writeString(directory.resolve("watcher.yaml"), "node: node1.example.org\n" + watcher);
         Files.writeString(directory.resolve("services.yaml"), services);
-        ConfigurationDirectory files = new ConfigurationDirectory(directory, Map.of());
-        NodeSettings settings = files.settings();
+        ConfigurationDirectory configDirectory = new ConfigurationDirectory(directory, Map.of());
+        NodeSettings settings = configDirectory.settings();
         Set<String> names = HostNamesNeedingCertificates.of(
-                new Configuration(settings, files.registry(settings), Instant.EPOCH), table, traefik);
+                new Configuration(settings, configDirectory.registry(settings), Instant.EPOCH), table, traefik);
         List<RequiredCertificate> wanted = RequiredCertificates.of(names, settings.node(), settings.dns(), true);
         return new OrderPlannerInput(wanted, Map.of(), List.of(), List.of(), Map.of())
                 .needed(_ -> dnsFails, Instant.EPOCH).stream()

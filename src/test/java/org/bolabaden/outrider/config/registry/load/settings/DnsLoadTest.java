@@ -30,11 +30,11 @@ class DnsLoadTest {
         return new ConfigurationFiles(directory).read().settings().dns().orElseThrow();
     }
 
-    private List<String> advice(String watcher) throws Exception {
-        return advice(watcher, "version: 1");
+    private List<String> remedy(String watcher) throws Exception {
+        return remedy(watcher, "version: 1");
     }
 
-    private List<String> advice(String watcher, String services) throws Exception {
+    private List<String> remedy(String watcher, String services) throws Exception {
         ConfigurationFiles files = new ConfigurationFiles(directory, Map.of());
         files.with("watcher.yaml", watcher).with("services.yaml", services);
         assertThat(files.lint()).isEmpty();
@@ -93,14 +93,14 @@ class DnsLoadTest {
         String watcher = "node: a\ndns:\n  provider: cloudflare\n  names: [a.example.org]\n  address: 203.0.113.5\n";
         String two = "version: 1\nnodes:\n  a: {address: 10.8.0.1}\n  b: {address: 10.8.0.2}\n";
         String three = two + "  c: {address: 10.8.0.3}\n";
-        assertThat(advice(watcher, two)).singleElement().asString().startsWith("dns.withdraw_on.unhealthy_edge: ");
+        assertThat(remedy(watcher, two)).singleElement().asString().startsWith("dns.withdraw_on.unhealthy_edge: ");
 
-        List<String> lines = advice(watcher, three).stream()
+        List<String> lines = remedy(watcher, three).stream()
                 .map(warning -> warning.replaceFirst(".*add '([^']+)' below 'dns:'.*", "  $1\n"))
                 .toList();
 
         assertThat(lines).hasSize(2);
-        assertThat(advice(watcher + String.join("", lines), three)).isEmpty();
+        assertThat(remedy(watcher + String.join("", lines), three)).isEmpty();
     }
 
     @Test
@@ -116,18 +116,18 @@ class DnsLoadTest {
 
     @Test
     void settingsThatTheProviderWouldRefuseGetAWarning() throws Exception {
-        assertThat(advice("dns: {provider: cloudflare, names: [a.example.org], address: 203.0.113.5, ttl: 30s}"))
+        assertThat(remedy("dns: {provider: cloudflare, names: [a.example.org], address: 203.0.113.5, ttl: 30s}"))
                 .containsExactly(
                         "dns.ttl: is below Cloudflare's minimum outside Enterprise plans; expected 1m or more");
-        assertThat(advice("node: " + "n".repeat(60) + "." + "n".repeat(20)
+        assertThat(remedy("node: " + "n".repeat(60) + "." + "n".repeat(20)
                         + "\ndns: {provider: cloudflare, names: [a.example.org], address: 203.0.113.5}"))
                 .containsExactly(
                         "node: is too long for the comment that marks a record at Cloudflare; expected at most 78"
                                 + " characters");
-        assertThat(advice("dns: {provider: cloudflare, names: [a.example.org], address: 203.0.113.5,"
+        assertThat(remedy("dns: {provider: cloudflare, names: [a.example.org], address: 203.0.113.5,"
                         + " api_url: \"http://10.8.0.1/\"}"))
                 .containsExactly("dns.api_url: is not https, so the token is sent unencrypted; expected https://");
-        assertThat(advice(
+        assertThat(remedy(
                         "dns: {provider: rfc2136, server: \"127.0.0.1:53\", zone: example.org, names: [a.example.org],"
                                 + " address: 203.0.113.5}"))
                 .containsExactly("dns.key_file: is not set, so updates are not signed; expected the zone's TSIG key");

@@ -264,7 +264,7 @@ class NodeSettingsLoadTest {
     }
 
     @Test
-    void twoTemplatesOfOneFileAreTheSameMistakeHoweverTheirPathsAreWritten() {
+    void twoTemplatesOfOneFileAreTheSameErrorHoweverTheirPathsAreWritten() {
         assertThat(new ConfigurationFiles(directory)
                         .with("services.yaml", "version: 1")
                         .with(

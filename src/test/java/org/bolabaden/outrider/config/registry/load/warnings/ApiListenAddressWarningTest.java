@@ -28,11 +28,12 @@ class ApiListenAddressWarningTest {
             boolean told, String nodes, String settings, @TempDir Path directory) throws Exception {
         Files.writeString(directory.resolve("services.yaml"), "version: 1\nnodes: {" + nodes + "}\n");
         Files.writeString(directory.resolve("watcher.yaml"), "node: n1\n" + settings + "\n");
-        ConfigurationDirectory files = new ConfigurationDirectory(directory, Map.of());
+        ConfigurationDirectory configDirectory = new ConfigurationDirectory(directory, Map.of());
         List<Registry> read = new ArrayList<>();
-        assertThat(files.lint(read::add)).isEmpty();
+        assertThat(configDirectory.lint(read::add)).isEmpty();
 
-        assertThat(ApiListenAddressWarning.of(files.settings(), read.getFirst()).isPresent())
+        assertThat(ApiListenAddressWarning.of(configDirectory.settings(), read.getFirst())
+                        .isPresent())
                 .isEqualTo(told);
     }
 }

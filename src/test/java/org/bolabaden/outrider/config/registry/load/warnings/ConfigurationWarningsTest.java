@@ -16,7 +16,7 @@ class ConfigurationWarningsTest {
     @TempDir
     Path directory;
 
-    private List<String> advice(String watcher, String redis) throws ConfigurationException {
+    private List<String> remedy(String watcher, String redis) throws ConfigurationException {
         ConfigurationFiles files = new ConfigurationFiles(directory, Map.of());
         files.with("watcher.yaml", watcher)
                 .with("services.yaml", "version: 1", "tcp: {redis: {port: 6379, " + redis + "}}");
@@ -24,8 +24,8 @@ class ConfigurationWarningsTest {
         return ConfigurationWarnings.of(files.read().settings(), files.registry());
     }
 
-    private List<String> advice(String redis) throws ConfigurationException {
-        return advice("haproxy: {socket: /run/s, master_socket: /run/m}", redis);
+    private List<String> remedy(String redis) throws ConfigurationException {
+        return remedy("haproxy: {socket: /run/s, master_socket: /run/m}", redis);
     }
 
     private static String sentinels(String... listed) {
@@ -34,25 +34,25 @@ class ConfigurationWarningsTest {
 
     @Test
     void threeSentinelsAndAMasterSocketAreFine() throws ConfigurationException {
-        assertThat(advice(sentinels("n1:1", "n2:1", "n3:1"))).isEmpty();
-        assertThat(advice("primary: role, check: {type: redis}, " + BACKENDS)).isEmpty();
-        assertThat(advice("{}", "check: {type: redis, role: primary}, " + BACKENDS))
+        assertThat(remedy(sentinels("n1:1", "n2:1", "n3:1"))).isEmpty();
+        assertThat(remedy("primary: role, check: {type: redis}, " + BACKENDS)).isEmpty();
+        assertThat(remedy("{}", "check: {type: redis, role: primary}, " + BACKENDS))
                 .isEmpty();
     }
 
     @Test
     void fewSentinelsAndAnEvenNumberAreWeakerThanTheyLook() throws ConfigurationException {
-        assertThat(advice(sentinels("n1:1", "n2:1")))
+        assertThat(remedy(sentinels("n1:1", "n2:1")))
                 .containsExactly(
                         "tcp.redis.sentinel.sentinels: has 2, so the quorum is lost if one fails; expected at least 3");
-        assertThat(advice(sentinels("n1:1", "n2:1", "n3:1", "n4:1")))
+        assertThat(remedy(sentinels("n1:1", "n2:1", "n3:1", "n4:1")))
                 .containsExactly("tcp.redis.sentinel.sentinels: has 4, which tolerate"
                         + " no more failures than 3; expected an odd number");
     }
 
     @Test
     void withoutTheMasterSocketOldWorkersKeepTheirSessions() throws ConfigurationException {
-        assertThat(advice("haproxy: {socket: /run/s}", "primary: n1, " + BACKENDS))
+        assertThat(remedy("haproxy: {socket: /run/s}", "primary: n1, " + BACKENDS))
                 .singleElement()
                 .asString()
                 .startsWith("haproxy.master_socket: is not set");
@@ -62,7 +62,7 @@ class ConfigurationWarningsTest {
     void aCheckThatDemandsARoleIsInTheWay() throws ConfigurationException {
         for (String check :
                 List.of("{type: redis, role: primary}", "{any: [{type: tcp}, {type: redis, role: replica}]}")) {
-            assertThat(advice("primary: n1, check: " + check + ", " + BACKENDS))
+            assertThat(remedy("primary: n1, check: " + check + ", " + BACKENDS))
                     .singleElement()
                     .asString()
                     .startsWith("tcp.redis.check.role: marks all backends of another role down");
@@ -71,19 +71,19 @@ class ConfigurationWarningsTest {
 
     @Test
     void aReadPoolsOwnCheckIsMeantToDemandOne() throws ConfigurationException {
-        assertThat(advice("primary: n1, read_pool: {port: 6380}, " + BACKENDS)).isEmpty();
+        assertThat(remedy("primary: n1, read_pool: {port: 6380}, " + BACKENDS)).isEmpty();
     }
 
     @Test
     void aBackendWithoutWeightWouldServeNobodyAsThePrimary() throws ConfigurationException {
-        assertThat(advice("primary: role, backends: [{host: n1, port: 1}, {host: n2, port: 1, weight: 0}]"))
+        assertThat(remedy("primary: role, backends: [{host: n1, port: 1}, {host: n2, port: 1, weight: 0}]"))
                 .containsExactly(
                         "tcp.redis.backends: n2:1 has weight 0, so no client is served while it is the primary");
     }
 
     @Test
     void aReceiverOfAServiceThatIsNotThereHearsNothing() throws ConfigurationException {
-        assertThat(advice(
+        assertThat(remedy(
                         "notify: [{slack: {url_file: s}, services: [redis, rdis]}]",
                         "check: {type: redis}, " + BACKENDS))
                 .containsExactly(
@@ -94,18 +94,18 @@ class ConfigurationWarningsTest {
     void peersThroughARedisThatIsNoPrimaryOfTheRegistryAreNotHeard() throws ConfigurationException {
         String master = "haproxy: {socket: /run/s, master_socket: /run/m}, ";
         String service = "primary: n1, " + BACKENDS;
-        assertThat(advice("{" + master + "peers: {via: redis}}", service)).isEmpty();
-        assertThat(advice("{" + master + "peers: {via: redis, redis: {service: redis}}}", service))
+        assertThat(remedy("{" + master + "peers: {via: redis}}", service)).isEmpty();
+        assertThat(remedy("{" + master + "peers: {via: redis, redis: {service: redis}}}", service))
                 .isEmpty();
-        assertThat(advice("{" + master + "peers: {via: redis, redis: {service: cache}}}", service))
+        assertThat(remedy("{" + master + "peers: {via: redis, redis: {service: cache}}}", service))
                 .containsExactly(
                         "peers.redis.service: is cache, and the services that have a primary are [redis], so"
                                 + " the peers cannot exchange reports; set it to a service that has a primary, or set peers.redis.address");
-        assertThat(advice("{" + master + "peers: {via: redis}}", BACKENDS))
+        assertThat(remedy("{" + master + "peers: {via: redis}}", BACKENDS))
                 .singleElement()
                 .asString()
                 .startsWith("peers.redis.service: is not set, and the services that have a primary are []");
-        assertThat(advice("{" + master + "peers: {via: redis, redis: {address: 'h:6379'}}}", BACKENDS))
+        assertThat(remedy("{" + master + "peers: {via: redis, redis: {address: 'h:6379'}}}", BACKENDS))
                 .isEmpty();
     }
 }

@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.load.ConfigurationFiles;
-import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.DistributionSettings;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.support.secret.PathWritableByOtherUsers;
 import org.junit.jupiter.api.Test;
@@ -20,12 +20,11 @@ class InsecureAccessWarningsTest {
     Path directory;
 
     @Test
-    void withDiscoveryAMissingPeersTokenOpensTheVisitorsToo() throws ConfigurationException {
+    void withDiscoveryAMissingPeersTokenOpensTheClientsToo() throws ConfigurationException {
         ConfigurationFiles files = new ConfigurationFiles(directory)
                 .with("watcher.yaml", "node: node1", "discovery: {}", "api: {listen: '10.8.0.1:1', token_file: t}")
                 .with("services.yaml", "version: 1", "nodes: {node1: {}, node2: {}}");
-        DistributionSettings none =
-                new DistributionSettings(DistributionSettings.Method.NONE, Optional.empty());
+        DistributionSettings none = new DistributionSettings(DistributionSettings.Method.NONE, Optional.empty());
 
         assertThat(InsecureAccessWarnings.of(files.read().settings(), files.registry(), none))
                 .singleElement()

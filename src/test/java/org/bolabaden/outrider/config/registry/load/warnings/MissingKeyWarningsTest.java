@@ -25,10 +25,10 @@ class MissingKeyWarningsTest {
     private MissingKeyWarnings of(String watcher, String services) throws Exception {
         Files.writeString(directory.resolve("watcher.yaml"), TRAEFIK + watcher + "\n");
         Files.writeString(directory.resolve("services.yaml"), "version: 1\n" + services + "\n");
-        ConfigurationDirectory files = new ConfigurationDirectory(directory, Map.of());
+        ConfigurationDirectory configDirectory = new ConfigurationDirectory(directory, Map.of());
         List<Registry> read = new ArrayList<>();
-        assertThat(files.lint(read::add)).isEmpty();
-        return new MissingKeyWarnings(files.settings(), read.getFirst());
+        assertThat(configDirectory.lint(read::add)).isEmpty();
+        return new MissingKeyWarnings(configDirectory.settings(), read.getFirst());
     }
 
     @ParameterizedTest

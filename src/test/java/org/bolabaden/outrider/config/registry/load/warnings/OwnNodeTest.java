@@ -40,7 +40,7 @@ class OwnNodeTest {
                 .toList();
     }
 
-    private List<String> advice(String node, String backends, String... nodes) throws ConfigurationException {
+    private List<String> remedy(String node, String backends, String... nodes) throws ConfigurationException {
         ConfigurationFiles files = files(node, backends, nodes);
         return NodeNameWarnings.of(files.read().settings(), files.registry());
     }
@@ -65,12 +65,12 @@ class OwnNodeTest {
     @Test
     void twoNodesOfOneAddressAreToldWhereTheirBackendsAreOne() throws ConfigurationException {
         String[] copied = {"node1.example.org: {address: 10.8.0.1}", "node2.example.org: {address: 10.8.0.1}"};
-        assertThat(advice("node1", BOTH, copied))
+        assertThat(remedy("node1", BOTH, copied))
                 .singleElement()
                 .asString()
                 .startsWith("nodes: 'node1.example.org' and 'node2.example.org' have the same address");
         String behindOneRouter = "[{host: node1.example.org, port: 80}, {host: node2.example.org, port: 81}]";
-        assertThat(advice("node1", behindOneRouter, copied)).isEmpty();
+        assertThat(remedy("node1", behindOneRouter, copied)).isEmpty();
     }
 
     @Test
@@ -89,7 +89,7 @@ class OwnNodeTest {
     void aShortNameThatCouldMeanTwoNodesMeansNeither() throws ConfigurationException {
         String two = "[{host: node1.example.org, port: 80}, {host: node1.example.net, port: 80}]";
         assertThat(local("node1", two)).isEmpty();
-        assertThat(advice("node1", two))
+        assertThat(remedy("node1", two))
                 .hasSize(2)
                 .allMatch(line -> line.contains("is treated as a different node from 'node1'"));
     }
@@ -112,13 +112,13 @@ class OwnNodeTest {
 
     @Test
     void aRegistryWithNothingOnThisNodeIsAWarningUntilSomebodySaysWhoThisNodeIs() throws ConfigurationException {
-        assertThat(advice("", BOTH))
+        assertThat(remedy("", BOTH))
                 .singleElement()
                 .asString()
                 .startsWith("node: no backend is local")
                 .contains("node1.example.org, node2.example.org");
-        assertThat(advice("edge.example.org", BOTH)).isEmpty();
-        assertThat(advice("", BOTH, LocalHostnameReader.read() + ": {}")).isEmpty();
+        assertThat(remedy("edge.example.org", BOTH)).isEmpty();
+        assertThat(remedy("", BOTH, LocalHostnameReader.read() + ": {}")).isEmpty();
     }
 
     @Test
@@ -126,12 +126,12 @@ class OwnNodeTest {
         for (String misspelt :
                 List.of("nod1.example.org", "ndoe1.example.org", "node1.exmple.org", "node1.example.com")) {
             String backends = "[{host: " + misspelt + ", port: 80}, {host: node2.example.org, port: 80}]";
-            assertThat(advice("node1.example.org", backends))
+            assertThat(remedy("node1.example.org", backends))
                     .containsExactly("backends: the host '" + misspelt
                             + "' is treated as a different node from 'node1.example.org'; write 'node1.example.org'"
                             + " if they are the same");
         }
-        assertThat(advice("node-a.example.org", "[{host: node-b.example.org, port: 80}, {host: web, port: 80}]"))
+        assertThat(remedy("node-a.example.org", "[{host: node-b.example.org, port: 80}, {host: web, port: 80}]"))
                 .isEmpty();
     }
 }
