@@ -5,8 +5,8 @@ import unittest
 from xml.etree import ElementTree
 
 from . import weightchart
-from .weightcases import CONTENDERS, PAGE, SITUATIONS, STEERED, WINDOW
-from .weightfigures import Reading, Record, Visit, goals
+from .weightcases import CONTENDERS, MANAGED, ON_TOP, PAGE, SITUATIONS, WINDOW
+from .weightfigures import Outcome, Reading, Record, goals
 from .weights import is_starved
 from .weightservers import Workers
 
@@ -14,7 +14,7 @@ PLAIN, SCALED, SHED = [1] * 5, [100] * 5, [3, 100, 100, 100, 100]
 
 
 def answered_in(*milliseconds: float | None) -> Record:
-    return Record([Visit(1, each) for each in milliseconds], [])
+    return Record([Outcome(1, each) for each in milliseconds], [])
 
 
 def after_the_fault(weights: list[list[int]]) -> Record:
@@ -22,7 +22,7 @@ def after_the_fault(weights: list[list[int]]) -> Record:
 
 
 def judged(situation: str, ours: list[Record], theirs: Record) -> str:
-    return goals({situation: {name: ours if name == STEERED else [theirs] for name in CONTENDERS}})
+    return goals({situation: {name: ours if name == MANAGED else [theirs] for name in CONTENDERS}})
 
 
 class QueueTest(unittest.TestCase):
@@ -43,11 +43,11 @@ class JudgeTest(unittest.TestCase):
     def test_each_mode_is_judged_by_its_own_requests(self) -> None:
         table = judged("pauses", [answered_in(200)], answered_in(100))
         self.assertIn("mean at most 1.1 times that of roundrobin | 2.00 | **missed**", table)
-        self.assertIn("mean of outrider-listed at most 1.1 times that of roundrobin | 1.00 | met", table)
+        self.assertIn("mean of roundrobin+listed at most 1.1 times that of roundrobin | 1.00 | met", table)
 
     def test_only_the_window_counts_and_a_failure_has_no_time(self) -> None:
-        visits = [Visit(-1, 900), Visit(0, 40), Visit(1, None), Visit(2, 60), Visit(WINDOW, None)]
-        self.assertEqual(Record(visits, []).score(), {"failed": 1, "mean": 50, "p99": 60})
+        outcomes = [Outcome(-1, 900), Outcome(0, 40), Outcome(1, None), Outcome(2, 60), Outcome(WINDOW, None)]
+        self.assertEqual(Record(outcomes, []).score(), {"failed": 1, "mean": 50, "p99": 60})
 
     def test_goals_are_judged_by_the_median_of_the_seeds(self) -> None:
         table = judged("choked", [answered_in(10), answered_in(80), answered_in(900)], answered_in(100))
@@ -73,16 +73,20 @@ class JudgeTest(unittest.TestCase):
 
 
 class ChartTest(unittest.TestCase):
-    def test_a_point_is_the_mean_of_the_good_answers_of_all_seeds(self) -> None:
-        seeds = [Record([Visit(-0.5, 50), Visit(0, 40), Visit(1, None)], []), Record([Visit(1.9, 80), Visit(WINDOW, 900)], [])]
-        self.assertEqual(weightchart.points(seeds), [(-1, 50), (1, 60)])
+    def test_each_contender_has_a_bar_from_zero_with_its_figure(self) -> None:
+        records = {panel.situation: {name: [answered_in(10)] for name in CONTENDERS} for panel in weightchart.PANELS}
+        shown = [name for pair in ON_TOP.items() for name in pair]
+        records["slow"] = {name: [answered_in(each)] for name, each in zip(shown, (60, 30, 120, 30, 60, 90), strict=True)}
 
-    def test_each_contender_is_drawn_at_its_height_on_an_axis_from_zero(self) -> None:
-        times = dict(zip(SITUATIONS["slow"].contenders(), (120, 60, 5000, 30), strict=True))
-        chart = ElementTree.fromstring(weightchart.svg({name: [answered_in(each)] for name, each in times.items()}))
+        panel = ElementTree.fromstring(weightchart.svg(records)).findall("{*}g")[0]
 
-        heights = [weightchart.BOTTOM - float(line.attrib["points"].split(",")[1]) for line in chart.findall("{*}polyline")]
-        self.assertEqual([round(height / (weightchart.BOTTOM - weightchart.TOP), 2) for height in heights], [1, 0.5, 0.25])
-        words = [text.text for text in chart.findall("{*}text")]
-        self.assertEqual(words[1:6], ["0 ms", "30 ms", "60 ms", "90 ms", "120 ms"])
-        self.assertEqual(words[-3:], ["HAProxy alone", "HAProxy, tuned", "HAProxy with Outrider"])
+        self.assertEqual([float(bar.attrib["width"]) / weightchart.MAX_BAR for bar in panel.findall("{*}rect")], [0.5, 0.25, 1, 0.25, 0.5, 0.75])
+        words = [text.text for text in panel.findall("{*}text")]
+        self.assertEqual(words[2:], ["random", "60", "30", "roundrobin", "120", "30", "tuned", "60", "90"])
+
+    def test_a_panel_without_a_failed_request_has_empty_bars(self) -> None:
+        records = {panel.situation: {name: [answered_in(10)] for name in CONTENDERS} for panel in weightchart.PANELS}
+
+        failing = ElementTree.fromstring(weightchart.svg(records)).findall("{*}g")[1]
+
+        self.assertEqual({bar.attrib["width"] for bar in failing.findall("{*}rect")}, {"0.0"})

@@ -7,20 +7,26 @@ from typing import Literal
 SERVERS = 5
 RATE = 100  # Requests a second to each pool.
 PAGE = 0.05  # The mean seconds of work for a page.
-GIVES_UP = 5  # Seconds after which a visitor leaves.
-WARM_UP = 2  # Seconds of visitors before the fault.
+GIVES_UP = 5  # Seconds after which a client leaves.
+WARM_UP = 2  # Seconds of clients before the fault.
 WINDOW = 38  # Seconds whose requests count. A fault begins at second 0.
 RECOVERY_GOAL = 30
 
-ALONE, TUNED, RETRYING, STEERED, LISTED = "roundrobin", "tuned", "tuned-retry", "outrider", "outrider-listed"
+HAPROXY = "3.4"
+RANDOM, ALONE, TUNED, RETRYING = "random", "roundrobin", "tuned", "tuned-retry"
 TUNING = "weight 100 check observe layer7 error-limit 2 on-error mark-down slowstart 20s"
-_PLAIN = ["balance roundrobin", "default-server check"]
-CONTENDERS = {
-    ALONE: _PLAIN,
+_SETTINGS = {
+    RANDOM: ["balance random", "default-server check"],
+    ALONE: ["balance roundrobin", "default-server check"],
     TUNED: ["balance leastconn", f"default-server {TUNING}"],
+}
+# Each baseline runs alone, and once more with `outrider run --haproxy`.
+ON_TOP = {baseline: f"{baseline}+outrider" for baseline in _SETTINGS}
+MANAGED, LISTED = ON_TOP[ALONE], f"{ALONE}+listed"
+CONTENDERS = {
+    **{name: lines for baseline, lines in _SETTINGS.items() for name in (baseline, ON_TOP[baseline])},
     RETRYING: ["balance leastconn", f"default-server {TUNING} maxconn 4", "retry-on all-retryable-errors"],
-    STEERED: _PLAIN,
-    LISTED: _PLAIN,
+    LISTED: _SETTINGS[ALONE],
 }
 
 
@@ -41,7 +47,7 @@ class Goal:
     figure: Literal["failed", "mean", "p99"]
     factor: float
     rival: str
-    contender: str = STEERED
+    contender: str = MANAGED
 
 
 @dataclass(frozen=True)
@@ -59,7 +65,7 @@ class Situation:
     hollow: bool = False  # An affected server answers 200 without the page.
     failing: float = 0  # The share of pages that an affected server answers with 500.
     gone_for: float = 0  # Seconds for which the first server refuses connections.
-    times_recovery: bool = False  # The fault ends with the window, and the visitors go on.
+    times_recovery: bool = False  # The fault ends with the window, and the clients go on.
 
     def contenders(self) -> list[str]:
         return [name for name in CONTENDERS if name != LISTED or any(goal.contender == LISTED for goal in self.goals)]

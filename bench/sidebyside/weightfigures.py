@@ -1,4 +1,4 @@
-"""Turns the visits and weights of the part `weights` into tables, and judges the goals. Pure."""
+"""Turns the outcomes and weights of the part `weights` into tables, and judges the goals. Pure."""
 
 import collections
 import itertools
@@ -8,13 +8,13 @@ from dataclasses import dataclass
 from typing import NamedTuple
 
 from . import figures
-from .weightcases import CONTENDERS, RECOVERY_GOAL, SERVERS, SITUATIONS, STEERED, WINDOW, Goal, Situation
+from .weightcases import CONTENDERS, MANAGED, RECOVERY_GOAL, SERVERS, SITUATIONS, WINDOW, Goal, Situation
 
 HELD = 5  # Seconds for which a recovered server has to keep its full share.
 RECOVERY_LIMIT = 45
 
 
-class Visit(NamedTuple):
+class Outcome(NamedTuple):
     second: float
     milliseconds: float | None  # None if it failed.
 
@@ -31,12 +31,12 @@ class Reading(NamedTuple):
 class Record:
     """What happened at one pool with one seed."""
 
-    visits: list[Visit]
+    outcomes: list[Outcome]
     readings: list[Reading]
     window: int = WINDOW
 
     def score(self) -> dict[str, float]:
-        return _score([visit for visit in self.visits if 0 <= visit.second < self.window])
+        return _score([outcome for outcome in self.outcomes if 0 <= outcome.second < self.window])
 
     def recovery(self) -> float:
         """Seconds from the fault's end until the first server has an equal share and keeps it; infinite if that was not seen."""
@@ -52,27 +52,27 @@ class Record:
 
     def series(self) -> str:
         """A line for each second: the requests that began in it, and its last reading."""
-        visits = collections.defaultdict(list)
-        for visit in self.visits:
-            visits[math.floor(visit.second)].append(visit)
+        outcomes = collections.defaultdict(list)
+        for outcome in self.outcomes:
+            outcomes[math.floor(outcome.second)].append(outcome)
         text = "second\tsent\tfailed\tmean ms\tweights\topen requests\n"
         for second, reading in {math.floor(reading.second): reading for reading in self.readings}.items():
-            if visits[second]:
-                score = _score(visits[second])
+            if outcomes[second]:
+                score = _score(outcomes[second])
                 servers = "\t".join(" ".join(f"{value:3}" for value in values) for values in (reading.weights, reading.open_requests))
-                text += f"{second}\t{len(visits[second])}\t{score['failed']}\t{score['mean']:.0f}\t{servers}\n"
+                text += f"{second}\t{len(outcomes[second])}\t{score['failed']}\t{score['mean']:.0f}\t{servers}\n"
         return text
 
 
 Records = dict[str, dict[str, list[Record]]]  # By situation and contender, one for each seed.
 
 
-def _score(visits: list[Visit]) -> dict[str, float]:
-    times = [visit.milliseconds for visit in visits if visit.milliseconds is not None]
-    return {"failed": len(visits) - len(times), "mean": statistics.fmean(times or [math.inf]), "p99": figures.percentile(times or [math.inf], 0.99)}
+def _score(outcomes: list[Outcome]) -> dict[str, float]:
+    times = [outcome.milliseconds for outcome in outcomes if outcome.milliseconds is not None]
+    return {"failed": len(outcomes) - len(times), "mean": statistics.fmean(times or [math.inf]), "p99": figures.percentile(times or [math.inf], 0.99)}
 
 
-def _median(records: list[Record], figure: str) -> float:
+def median(records: list[Record], figure: str) -> float:
     return figures.median([record.score()[figure] for record in records])
 
 
@@ -82,7 +82,7 @@ def scores(records: Records) -> str:
 
 
 def _cell(records: list[Record]) -> str:
-    return " / ".join(f"{_median(records, figure):,.0f}" for figure in ("failed", "mean", "p99")) if records else ""
+    return " / ".join(f"{median(records, figure):,.0f}" for figure in ("failed", "mean", "p99")) if records else ""
 
 
 def goals(records: Records) -> str:
@@ -95,15 +95,15 @@ def goals(records: Records) -> str:
 
 
 def _judge(situation: Situation, pools: dict[str, list[Record]]) -> list[tuple[str, str, bool]]:
-    steered = pools[STEERED]
-    judged = [_compare(goal, _median(pools[goal.contender], goal.figure), _median(pools[goal.rival], goal.figure)) for goal in situation.goals]
+    managed = pools[MANAGED]
+    judged = [_compare(goal, median(pools[goal.contender], goal.figure), median(pools[goal.rival], goal.figure)) for goal in situation.goals]
     if situation.times_recovery:
-        seconds = figures.median([record.recovery() for record in steered])
+        seconds = figures.median([record.recovery() for record in managed])
         measured = f"{seconds:.1f} s" if math.isfinite(seconds) else f"over {RECOVERY_LIMIT} s"
         judged.append((f"the full share within {RECOVERY_GOAL} s of recovery", measured, seconds <= RECOVERY_GOAL))
     if not situation.affected:
-        kept = sum(record.kept_weights() for record in steered)
-        judged.append(("exactly the file's weights", f"{kept} of {len(steered)} runs", kept == len(steered)))
+        kept = sum(record.kept_weights() for record in managed)
+        judged.append(("exactly the file's weights", f"{kept} of {len(managed)} runs", kept == len(managed)))
     return judged
 
 
@@ -112,5 +112,5 @@ def _compare(goal: Goal, ours: float, theirs: float) -> tuple[str, str, bool]:
     if not goal.factor:
         return "no failed request", f"{ours:g}", met
     ratio = f"{ours / theirs:.2f}" if theirs else f"{ours:g} against 0"
-    whose = "" if goal.contender == STEERED else f" of {goal.contender}"
+    whose = "" if goal.contender == MANAGED else f" of {goal.contender}"
     return f"{goal.figure}{whose} at most {goal.factor:g} times that of {goal.rival}", ratio, met

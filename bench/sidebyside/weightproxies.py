@@ -1,4 +1,4 @@
-"""The contenders of the part `weights`: a HAProxy with a hand-written file each, and an Outrider beside two of them."""
+"""The contenders of the part `weights`: a HAProxy with a hand-written file each, and an Outrider beside some of them."""
 
 import contextlib
 import csv
@@ -8,14 +8,16 @@ from pathlib import Path
 
 from .eventloop import Loop
 from .haproxy import Runtime
+from .installed import CACHE
 from .processes import Missed, await_that, free_port, running
-from .weightcases import CONTENDERS, LISTED, Situation
+from .weightcases import CONTENDERS, HAPROXY, LISTED, Situation
+from .weightclients import Clients
 from .weightfigures import Reading, Record
 from .weightservers import HEALTH_PATH, Server
-from .weightvisitors import Visitors
 
 # These addresses are routed to loopback but are on no interface, so Outrider takes the servers for other hosts.
 NETWORK = "10.96.0"
+PROGRAM = Path(CACHE, "haproxy", HAPROXY, "haproxy")
 HEAD = """global
   nbthread 1
   maxconn 4000
@@ -31,14 +33,14 @@ defaults
 
 
 class Pool:
-    """The servers and visitors of one contender in one situation."""
+    """The servers and clients of one contender in one situation."""
 
     def __init__(self, loop: Loop, contender: str, situation: Situation):
         self.contender, self.situation, self.port = contender, situation, free_port()
         self.servers = [Server(loop, (f"{NETWORK}.{number + 1}", self.port), situation, number) for number in range(situation.servers)]
         self.addresses = ["{}:{}".format(*server.address) for server in self.servers]
-        self.visitors = Visitors(loop, self.port)
-        self.record = Record(self.visitors.visits, [], situation.traffic.window)
+        self.clients = Clients(loop, self.port)
+        self.record = Record(self.clients.outcomes, [], situation.traffic.window)
 
     def section(self) -> str:
         lines = [f"listen {self.situation.name}", f"bind 127.0.0.1:{self.port}", f"option httpchk GET {HEALTH_PATH}", *CONTENDERS[self.contender]]
@@ -53,7 +55,7 @@ class Proxy:
         self.directory, self.pools = directory, pools
         self.file, self.runtime = directory / "haproxy.cfg", Runtime(f"{directory}/admin.sock")
         self.file.write_text(HEAD.format(socket=self.runtime.path) + "".join(pool.section() for pool in pools))
-        process = stack.enter_context(running(["haproxy", "-db", "-f", str(self.file)], f"{logs}/haproxy-{directory.name}.log"))
+        process = stack.enter_context(running([str(PROGRAM), "-db", "-f", str(self.file)], f"{logs}/haproxy-{directory.name}.log"))
         await_that("HAProxy's socket answers", self.runtime.worker, 20, process)
 
     def read_weights(self, second: float) -> None:
@@ -79,7 +81,7 @@ class Sidecar:
         follow = [] if name == LISTED else ["--haproxy", proxy.runtime.path]
         self._process: subprocess.Popen[bytes] = stack.enter_context(running(self._with("run") + follow, f"{logs}/{name}.log"))
 
-    def await_steering(self, loop: Loop) -> None:
+    def await_managing(self, loop: Loop) -> None:
         await_that("Outrider manages HAProxy", lambda: " in HAProxy: " in self._status(loop), 120, self._process)
 
     def require_running(self) -> None:

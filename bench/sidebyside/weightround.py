@@ -14,12 +14,12 @@ from typing import NamedTuple
 
 from . import network
 from .eventloop import Loop
-from .weightcases import CONTENDERS, LISTED, STEERED, Situation, Traffic
+from .weightcases import CONTENDERS, LISTED, MANAGED, ON_TOP, Situation, Traffic
+from .weightclients import arrivals
 from .weightfigures import HELD, RECOVERY_LIMIT, Record
 from .weightproxies import NETWORK, Pool, Proxy, Sidecar
-from .weightvisitors import arrivals
 
-READINGS = 4  # A second, of the HAProxy that Outrider steers. The others are read once a second.
+READINGS = 4  # A second, of the HAProxy whose recovery is timed. The others are read once a second.
 
 
 class Round(NamedTuple):
@@ -34,9 +34,9 @@ def play(scratch: str, logs: Path, command: list[str], situations: list[Situatio
         directory = Path(tempfile.mkdtemp(dir=scratch))
         pools = {name: [Pool(loop, name, one) for one in situations if name in one.contenders()] for name in CONTENDERS}
         proxies = {name: Proxy(stack, directory / name, logs, some) for name, some in pools.items() if some}
-        sidecars = [Sidecar(stack, command, proxies[name], logs) for name in (STEERED, LISTED) if name in proxies]
+        sidecars = [Sidecar(stack, command, proxies[name], logs) for name in (*ON_TOP.values(), LISTED) if name in proxies]
         for sidecar in sidecars:
-            sidecar.await_steering(loop)
+            sidecar.await_managing(loop)
         gc.disable()  # A collection would hold up every server.
         stack.callback(gc.enable)
         load = _Load(loop, proxies, situations[0].traffic, seed)
@@ -55,7 +55,7 @@ class _Load:
         self.pools = collections.deque(pool for proxy in proxies.values() for pool in proxy.pools)
         self._loop, self._proxies, self._traffic = loop, proxies, traffic
         self._last_second = traffic.window + RECOVERY_LIMIT + HELD
-        self._recovering = [pool for pool in proxies[STEERED].pools if pool.situation.times_recovery]
+        self._recovering = [pool for pool in proxies[MANAGED].pools if pool.situation.times_recovery]
         self._arrivals = arrivals(seed, traffic, self._last_second)
         self._zero = time.monotonic() + traffic.warm_up
         self.began = datetime.datetime.now(datetime.UTC) + datetime.timedelta(seconds=traffic.warm_up)
@@ -69,16 +69,16 @@ class _Load:
         for tick in itertools.count(-self._traffic.warm_up * READINGS):
             second = tick / READINGS
             self._loop.run_until(self._zero + second)
-            self._look(second)
-            if second > self._traffic.window and not self._recovering and not any(pool.visitors.are_waiting() for pool in self.pools):
+            self._read(second)
+            if second > self._traffic.window and not self._recovering and not any(pool.clients.are_waiting() for pool in self.pools):
                 return
 
-    def _look(self, second: float) -> None:
+    def _read(self, second: float) -> None:
         for name, proxy in self._proxies.items():
-            if name == STEERED or second % 1 == 0.5:
+            if name == MANAGED or second % 1 == 0.5:
                 proxy.read_weights(second)
         for pool in self.pools:
-            pool.visitors.give_up_overdue()
+            pool.clients.give_up_overdue()
         self._recovering = [pool for pool in self._recovering if second < self._last_second and math.isinf(pool.record.recovery())]
 
     def _schedule_request(self) -> None:
@@ -88,5 +88,5 @@ class _Load:
     def _send(self, second: float, request: bytes) -> None:
         self.pools.rotate()  # No contender is always the first.
         for pool in self.pools if second < self._traffic.window else self._recovering:
-            pool.visitors.send(second, request)
+            pool.clients.send(second, request)
         self._schedule_request()

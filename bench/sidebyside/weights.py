@@ -1,8 +1,9 @@
-"""What visitors get with Outrider's weights, beside the same HAProxy alone and beside one that was tuned by hand."""
+"""What clients get from three set-ups of HAProxy, each alone and with Outrider's weights."""
 
 import argparse
 import multiprocessing
 import resource
+import subprocess
 import time
 from collections.abc import Callable
 from concurrent.futures import ProcessPoolExecutor
@@ -11,19 +12,20 @@ from pathlib import Path
 
 from . import figures, network, outrider, weightchart, weightfigures, weightround
 from .processes import Missed
-from .weightcases import GIVES_UP, PAGE, QUIET, RATE, SERVERS, SITUATIONS, TUNING, WINDOW, Situation
+from .weightcases import GIVES_UP, HAPROXY, MANAGED, PAGE, QUIET, RATE, SERVERS, SITUATIONS, TUNING, WINDOW, Situation
+from .weightproxies import PROGRAM
 from .weightround import Round
 
 # A round is starved if its requests and answers are later than half a page at p99, or once as late as a check's timeout.
 LATE_AT_P99, LATE_AT_MOST = PAGE / 2, 0.5
 TRIES = 2
-CHART = Path(outrider.ROOT, "docs", "images", "slow-server.svg")
+CHART = Path(outrider.ROOT, "docs", "images", "weights.svg")
 HOW = (
     f"Each contender has {SERVERS} servers with a queue each, and gets the same {RATE} requests a second for {WINDOW} s. A page takes "
     f"{1000 * PAGE:.0f} ms on average. A request fails without a 200 in {GIVES_UP} s, and the times are those of the good answers. "
-    f"*roundrobin* is HAProxy alone without weights. *tuned* has `leastconn` and `{TUNING}`. *tuned-retry* adds `maxconn 4` and "
-    "`retry-on all-retryable-errors`. *outrider* is *roundrobin* with `outrider run --haproxy`, and *outrider-listed* has its servers in "
-    f"services.yaml. *quiet* lasts {QUIET.window} s."
+    f"All run on HAProxy {HAPROXY}, whose default is *random*. *tuned* has `leastconn` and `{TUNING}`. *tuned-retry* adds `maxconn 4` and "
+    "`retry-on all-retryable-errors`. *+outrider* is the same file with `outrider run --haproxy`, and *+listed* has the servers in "
+    f"services.yaml. *quiet* lasts {QUIET.window} s. The goals are for *{MANAGED}*."
 )
 
 
@@ -49,18 +51,23 @@ def seeds(text: str) -> list[int]:
 def measure(scratch: str, choice: Choice, say: Callable[[str], None]) -> str:
     if not network.available(lossy=False):
         return "Left out: it takes root and ip to make network namespaces.\n"
+    if not PROGRAM.exists():
+        return f"Left out: it takes HAProxy {HAPROXY}, which `.ci/haproxy-versions` fetches.\n"
     _, descriptors = resource.getrlimit(resource.RLIMIT_NOFILE)
-    resource.setrlimit(resource.RLIMIT_NOFILE, (descriptors, descriptors))  # Each waiting visitor takes two.
+    resource.setrlimit(resource.RLIMIT_NOFILE, (descriptors, descriptors))  # Each waiting client takes two.
     kept = Path(outrider.ROOT, "target", "weights", time.strftime("%Y%m%d-%H%M%S"))
     say(f"weights: the series and logs go to {kept}")
     rounds = _rounds(scratch, kept, choice, say)
     lateness = [late for one in rounds for late in one.lateness]
     records = _records(choice.situations, rounds)
-    note = f"Each figure is the median over these seeds: {', '.join(map(str, choice.seeds))}. {_how_late(lateness)}\n"
+    release = subprocess.check_output([PROGRAM, "-v"], text=True).split()[2]
+    note = (
+        f"This part ran HAProxy {release}. Each figure is the median over these seeds: {', '.join(map(str, choice.seeds))}. {_how_late(lateness)}\n"
+    )
     tables = "\n".join([weightfigures.scores(records), weightfigures.goals(records), note])
     (kept / "tables.md").write_text(tables)
-    if weightchart.SITUATION in records:
-        CHART.write_text(weightchart.svg(records[weightchart.SITUATION]))
+    if all(panel.situation in records for panel in weightchart.PANELS):
+        CHART.write_text(weightchart.svg(records))
         say(f"weights: the chart is drawn in {CHART}")
     return tables
 

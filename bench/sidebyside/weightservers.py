@@ -36,7 +36,7 @@ class Workers:
 
 
 class Server:
-    """Its health path waits in the visitors' queue, as in gunicorn or PHP-FPM."""
+    """Its health path waits in the clients' queue, as in gunicorn or PHP-FPM."""
 
     def __init__(self, loop: Loop, address: tuple[str, int], situation: Situation, number: int):
         self.address = address

@@ -1,4 +1,4 @@
-"""Visitors who come whether or not earlier ones have their answers."""
+"""Clients who come whether or not earlier ones have their answers."""
 
 import contextlib
 import functools
@@ -9,7 +9,7 @@ from collections.abc import Iterator
 
 from .eventloop import Loop, receive
 from .weightcases import GIVES_UP, Traffic
-from .weightfigures import Visit
+from .weightfigures import Outcome
 from .weightservers import draw_page
 
 
@@ -22,11 +22,11 @@ def arrivals(seed: int, traffic: Traffic, until: float) -> Iterator[tuple[float,
         second += chance.expovariate(traffic.rate)
 
 
-class Visitors:
-    """The visitors of one pool. They reuse idle connections, and never retry."""
+class Clients:
+    """The clients of one pool. They reuse idle connections, and never retry."""
 
     def __init__(self, loop: Loop, port: int):
-        self.visits: list[Visit] = []
+        self.outcomes: list[Outcome] = []
         self._loop, self._port = loop, port
         self._idle: list[socket.socket] = []
         self._waiting: dict[socket.socket, tuple[float, float, bytearray]] = {}
@@ -60,7 +60,7 @@ class Visitors:
         if answer.endswith((b"\r\n\r\npage", b"\r\n\r\nnone")):
             took = time.monotonic() - sent
             served = answer.startswith(b"HTTP/1.1 200") and answer.endswith(b"page") and took <= GIVES_UP
-            self.visits.append(Visit(second, 1000 * took if served else None))
+            self.outcomes.append(Outcome(second, 1000 * took if served else None))
             del self._waiting[connection]
             self._idle.append(connection)
         elif b"</html>" in answer:  # An error page of HAProxy's.
@@ -69,6 +69,6 @@ class Visitors:
     def _close(self, connection: socket.socket) -> None:
         self._loop.drop(connection)
         if connection in self._waiting:
-            self.visits.append(Visit(self._waiting.pop(connection)[0], None))
+            self.outcomes.append(Outcome(self._waiting.pop(connection)[0], None))
         else:
             self._idle.remove(connection)
