@@ -43,22 +43,30 @@ command_to_open() { # PORT RANGE PROGRAM CHAIN...
     esac
 }
 
-# Prints the line for a port that is closed for all networks. An owner who has opened it for some networks has chosen those.
+closing_chain() { # PORT INTERFACE SOURCE
+    awk -v version=4 -v port="$1" -v address="$ADDRESS" -v interface="$2" -v source="$3" -f "$HERE/lib/firewall.awk" <<<"$RULES" | sed -n 1p
+}
+
+# Prints the line for a port that is closed for the networks. An owner who has opened it for single networks has chosen those.
+# But a rule for all of 172.16.0.0/12 is meant for every container, and misses the networks that Docker makes when that range is used up.
 judge() { # PORT
-    local interface range source place program chain first='' remedy
+    local interface range source place program chain first='' opened='' remedy whom="Docker's networks"
     while read -r interface range source; do
-        place=$(awk -v version=4 -v port="$1" -v address="$ADDRESS" -v interface="$interface" -v source="$source" \
-            -f "$HERE/lib/firewall.awk" <<<"$RULES" | sed -n 1p)
-        if [ -z "$place" ]; then return; fi
-        first=${first:-$range $place}
+        place=$(closing_chain "$1" "$interface" "$source")
+        if [ -z "$place" ]; then opened=$interface; elif [ -z "$first" ]; then first="$range $place"; fi
     done <<<"$NETWORKS"
+    if [ -z "$first" ]; then return; fi
+    if [ -n "$opened" ]; then
+        if [[ $first == 172.* || -n $(closing_chain "$1" "$opened" 172.16.0.2)$(closing_chain "$1" "$opened" 172.31.255.254) ]]; then return; fi
+        whom="Docker's network ${first%% *}"
+    fi
     read -r range program chain <<<"$first"
     # Docker takes its networks from this range first, so the rule holds for later projects too.
     if [[ $range =~ ^172\.(1[6-9]|2[0-9]|3[01])\. ]]; then range=172.16.0.0/12; fi
     program=$(managed_by "$(firewall_manager)" "$program" "$chain")
     remedy=$(command_to_open "$1" "$range" "$program" "${chain%% *}" "${chain#* }")
     if [[ $program != @(ufw|firewalld) ]]; then remedy+=", and save the rules"; fi
-    printf '%s\t%s\t%s\n' "$1" "this host's firewall closes $ADDRESS:$1 for Docker's networks ($program, chain $chain)" "$remedy"
+    printf '%s\t%s\t%s\n' "$1" "this host's firewall closes $ADDRESS:$1 for $whom ($program, chain $chain)" "$remedy"
 }
 
 public_ports() { sed -n 's/^# Port \([0-9]*\) is public\.$/\1/p' "$RENDERED" 2>/dev/null || true; }

@@ -197,6 +197,30 @@ class FirewallTest {
     }
 
     @Test
+    void aRuleForDockersFirstRangeIsNotedToMissALaterNetworkButARuleForOneNetworkIsAChoice() {
+        try {
+            host.sh("""
+                    ip link add br-ba9876543210 type bridge && ip link set br-ba9876543210 up
+                    ip addr add 192.168.16.1/20 dev br-ba9876543210
+                    ufw allow proto tcp from 172.18.0.0/16 to 172.17.0.1 port 5432 && ufw --force enable
+                    """);
+            assertThat(notedPorts()).isEmpty();
+
+            host.sh("ufw allow proto tcp from 172.16.0.0/12 to 172.17.0.1 port 5432");
+            String noted = notedPorts();
+            assertThat(noted)
+                    .contains("for Docker's network 192.168.16.0/20")
+                    .endsWith("\tsudo ufw allow proto tcp from 192.168.16.0/20 to 172.17.0.1 port 5432\n");
+
+            host.sh(noted.replaceFirst(".*\tsudo ", ""));
+            assertThat(notedPorts()).isEmpty();
+        } finally {
+            host.sh("ip link delete br-ba9876543210");
+            removeFirewalls();
+        }
+    }
+
+    @Test
     void aClosedPublicPortIsNotedUnlessTheOwnerHasChosenItsClients() {
         try {
             host.sh("""
