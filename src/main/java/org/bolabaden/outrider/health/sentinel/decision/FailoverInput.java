@@ -144,6 +144,11 @@ record FailoverInput(
                 .map(attempt -> new Voted(vote.leader(), vote.epoch(), attempt.replica(), by));
     }
 
+    /** Returns true if the backend has told its role a moment ago. */
+    boolean hasRole(Endpoint backend) {
+        return roles.fresh(backend).isPresent();
+    }
+
     /** Whether the backend said a moment ago that it takes writes. */
     boolean saysMaster(Endpoint backend) {
         return roles.fresh(backend)

@@ -157,7 +157,11 @@ record FailoverRules(FailoverInput situation, LastPrimaryDecision lastDecision, 
                     epoch.after(named.epoch()),
                     named.address() + " says master; " + names(named));
         }
-        String silent = names(named) + ", which does not have the role master";
+        String silent = names(named)
+                + (situation.hasRole(named.address())
+                        ? ", which does not have the role master"
+                        : ", which does not answer this node's ROLE command; if it runs, look at its bind,"
+                                + " protected-mode and password");
         return later && lastDecision.primary().isPresent()
                 ? new FailoverDecision.Depose(epoch, silent)
                 : new FailoverDecision.Keep(silent);

@@ -377,6 +377,15 @@ class FailoverRulesTest {
                         .ruling())
                 .isEqualTo(new FailoverDecision.Keep("no majority of the sentinels names the same primary"));
         assertThat(FailoverFixture.fresh().all(OLD, 1).follower().ruling())
+                .isEqualTo(
+                        new FailoverDecision.Keep(
+                                "3 of 3 sentinels name node1:6379 at epoch 1, which does not"
+                                        + " answer this node's ROLE command; if it runs, look at its bind, protected-mode and password"));
+        assertThat(FailoverFixture.fresh()
+                        .all(OLD, 1)
+                        .replica(OLD, NEW)
+                        .follower()
+                        .ruling())
                 .isEqualTo(new FailoverDecision.Keep(
                         "3 of 3 sentinels name node1:6379 at epoch 1, which does not have the role master"));
         assertThat(FailoverFixture.calm().names(3, NEW, 2).follower().ruling())
