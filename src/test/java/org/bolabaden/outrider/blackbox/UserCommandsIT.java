@@ -123,6 +123,9 @@ class UserCommandsIT {
             assertThat(told.path("reason").asText())
                     .contains("has no frontend fe:redis, backend redis", "start it with -f " + output);
             awaitState(output, "pending");
+            assertThat(sidecar.get("/api/v1/overview").body())
+                    .contains("EXTRAOPTS")
+                    .doesNotContain("Reload the proxy");
         }
         edge.start();
 

@@ -13,10 +13,18 @@ import org.bolabaden.outrider.support.observe.LowerCaseEnum;
  * @param since when this state began
  */
 public record OutputStatus(Template template, State state, Optional<String> reason, Instant since) {
+    static final String NOT_RUN = "HAProxy does not run this file";
+
     /** Returns true if the output has failed because the disk or the directory refused the file. */
     public boolean isUnwritable() {
         return state == State.FAILED
                 && reason.filter(why -> why.contains(ErrorText.NOT_WRITTEN)).isPresent();
+    }
+
+    /** Returns true if HAProxy was started without this file, so that no reload loads it. */
+    public boolean isNotRun() {
+        return state == State.PENDING
+                && reason.filter(why -> why.contains(NOT_RUN)).isPresent();
     }
 
     /** The state of an output, as the operator sees it. */

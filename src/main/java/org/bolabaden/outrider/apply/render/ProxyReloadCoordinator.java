@@ -201,7 +201,7 @@ record ProxyReloadCoordinator(
         int more = missing.size() - MAX_NAMED;
         String names = String.join(", ", missing.stream().limit(MAX_NAMED).toList())
                 + (more > 0 ? " and " + more + " more" : "");
-        String whole = path + ": is written, but HAProxy does not run this file: the running configuration has no "
+        String whole = path + ": is written, but " + OutputStatus.NOT_RUN + ": the running configuration has no "
                 + names + "; start it with -f " + path;
         reports.finish(OutputUpdateResult.notRun(output.template(), whole, result(output)), clock.instant());
     }

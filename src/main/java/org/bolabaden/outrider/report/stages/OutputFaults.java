@@ -49,7 +49,9 @@ final class OutputFaults {
                 cause(
                         output,
                         "differs from the configuration that its proxy has loaded",
-                        "Reload the proxy to apply the file.");
+                        output.isNotRun()
+                                ? "Add that option to HAProxy's command, on Debian to EXTRAOPTS in /etc/default/haproxy, and restart HAProxy."
+                                : "Reload the proxy to apply the file.");
             case HELD ->
                 cause(
                         output,
