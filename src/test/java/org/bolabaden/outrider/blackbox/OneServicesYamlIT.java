@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.awaitility.core.ThrowingRunnable;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.deployment.ManualSection;
@@ -83,18 +84,16 @@ class OneServicesYamlIT {
     }
 
     private static void start(SeedNode node, Path home, int number) throws IOException {
-        String primary = NodesInNamespaces.address(1);
-        String redis = "protected-mode no\ndir " + home + "\n";
+        List<String> files = redisFiles(number);
+        String directory = "dir " + home + "\n";
         if (number == 3) {
             node.startSite("dozzle", 9999);
         } else {
             node.startSite("site", 8080);
-            String role = number == 1 ? "" : "replicaof " + primary + " 6380\n";
-            Path file = Files.writeString(home.resolve("redis.conf"), redis + "port 6380\n" + role);
+            Path file = Files.writeString(home.resolve("redis.conf"), directory + files.getFirst());
             node.start("redis", "redis-server", file.toString());
         }
-        Path sentinel = Files.writeString(
-                home.resolve("sentinel.conf"), redis + "sentinel monitor redis-main " + primary + " 6380 2\n");
+        Path sentinel = Files.writeString(home.resolve("sentinel.conf"), directory + files.getLast());
         node.start("sentinel", "redis-server", sentinel.toString(), "--sentinel");
         node.start("traefik", TraefikProcess.program().toString(), "--configFile=/etc/traefik/traefik.yml");
         node.sidecar().launch();
@@ -108,6 +107,20 @@ class OneServicesYamlIT {
                 home.resolve("master.sock") + ",mode,660",
                 "-f",
                 "/etc/haproxy/haproxy.cfg");
+    }
+
+    /** Returns the manual's redis.conf and sentinel.conf, changed as it says for two servers without a password. */
+    private static List<String> redisFiles(int number) {
+        String leftOut = "PASSWORD|min-replicas-to-write" + (number == 1 ? "|^replicaof" : "");
+        String both = ManualSection.REDIS_SETTINGS
+                .blocks("text")
+                .getFirst()
+                .replaceAll("(?m)^.*(" + leftOut + ").*\n", "")
+                .replace("10.8.0.2", NodesInNamespaces.address(number))
+                .replace("10.8.0.1", NodesInNamespaces.address(1));
+        return Stream.of(both.split("\n\n"))
+                .map(file -> "protected-mode no\n" + file + "\n")
+                .toList();
     }
 
     private static void eventually(ThrowingRunnable assertion) {

@@ -63,6 +63,7 @@ public enum ManualSection {
     BROUGHT_EXECUTABLE("docs/reference/installer.md", "An executable from another machine", "sh sh"),
     BROUGHT_IMAGE("docs/reference/installer.md", "An image from another machine", "sh sh"),
     WRITTEN_LOGINS("docs/reference/services.md", "Authentication", "yaml"),
+    REDIS_SETTINGS("docs/reference/services.md", "Redis", "yaml text"),
     MAINTENANCE_WINDOW("docs/reference/services.md", "Maintenance windows", "yaml"),
     API_TLS("docs/reference/http-api.md", "TLS", "console yaml console"),
     DEMO("src/test/resources/manual/demo.md", "What the demo prints", "text text text text text text text text"),
