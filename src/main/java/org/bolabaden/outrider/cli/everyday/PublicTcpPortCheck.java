@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.dns.PublicAddressClassifier;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.TcpBindAddresses;
+import org.bolabaden.outrider.health.replicas.LikelyRedisPoolDetector;
 
 /** Warns if {@code haproxy.tcp_bind} makes the ports of all tcp services public, for {@code outrider lint}. */
 final class PublicTcpPortCheck {
@@ -20,7 +20,7 @@ final class PublicTcpPortCheck {
                 .map(
                         cause -> "haproxy.tcp_bind: " + cause
                                 + ", so the port of every tcp service is public, including any database;"
-                                + " expected only private addresses. To open one port, use the label outrider.tcp.public, or 'public: true' in services.yaml")
+                                + " expected only private addresses, as in 'haproxy: {tcp_bind: PRIVATE_ADDRESS}'. To open one port, use the label outrider.tcp.public, or 'public: true' in services.yaml")
                 .stream()
                 .toList();
     }
@@ -39,11 +39,12 @@ final class PublicTcpPortCheck {
     }
 
     /**
-     * A plain load balancer is meant to listen at all addresses. A node whose ports come from labels, or that marks
-     * some as public, is not.
+     * A plain load balancer is meant to listen at all addresses. A node whose ports come from labels, that marks
+     * some as public, or that has a Redis, is not.
      */
     private static boolean expectsPrivatePorts(NodeSettings settings, Registry registry) {
         return settings.discovery().flatMap(discovery -> discovery.docker()).isPresent()
-                || registry.services().values().stream().anyMatch(Service::hasPublicPort);
+                || registry.services().values().stream()
+                        .anyMatch(service -> service.hasPublicPort() || LikelyRedisPoolDetector.mayBeRedis(service));
     }
 }

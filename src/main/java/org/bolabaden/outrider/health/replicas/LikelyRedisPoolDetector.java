@@ -32,11 +32,12 @@ public final class LikelyRedisPoolDetector {
                 .filter(service -> isPool(service) && (hasName(service) || hasPort(service)))
                 .filter(service -> service.backends().stream()
                         .allMatch(backend -> redisCheck(backend).isEmpty()))
-                .map(service -> "tcp." + service.name() + ": looks like Redis, but all its backends get"
-                        + " sessions, so writes fail if one is a replica; expected 'primary: "
-                        + nameOf(service.backends().getFirst(), service) + "' with your primary's name, or"
-                        + " '" + sentinelLine(service)
-                        + "' with all your Sentinels; if the servers are independent, set 'check: {type: redis}'")
+                .map(
+                        service -> "tcp." + service.name() + ": looks like Redis, but all its backends get"
+                                + " sessions, so writes fail if one is a replica; expected 'primary: "
+                                + nameOf(service.backends().getFirst(), service) + "' with your primary's name, or"
+                                + " '" + sentinelLine(service)
+                                + "' with all your Sentinels, three or more; if the servers are independent, set 'check: {type: redis}'")
                 .toList();
     }
 

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,13 +25,25 @@ class PublicTcpPortCheckTest {
             """)
     void lintWarnsIfAllPortsArePublic(String setting, boolean marked, String cause, @TempDir Path directory)
             throws Exception {
+        String git = "git: {port: 2222, public: %s, backends: ['node1:22']}".formatted(marked);
+
+        assertThat(cause(directory, setting, git)).isEqualTo(cause);
+    }
+
+    @Test
+    void aRedisIsNotMeantToListenAtAllAddresses(@TempDir Path directory) throws Exception {
+        String redis = "cache: {port: 6379, backends: ['node1:6380']}";
+
+        assertThat(cause(directory, "", redis)).isEqualTo("is not set");
+        assertThat(cause(directory, "haproxy: {tcp_bind: 10.8.0.1}", redis)).isEmpty();
+    }
+
+    private static String cause(Path directory, String setting, String service) throws Exception {
         Files.writeString(directory.resolve("watcher.yaml"), """
                 node: node1
                 templates: [{input: "builtin:haproxy-tcp", output: tcp.cfg}, {input: "builtin:traefik-http", output: http.yaml}]
                 """ + setting);
-        Files.writeString(
-                directory.resolve("services.yaml"),
-                "version: 1\ntcp: {git: {port: 2222, public: %s, backends: ['node1:22']}}".formatted(marked));
+        Files.writeString(directory.resolve("services.yaml"), "version: 1\ntcp: {" + service + "}");
         ConfigurationDirectory configDirectory = new ConfigurationDirectory(directory, Map.of());
 
         String said = String.join(
@@ -38,7 +51,6 @@ class PublicTcpPortCheckTest {
                 PublicTcpPortCheck.lines(
                         configDirectory.settings(), configDirectory.registry(configDirectory.settings())));
 
-        assertThat(said.replaceFirst("haproxy.tcp_bind: (.*), so the port .*", "$1"))
-                .isEqualTo(cause);
+        return said.replaceFirst("haproxy.tcp_bind: (.*), so the port .*", "$1");
     }
 }

@@ -18,6 +18,8 @@ import org.bolabaden.outrider.support.names.HostName;
 /** Names the keys that hand-written files lack for shared drains and request rates, each with the line to add. Pure. */
 public final class MissingKeyWarnings {
     private static final int MAX_NODES = 9;
+    private static final int TRAEFIK_API_PORT = 8080;
+    private static final int OTHER_API_PORT = 8082;
     private static final String ADDRESS = "PRIVATE_ADDRESS";
 
     private final NodeSettings settings;
@@ -101,10 +103,16 @@ public final class MissingKeyWarnings {
         String origin = settings.traefik()
                 .api()
                 .map(api -> "http://" + api.getRawAuthority())
-                .orElse("http://127.0.0.1:8080");
+                .orElse("http://127.0.0.1:" + (hasBackendAt(TRAEFIK_API_PORT) ? OTHER_API_PORT : TRAEFIK_API_PORT));
         return Optional.of("traefik.metrics: is not set, so the sites have no request rates, response times or outlier"
                 + " detection. Write 'traefik: {metrics: \"" + origin + "/metrics\"}' in watcher.yaml, with the address"
                 + " of Traefik's entry point 'traefik', and 'metrics: {prometheus: {addRoutersLabels: true}}' in"
                 + " Traefik's static configuration");
+    }
+
+    private boolean hasBackendAt(int port) {
+        return registry.services().values().stream()
+                .flatMap(service -> service.backends().stream())
+                .anyMatch(backend -> backend.address().port() == port);
     }
 }

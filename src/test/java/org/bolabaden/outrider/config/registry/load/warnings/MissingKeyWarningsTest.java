@@ -49,6 +49,16 @@ class MissingKeyWarningsTest {
         assertThat(warnings.ofDrain().isPresent()).isEqualTo(told);
     }
 
+    @ParameterizedTest
+    @CsvSource({"80, 8080", "8080, 8082"})
+    void theAddressThatItNamesForTheMetricsIsNotThatOfASite(int site, int metrics) throws Exception {
+        assertThat(of("node: node1", "http: {a.test: {backends: [node1:" + site + "]}}")
+                        .lines())
+                .singleElement()
+                .asString()
+                .contains("http://127.0.0.1:" + metrics + "/metrics");
+    }
+
     @Test
     void theLinesThatItNamesEndTheWarnings() throws Exception {
         String site = "http: {a.test: {backends: [node1:80, node2:80]}}\n";
