@@ -9,6 +9,7 @@ import org.bolabaden.outrider.deployment.ManualPage.Example;
  * order, since the tests take blocks by their place. {@code ManualSectionTest} compares that list with the page.
  */
 public enum ManualSection {
+    BESIDE_HAPROXY("README.md", "Beside your HAProxy", "sh"),
     SIDECAR_ALONE("README.md", "The sidecar alone", "sh console"),
     FLEET("README.md", "A fleet", "sh yaml console"),
     MAKE_THE_FLEET("docs/get-started.md", "Install the fleet", "sh sh text"),
