@@ -1,4 +1,4 @@
-"""The downloads of the JDK and of Traefik, from a server on this machine that answers as their releases do."""
+"""The downloads of the JDK and of Traefik, from a server on this machine that answers as their releases do, and the log shipper's build."""
 
 import hashlib
 import http.server
@@ -147,6 +147,19 @@ class DownloadsTest(unittest.TestCase):
         self.assertEqual(self.run_script("traefik").returncode, 0)
         self.assertTrue(os.access(self.directory / "cache/traefik/3.6/traefik", os.X_OK))
         self.assertIn("/traefik/traefik/releases/download/v3.6.12/traefik_v3.6.12_linux_arm64.tar.gz", self.server.asked)
+
+    def test_keeps_the_receiver_when_the_shipper_is_not_built_and_builds_each_once(self):
+        install = f'for last; do :; done; name=${{last##*/}}; name=${{name%@*}}; echo "$name" >>{self.directory}/asked; '
+        install += 'install -m 755 /dev/null "$GOBIN/$name"'
+        self.program("go", install + '; [ "$name" != telegraf ]')
+        done = self.run_script("log-shipper")
+        self.assertEqual(done.returncode, 1)
+        self.assertIn("cannot build github.com/influxdata/telegraf@", done.stderr)
+        self.assertEqual(os.listdir(self.directory / "cache/log-shipper"), ["victoria-logs"])
+
+        self.program("go", install)
+        self.assertEqual([self.run_script("log-shipper").returncode for _ in range(2)], [0, 0])
+        self.assertEqual((self.directory / "asked").read_text().split(), ["victoria-logs", "telegraf", "telegraf"])
 
     def answer_as_github(self):
         self.program("micromamba", "exit 1")

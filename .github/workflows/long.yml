@@ -35,6 +35,12 @@ jobs:
         with:
           distribution: mandrel
           java-version: "25"
+      - uses: actions/setup-go@v6  # for .ci/log-shipper
+        if: matrix.part == 'stories'
+        with:
+          go-version: "1.26"
+          check-latest: true
+          cache: false
       - run: ./verify --long ${{ matrix.part }}
         env:
           HOME: /root  # the scripts fill the cache below HOME, and Java looks below root's own directory

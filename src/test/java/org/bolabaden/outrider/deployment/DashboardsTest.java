@@ -179,12 +179,12 @@ class DashboardsTest {
         assertThat((List<?>) boards.get("providers")).hasSize(1);
     }
 
-    private static JsonNode read(Path file) throws IOException {
+    static JsonNode read(Path file) throws IOException {
         return JSON.readTree(Files.readString(file));
     }
 
     /** What the dashboard asks a kind of data source: in panels, variables and annotations. */
-    private static List<String> queries(JsonNode board, String kind) {
+    static List<String> queries(JsonNode board, String kind) {
         List<String> queries = new ArrayList<>();
         for (JsonNode panel : board.path("panels")) {
             for (JsonNode target : panel.path("targets")) {
