@@ -13,7 +13,7 @@ import org.bolabaden.outrider.deployment.ManualSection;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Three hosts that the scripts of a release have set up are upgraded by today's, while clients come. */
 @Order(0)
@@ -25,8 +25,14 @@ class UpgradeOfARelease {
             grep -c '^# Ours' traefik/traefik.yml
             """;
 
+    /** Each release takes minutes, so {@code -Doutrider.upgrade.from=19d3e08} chooses one. */
+    static List<String> releases() {
+        return List.of(System.getProperty("outrider.upgrade.from", "19d3e08,a80d493,633e50a,a2d4c0e,0946195")
+                .split(","));
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"19d3e08", "a80d493", "633e50a", "a2d4c0e", "0946195"})
+    @MethodSource("releases")
     void oneCommandUpgradesAFleetWhoseSitesHaveOneCopyAndFreesItFromTheCheckout(String release) throws IOException {
         try (VisitedFleet fleet = new VisitedFleet()) {
             fleet.checkout().goBackTo(release);
