@@ -50,7 +50,7 @@ final class OutputFaults {
                         output,
                         "differs from the configuration that its proxy has loaded",
                         output.isNotRun()
-                                ? "Add that option to HAProxy's command, on Debian to EXTRAOPTS in /etc/default/haproxy, and restart HAProxy."
+                                ? "Add that option to those that HAProxy has, as in EXTRAOPTS of its systemd unit, and restart HAProxy."
                                 : "Reload the proxy to apply the file.");
             case HELD ->
                 cause(
