@@ -106,6 +106,12 @@ public interface BackendsReceivingTraffic {
                     .orElse(!seen.serving());
         }
 
+        /** Returns true if the proxy's own health check is about to decide on the server. */
+        public boolean doubts(ServerPlan server) {
+            Server seen = servers.get(server.backend().id());
+            return seen != null && seen.doubted();
+        }
+
         /** Returns why the proxy gives the server no sessions although the plan has it ready; else empty. */
         public Optional<Out> out(ServerPlan server) {
             return Optional.ofNullable(servers.get(server.backend().id())).flatMap(Server::out);
@@ -117,8 +123,13 @@ public interface BackendsReceivingTraffic {
      *
      * @param serving whether new sessions go to it
      * @param out why the proxy itself has taken it out; empty: it has not
+     * @param doubted whether the proxy checks it, and the last check has failed or the first is still to come
      */
-    record Server(boolean serving, Optional<Out> out, Optional<Weights> weights) {}
+    record Server(boolean serving, Optional<Out> out, Optional<Weights> weights, boolean doubted) {
+        public Server(boolean serving, Optional<Out> out, Optional<Weights> weights) {
+            this(serving, out, weights, false);
+        }
+    }
 
     /**
      * A server as a dry run leaves it in the proxy.

@@ -125,6 +125,7 @@ public record OverviewInput(
      * @param fault why its checks fail, if that is no fault of the backend
      * @param server its name in a followed HAProxy, as {@code backend/server}
      * @param response the status with which the application itself has failed its last check
+     * @param undecided whether the proxy's own health check is about to take it out, or Outrider's to find it up
      */
     public record OfBackend(
             String name,
@@ -137,7 +138,8 @@ public record OverviewInput(
             String why,
             Optional<NonBackendCheckFailure> fault,
             Optional<String> server,
-            OptionalInt response) {
+            OptionalInt response,
+            boolean undecided) {
         /** Creates the facts of a backend that is no server of a followed HAProxy. */
         public OfBackend(
                 String name,
@@ -160,7 +162,8 @@ public record OverviewInput(
                     why,
                     fault,
                     Optional.empty(),
-                    OptionalInt.empty());
+                    OptionalInt.empty(),
+                    false);
         }
 
         /** Creates the facts of a backend whose checks have no {@link NonBackendCheckFailure}. */

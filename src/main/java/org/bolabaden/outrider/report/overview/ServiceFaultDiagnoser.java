@@ -77,16 +77,17 @@ final class ServiceFaultDiagnoser {
 
     /**
      * Returns true in the moment between a backend's failed health check and the proxy's switch to a healthy backup.
+     * A reload or a long {@code fall} prolongs that moment, and the backend's recovery can end it.
      */
     private boolean isFailingOver(List<OfBackend> backends) {
         return backends.stream()
-                        .anyMatch(backend -> backend.serving()
-                                && Duration.between(backend.since(), input.now())
-                                                .abs()
-                                                .compareTo(FAILOVER)
-                                        < 0)
+                        .anyMatch(backend -> backend.serving() && (backend.undecided() || hasJustChanged(backend)))
                 && backends.stream()
                         .anyMatch(backend -> backend.status() == BackendVerdict.Status.UP && !backend.planned());
+    }
+
+    private boolean hasJustChanged(OfBackend backend) {
+        return Duration.between(backend.since(), input.now()).abs().compareTo(FAILOVER) < 0;
     }
 
     /** Returns the causes of the services, except those that follow from the failure of these nodes. */

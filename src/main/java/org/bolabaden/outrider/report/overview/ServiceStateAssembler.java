@@ -14,6 +14,7 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
 import org.bolabaden.outrider.health.probe.FailureReason;
+import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.plan.BackendsReceivingTraffic;
@@ -96,9 +97,9 @@ record ServiceStateAssembler(NodeState state) {
 
     private OverviewInput.OfBackend backend(ServerPlan server, BackendsReceivingTraffic.Served served) {
         Backend backend = server.backend();
-        BackendVerdict verdict = Objects.requireNonNullElseGet(
-                        state.health().get(backend.id()), () -> BackendHealth.unverified(state.now()))
-                .verdict();
+        BackendHealth health = Objects.requireNonNullElseGet(
+                state.health().get(backend.id()), () -> BackendHealth.unverified(state.now()));
+        BackendVerdict verdict = health.verdict();
         Optional<BackendsReceivingTraffic.Out> out = verdict.alive() ? served.out(server) : Optional.empty();
         Optional<FailureReason> failure = out.isEmpty() ? verdict.evidence().lastFailure() : Optional.empty();
         return new OverviewInput.OfBackend(
@@ -118,7 +119,9 @@ record ServiceStateAssembler(NodeState state) {
                                 && reason.detail().matches("[0-9]{3}"))
                         .mapToInt(reason -> Integer.parseInt(reason.detail()))
                         .filter(status -> backend.url().isEmpty() || !OF_A_PROXY.contains(status))
-                        .findFirst());
+                        .findFirst(),
+                served.doubts(server)
+                        || health.last().filter(ProbeResult::passed).isPresent());
     }
 
     private static BackendVerdict.Status status(

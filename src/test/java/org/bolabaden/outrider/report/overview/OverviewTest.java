@@ -103,6 +103,27 @@ class OverviewTest {
         assertThat(of(Contact.ANSWERS, site("www", dead, backup)).headline()).startsWith(headline);
     }
 
+    @ParameterizedTest
+    @CsvSource({"UP, All sites are up", "DOWN, 1 site is down"})
+    void aHealthyBackupKeepsASiteUpWhileAHealthCheckIsAboutToDecide(Status ofBackup, String headline) {
+        var dead = new OverviewInput.OfBackend(
+                "a:80",
+                "a",
+                Status.DOWN,
+                true,
+                false,
+                false,
+                NOW.minusSeconds(20),
+                "refused",
+                Optional.empty(),
+                Optional.empty(),
+                OptionalInt.empty(),
+                true);
+        var backup = new OverviewInput.OfBackend("b:80", "b", ofBackup, false, false, false, NOW, "");
+
+        assertThat(of(Contact.ANSWERS, site("www", dead, backup)).headline()).startsWith(headline);
+    }
+
     @Test
     void aRefusedCopyIsTroubleWhileAnotherServes() {
         Overview overview =
@@ -199,7 +220,8 @@ class OverviewTest {
                 "status:500",
                 Optional.empty(),
                 Optional.empty(),
-                OptionalInt.of(500));
+                OptionalInt.of(500),
+                false);
 
         Overview overview = of(Contact.ANSWERS, site("api", failing), site("www", on("a", Status.UP), failing));
 

@@ -87,9 +87,20 @@ record ServersInRotation(
                                     ? Optional.empty()
                                     : out(service.service(), backend, server, ref),
                             actual.flatMap(actual -> Optional.ofNullable(ref).flatMap(actual::server))
-                                    .map(state -> new Weights(state.weight(), state.initialWeight()))));
+                                    .map(state -> new Weights(state.weight(), state.initialWeight())),
+                            serving && isDoubted(ref)));
         }
         return new Served(servers);
+    }
+
+    private boolean isDoubted(@Nullable ServerRef ref) {
+        return ref != null
+                && actual.filter(now -> now.server(ref)
+                                .filter(ServerState::checkEnabled)
+                                .isPresent())
+                        .map(now -> now.serverStats().get(ref))
+                        .filter(row -> !HealthCheckTypeDetector.passed(row))
+                        .isPresent();
     }
 
     /**

@@ -12,6 +12,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.apply.haproxy.Plans;
+import org.bolabaden.outrider.apply.haproxy.TcpServer;
 import org.bolabaden.outrider.apply.haproxy.desired.ServiceToHaproxyMapping;
 import org.bolabaden.outrider.apply.haproxy.desired.ServiceToHaproxyMatcher;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
@@ -149,6 +150,22 @@ class ServersInRotationTest {
                 .next();
 
         assertThat(view(TWO).served(other)).isEqualTo(BackendsReceivingTraffic.Served.AS_PLANNED);
+    }
+
+    @Test
+    void aServerIsDoubtedWhileHaproxysCheckCountsItsFailures() throws Exception {
+        TcpServer first = TcpServer.echo();
+        run(
+                HaproxyVersion.V3_2,
+                "server a:1 127.0.0.1:%d check inter 50ms fall 10000".formatted(first.port()),
+                "server b:2 127.0.0.1:2");
+        ServicePlan site = TWO.services().values().iterator().next();
+        eventually(() -> assertThat(site.servers()).noneMatch(view(TWO).served(site)::doubts));
+
+        first.close();
+
+        eventually(() -> assertThat(site.servers().stream().map(view(TWO).served(site)::doubts))
+                .containsExactly(true, false));
     }
 
     private void run(HaproxyVersion version, String... lines) {
