@@ -132,6 +132,20 @@ public final class Plans {
         return this;
     }
 
+    /** Adds a server that passes Outrider's check, and is out because HAProxy's last check has failed. */
+    public Plans downByHaproxy(String host, int port) {
+        services.get(service)
+                .add(ServerPlans.of(
+                        backend(host, port, Optional.empty()),
+                        Admin.MAINT,
+                        Weight.DEFAULT,
+                        Role.ACTIVE,
+                        Optional.empty(),
+                        "test",
+                        new ServerStateChangeOptions(Order.APPLY, false, false, true)));
+        return this;
+    }
+
     public Plans unchecked(String host, int port) {
         services.get(service)
                 .add(ServerPlans.of(

@@ -117,7 +117,7 @@ public record DesiredState(List<Pool> pools) {
                     initialWeight,
                     backup,
                     false,
-                    ServerStateChangeOptions.of(Order.SERVE_AS_IF_UP));
+                    new ServerStateChangeOptions(Order.SERVE_AS_IF_UP, false, false, options.leftToHaproxy()));
         }
 
         Server leftToHaproxy() {

@@ -53,9 +53,13 @@ final class ServersEjectedByOutrider {
             return new Outage(check, counted, began, planned || out || failing ? now : ended, out, failed || failing);
         }
 
+        Duration whole(HaproxyCheckTiming timing) {
+            return timing.interval().orElse(Duration.ZERO).multipliedBy(counted).plusNanos(ended - began);
+        }
+
         boolean isUnconfirmed(HaproxyCheckTiming timing, boolean needed) {
             Duration length = Duration.ofNanos(ended - began);
-            Duration whole = length.plus(timing.interval().orElse(Duration.ZERO).multipliedBy(counted));
+            Duration whole = whole(timing);
             if (needed) {
                 return !failed || whole.compareTo(timing.longestFall().plus(LAG)) < 0;
             }
@@ -133,10 +137,24 @@ final class ServersEjectedByOutrider {
                                 .filter(check -> outage.isUnconfirmed(check, needed))
                                 .isPresent()) {
                     ended.add(ref);
+                } else if (outage != null && needed && mayHaveRecovered(server, outage)) {
+                    ended.add(ref);
                 }
             }
         }
         return ended;
+    }
+
+    /**
+     * Returns true if only HAProxy's last result speaks against a server that HAProxy alone might still have up. With
+     * {@code downinter}, our mark has put off its next check.
+     */
+    private static boolean mayHaveRecovered(DesiredState.Server server, Outage outage) {
+        return server.is(Order.SERVE_AS_IF_UP)
+                && server.options().leftToHaproxy()
+                && outage.check
+                        .filter(check -> outage.whole(check).compareTo(check.longestFall()) < 0)
+                        .isPresent();
     }
 
     /**

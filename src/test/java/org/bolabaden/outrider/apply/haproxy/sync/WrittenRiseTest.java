@@ -51,6 +51,30 @@ class WrittenRiseTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"3, false, true", "3, true, false", "11, false, false"})
+    void theLastServerDoesNotWaitForACheckThatOurMarkHasPutOff(int seconds, boolean otherServes, boolean returns)
+            throws Exception {
+        TcpServer first = TcpServer.echo();
+        int port = first.port();
+        try (SteppedSync pool = new SteppedSync(
+                directory,
+                HaproxyVersion.V3_2,
+                "server one 127.0.0.1:" + port + " check inter 100ms fall 100 rise 10000",
+                "server two 127.0.0.1:2")) {
+            awaitResult(pool, "L4OK");
+            pool.apply(Plans.service("pool").maint(HOST, port).ready(HOST, 2));
+            first.close();
+            awaitResult(pool, "L4CON");
+            pool.skip(Duration.ofSeconds(seconds));
+
+            Plans back = Plans.service("pool").downByHaproxy(HOST, port);
+            pool.apply(otherServes ? back.ready(HOST, 2) : back.maint(HOST, 2));
+
+            assertThat(pool.haproxy.server("pool", "one").serving()).isEqualTo(returns);
+        }
+    }
+
     @Test
     void theOnlyActiveServerWaitsForItsRiseWhileABackupServes() throws Exception {
         TcpServer first = TcpServer.echo();
