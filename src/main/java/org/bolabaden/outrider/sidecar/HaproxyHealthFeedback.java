@@ -121,6 +121,7 @@ final class HaproxyHealthFeedback implements Stage, TrafficCountersListener {
     @Override
     public void counted() {
         stages.get().outliers().onHaproxyRead();
+        checking.falls().refusingLoad(stages.get().outliers().refusingLoad());
         stages.get()
                 .haproxy()
                 .flatMap(HaproxySyncStage::responses)

@@ -183,7 +183,7 @@ class SidecarWiring {
                 new TraefikDrainProgress(configuration.poller()),
                 requests(configuration, checks, proxies),
                 new ServicesMissingFromProxies(),
-                outliers(configuration, checks, proxies, planned, planner::replan, events),
+                outliers(configuration, checks, proxies, planned, planner::replan, context),
                 frontDoor(context, configuration, proxies, certificates, planned, verdict),
                 new HistoryRecordingStage(
                         settings.stateDir(),
@@ -240,7 +240,7 @@ class SidecarWiring {
             ProxyStages proxies,
             LatestPlan planned,
             Runnable replan,
-            EventLog events) {
+            StageContext context) {
         TraefikPoller poller = configuration.poller();
         MemoizedResult<Map<String, List<String>>> counted = new MemoizedResult<>();
         return new OutlierDetectionStage(
@@ -267,8 +267,9 @@ class SidecarWiring {
                                 () -> configuration.peers().fleet().healthyRoutes(),
                                 configuration.discovery().healthyRoutes()::full),
                         checks::probeOnce),
+                context.stateDirectory(),
                 replan,
-                events);
+                context.events());
     }
 
     /**

@@ -27,12 +27,16 @@ import org.bolabaden.outrider.support.observe.ResponseCounts;
  * <p>A check from services.yaml is the user's word too, so it waits only for a
  * {@linkplain HaproxyCheckTiming#deliberate deliberate} fall, and no longer than that takes. A server that has lost its
  * role never waits: its clients' writes fail, and no counter shows that.
+ *
+ * <p>In a pool that has lately refused load, every failure waits as long as HAProxy's fall takes. A removal would gain
+ * little there, and the server's wait for its rise would cost clients more.
  */
 public final class EarlyMarkDownPolicies implements ProbeListener, Stage {
     private final ProbeListener listener;
     private final Map<BackendId, EarlyMarkDownPolicy> guards = new HashMap<>();
     private volatile Map<BackendId, HaproxyServerReport> reports = Map.of();
     private Map<ServiceName, Service> services = Map.of();
+    private volatile Set<ServiceName> refusingLoad = Set.of();
     private int fall = 1;
 
     public EarlyMarkDownPolicies(ProbeListener listener) {
@@ -67,6 +71,11 @@ public final class EarlyMarkDownPolicies implements ProbeListener, Stage {
         return confirmed;
     }
 
+    /** Takes the services whose servers have lately answered the load of another with 4xx or 5xx. */
+    public void refusingLoad(Set<ServiceName> all) {
+        refusingLoad = all;
+    }
+
     /** Notes that HAProxy could not connect a client to the server. */
     public synchronized void connectionFailed(BackendId id) {
         Optional.ofNullable(guards.get(id)).ifPresent(EarlyMarkDownPolicy::connectionFailed);
@@ -89,14 +98,18 @@ public final class EarlyMarkDownPolicies implements ProbeListener, Stage {
         boolean copied = backend.followed()
                 .filter(server -> server.checking() != FollowedServer.Checking.AS_WRITTEN)
                 .isPresent();
-        return guard.holdsBack(backend.check(), result, service.section() == RegistrySection.HTTP, fall)
-                && report.state() == HaproxyServerReport.State.UP
-                && report.check()
-                        .filter(check -> copied
-                                || (check.deliberate()
-                                        && (report.response().fails()
-                                                || !guard.hasFailedFor(check.longestFall(), result.at()))))
-                        .isPresent();
+        boolean unconfirmed = guard.holdsBack(backend.check(), result, service.section() == RegistrySection.HTTP, fall);
+        boolean needed = guard.isAtLastStep(fall) && refusingLoad.contains(service.name());
+        if (!(unconfirmed || needed)
+                || report.state() != HaproxyServerReport.State.UP
+                || report.check().isEmpty()) {
+            return false;
+        }
+        HaproxyCheckTiming check = report.check().orElseThrow();
+        boolean early = !guard.hasFailedFor(check.longestFall(), result.at());
+        return (needed && early)
+                || (unconfirmed
+                        && (copied || (check.deliberate() && (report.response().fails() || early))));
     }
 
     @Override

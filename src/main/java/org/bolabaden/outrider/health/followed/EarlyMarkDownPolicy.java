@@ -93,6 +93,11 @@ final class EarlyMarkDownPolicy {
                 || (sameWay && check instanceof HealthCheckDefinition.Redis);
     }
 
+    /** Returns true if the last result would take the server out. */
+    boolean isAtLastStep(int fall) {
+        return failures == fall;
+    }
+
     boolean hasFailedFor(Duration time, Instant now) {
         return Duration.between(failingSince, now).abs().compareTo(time) > 0;
     }

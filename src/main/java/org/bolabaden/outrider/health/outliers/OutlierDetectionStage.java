@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.health.outliers;
 
 import io.micrometer.core.instrument.Tags;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -61,6 +62,7 @@ public final class OutlierDetectionStage implements Stage, DiagnosticsProvider {
     private final Map<ServiceName, OutlierDetector> watches = new HashMap<>();
     private final Map<ServiceName, CompletableFuture<FrontPageProbeResults>> asking = new HashMap<>();
     private final PoolWeightTrackers pools;
+    private final RefusingPoolsFile refusingFile;
     private final PerServiceExceptionGuard faults;
     private Instant nextWatch = Instant.MIN;
     private Instant allJudgedAt = Instant.MIN;
@@ -70,6 +72,7 @@ public final class OutlierDetectionStage implements Stage, DiagnosticsProvider {
     private volatile boolean lively;
     private volatile OutlierDetectionResult outliers = OutlierDetectionResult.NONE;
     private volatile Map<ServiceName, String> overloaded = Map.of();
+    private volatile Set<ServiceName> refusingLoad = Set.of();
     private volatile OutlierReport report = OutlierReport.NOTHING;
 
     /**
@@ -106,10 +109,12 @@ public final class OutlierDetectionStage implements Stage, DiagnosticsProvider {
     }
 
     /** Creates the stage. It runs {@code replan} whenever {@link #outliers()} has changed. */
-    public OutlierDetectionStage(Inputs inputs, Runnable replan, EventSink events) {
+    public OutlierDetectionStage(Inputs inputs, Path stateDirectory, Runnable replan, EventSink events) {
         this.inputs = inputs;
         this.faults = new PerServiceExceptionGuard(events);
         this.pools = new PoolWeightTrackers(inputs, faults);
+        this.refusingFile = new RefusingPoolsFile(stateDirectory, events);
+        pools.assumeRefusals(refusingFile.read());
         this.replan = replan;
         this.events = events;
         this.worker = new PeriodicWorker(
@@ -129,6 +134,17 @@ public final class OutlierDetectionStage implements Stage, DiagnosticsProvider {
     @Override
     public void configure(Configuration running) {
         settings = running.settings().healthChecks();
+    }
+
+    @Override
+    public void close() {
+        Stage.super.close();
+        refusingFile.close();
+    }
+
+    /** Returns the services whose servers have lately answered the load of another with 4xx or 5xx. */
+    public Set<ServiceName> refusingLoad() {
+        return refusingLoad;
     }
 
     /** Returns the mean time of the backend's latest responses through this node's proxies; empty if none is known. */
@@ -175,6 +191,8 @@ public final class OutlierDetectionStage implements Stage, DiagnosticsProvider {
         pools.step(rotation, report.suspicions(), settings, due, now);
         lively = pools.anyIsLively(now);
         overloaded = pools.overloaded();
+        refusingLoad = pools.refusingLoad();
+        refusingFile.save(refusingLoad);
         inputs.fullCopies().tell(pools.fillingUp());
         OutlierDetectionResult next = pools.forPlan(report, now);
         if (!next.equals(outliers)) {

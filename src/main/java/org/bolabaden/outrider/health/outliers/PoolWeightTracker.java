@@ -246,6 +246,7 @@ final class PoolWeightTracker {
         Service service = facts.healthy().service();
         List<Backend> up = facts.healthy().up().stream()
                 .filter(backend -> !facts.isEjected(backend.id()))
+                .filter(backend -> !facts.balancing().down().contains(backend.id()))
                 .toList();
         boolean fixed = service.copyPolicy().takesTurns()
                 || (facts.hasLabels() && !facts.canShare() && up.stream().anyMatch(Backend::local));
@@ -290,6 +291,14 @@ final class PoolWeightTracker {
             pooled = ResponseTimes.NONE;
             pooledSince = now;
         }
+    }
+
+    boolean refusesLoad() {
+        return controller.refusesLoad();
+    }
+
+    void assumeRefusals() {
+        controller.assumeRefusals();
     }
 
     PoolWeightAdjustments shares() {

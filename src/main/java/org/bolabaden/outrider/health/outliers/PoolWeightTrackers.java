@@ -38,6 +38,7 @@ public final class PoolWeightTrackers {
     private final ProxyRequestCounterDeltas<BackendId> haproxy = new ProxyRequestCounterDeltas<>();
     private final Map<ServiceName, PoolWeightTracker> pools = new HashMap<>();
     private final Map<ServiceName, CompletableFuture<ComparedLatency>> races = new HashMap<>();
+    private final Set<ServiceName> refusedBeforeRestart = new HashSet<>();
     private int raceNumber;
 
     PoolWeightTrackers(OutlierDetectionStage.Inputs inputs, PerServiceExceptionGuard faults) {
@@ -50,7 +51,29 @@ public final class PoolWeightTrackers {
     }
 
     private PoolWeightTracker pool(BackendId backend, Instant now) {
-        return pools.computeIfAbsent(backend.service(), _ -> new PoolWeightTracker(now.minusSeconds(1)));
+        return pools.computeIfAbsent(backend.service(), service -> {
+            PoolWeightTracker pool = new PoolWeightTracker(now.minusSeconds(1));
+            if (refusedBeforeRestart.contains(service)) {
+                pool.assumeRefusals();
+            }
+            return pool;
+        });
+    }
+
+    /** Takes the services whose servers refused load before Outrider's restart. Each waits from its first request on. */
+    void assumeRefusals(Set<ServiceName> services) {
+        refusedBeforeRestart.addAll(services);
+    }
+
+    /** Returns the services whose servers have lately refused the load of another. */
+    Set<ServiceName> refusingLoad() {
+        Set<ServiceName> refusing = new HashSet<>(refusedBeforeRestart);
+        pools.forEach((service, pool) -> {
+            if (pool.refusesLoad()) {
+                refusing.add(service);
+            }
+        });
+        return refusing;
     }
 
     /**
@@ -71,6 +94,7 @@ public final class PoolWeightTrackers {
         Stream.concat(busy.stream(), suspicions.keySet().stream()).forEach(backend -> pool(backend, now));
         pools.keySet().removeIf(service -> !isPool(rotation.services().get(service)));
         races.keySet().retainAll(pools.keySet());
+        forgetRefusals(rotation);
         WeightController.Rules rules = new WeightController.Rules(
                 settings.pool().latencyWeights().map(LoadBalancingSettings.LatencyWeights::floor), settings.passive());
         boolean untroubled = busy.isEmpty() && suspicions.isEmpty();
@@ -98,6 +122,12 @@ public final class PoolWeightTrackers {
             }
         });
         pools.values().removeIf(pool -> all && pool.isIdle(now));
+    }
+
+    /** The first plans after a start may have no service yet. */
+    private void forgetRefusals(BackendsInRotation rotation) {
+        refusedBeforeRestart.removeIf(service -> pools.containsKey(service)
+                || !(rotation.services().isEmpty() || isPool(rotation.services().get(service))));
     }
 
     private boolean copiesFillUp(HealthyUndrainedBackends healthy) {

@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.health.weights;
 
 import java.util.Map;
+import java.util.Set;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 
 /**
@@ -8,9 +9,12 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
  *
  * @param fixed true if the weights must stay as they are
  * @param weights the configured weights, where they are not the registry's
+ * @param down the servers that the proxy has down, such as those that pass their checks and wait for their rise
  */
-public record PoolBalancingConfig(boolean fixed, Map<BackendId, Integer> weights, Ejections ejections) {
-    public static final PoolBalancingConfig BY_REGISTRY = new PoolBalancingConfig(false, Map.of(), Ejections.ALL);
+public record PoolBalancingConfig(
+        boolean fixed, Map<BackendId, Integer> weights, Ejections ejections, Set<BackendId> down) {
+    public static final PoolBalancingConfig BY_REGISTRY =
+            new PoolBalancingConfig(false, Map.of(), Ejections.ALL, Set.of());
 
     /** On what evidence a server may be ejected. */
     public enum Ejections {

@@ -10,6 +10,11 @@ record RefusalCounts(double refused, double requests) {
                 .plus(new RefusalCounts((double) sample.times().rejections(), 0));
     }
 
+    /** Counts the responses of 4xx among those below 500. */
+    static RefusalCounts ofClientErrors(ServerTrafficSample sample) {
+        return new RefusalCounts((double) sample.times().rejections(), (double) sample.answered());
+    }
+
     /** Counts the responses of 5xx alone, whose rise many 404s would hide. */
     static RefusalCounts ofServerErrors(ServerTrafficSample sample) {
         long errors = sample.failed() + sample.excused();

@@ -49,7 +49,8 @@ final class RefusalEvidence {
         return Math.max(0, sum + Math.clamp(odds, -certainty / 4, maxPart * certainty));
     }
 
-    private static double odds(RefusalCounts counts, double usual, double rise) {
+    /** Returns the logarithm of the odds that the usual share of refusals has risen by so much. */
+    static double odds(RefusalCounts counts, double usual, double rise) {
         return counts.refused() * Math.log1p(rise / usual)
                 + (counts.requests() - counts.refused()) * Math.log1p(-rise / (1 - usual));
     }

@@ -5,9 +5,11 @@ import static org.bolabaden.outrider.health.weights.ServerRefusalHistory.sum;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 
 /**
@@ -37,50 +39,59 @@ final class RefusalGuard {
     private static final double NO_BETTER = 0.75;
 
     private final Map<BackendId, ServerRefusalHistory> servers = new HashMap<>();
-    private final boolean serverErrors;
+    private final Counted counted;
     private double now;
     private double windowBegan;
     private double settledAt;
     private double undoneAt = -AFTERMATH;
-    private final Map<BackendId, Double> outSince = new HashMap<>();
+    private final Map<BackendId, Absent> absent = new HashMap<>();
     private RefusalEvidence evidence;
     private RefusalCounts risen = RefusalCounts.NONE;
     // What the last undone shift was held against, and the share of all requests that it had cost.
     private ExpectedRefusals missed = ExpectedRefusals.NONE;
     private double added;
 
-    private RefusalGuard(boolean serverErrors) {
-        this.serverErrors = serverErrors;
-        this.evidence = new RefusalEvidence(serverErrors);
+    private record Absent(ServerRefusalHistory history, double since) {}
+
+    /** The responses in which a guard looks for a rise. A background of the one kind would hide a rise of the other. */
+    private enum Counted {
+        ALL,
+        CLIENT_ERRORS,
+        SERVER_ERRORS
+    }
+
+    private RefusalGuard(Counted counted) {
+        this.counted = counted;
+        this.evidence = noEvidence();
+    }
+
+    private RefusalEvidence noEvidence() {
+        return new RefusalEvidence(counted == Counted.SERVER_ERRORS);
     }
 
     /** Creates a guard that counts 4xx and 5xx together. */
     static RefusalGuard ofAllRefusals() {
-        return new RefusalGuard(false);
+        return new RefusalGuard(Counted.ALL);
+    }
+
+    /** Creates a guard that counts 4xx alone. */
+    static RefusalGuard ofClientErrors() {
+        return new RefusalGuard(Counted.CLIENT_ERRORS);
     }
 
     /** Creates a guard that counts 5xx alone. */
     static RefusalGuard ofServerErrors() {
-        return new RefusalGuard(true);
+        return new RefusalGuard(Counted.SERVER_ERRORS);
     }
 
     /** Takes what has happened since the last step, and returns why each server must keep its load. */
     Map<BackendId, String> step(List<ServerTrafficSample> members, LoadShift shift, double elapsed) {
         now += elapsed;
-        Set<BackendId> present = members.stream().map(ServerTrafficSample::id).collect(Collectors.toSet());
-        for (BackendId id : List.copyOf(servers.keySet())) {
-            if (!present.contains(id) && !shift.relieved().contains(id)) {
-                outSince.put(id, now);
-                servers.remove(id);
-            }
-        }
-        outSince.entrySet().removeIf(out -> present.contains(out.getKey()) || now > out.getValue() + OUTAGE);
+        followOutages(members.stream().map(ServerTrafficSample::id).collect(Collectors.toSet()), shift);
         for (ServerTrafficSample sample : members) {
             ServerRefusalHistory server = servers.computeIfAbsent(sample.id(), _ -> new ServerRefusalHistory());
             if (!shift.countedTogether() || !shift.relieved().contains(sample.id())) {
-                server.add(
-                        serverErrors ? RefusalCounts.ofServerErrors(sample) : RefusalCounts.of(sample),
-                        sample.unanswered());
+                count(server, sample);
             }
         }
         if (now - windowBegan >= WINDOW) {
@@ -91,6 +102,41 @@ final class RefusalGuard {
         Map<BackendId, String> kept = new HashMap<>();
         servers.forEach((id, server) -> server.kept().ifPresent(why -> kept.put(id, why)));
         return kept;
+    }
+
+    /** What a relieved server loses in other ways still makes its shift worthwhile. */
+    private void count(ServerRefusalHistory server, ServerTrafficSample sample) {
+        switch (counted) {
+            case ALL -> server.add(RefusalCounts.of(sample), sample.unanswered());
+            case SERVER_ERRORS -> server.add(RefusalCounts.ofServerErrors(sample), sample.unanswered());
+            case CLIENT_ERRORS ->
+                server.add(
+                        RefusalCounts.ofClientErrors(sample), sample.unanswered() + sample.failed() + sample.excused());
+        }
+    }
+
+    private void followOutages(Set<BackendId> present, LoadShift shift) {
+        Map.copyOf(servers).forEach((id, server) -> {
+            if (!present.contains(id) && !shift.relieved().contains(id)) {
+                server.leave();
+                absent.put(id, new Absent(server, now));
+                servers.remove(id);
+            }
+        });
+        absent.values().removeIf(out -> now > out.since() + OUTAGE);
+        present.forEach(id -> Optional.ofNullable(absent.remove(id)).ifPresent(out -> servers.put(id, out.history())));
+    }
+
+    /** Returns true during the wait after an undone shift. */
+    boolean isWaiting() {
+        return Stream.concat(servers.values().stream(), absent.values().stream().map(Absent::history))
+                .anyMatch(server -> server.isKeptAt(now));
+    }
+
+    /** Returns true if no other server can do much worse than this one. */
+    boolean isBroken(BackendId id) {
+        ServerRefusalHistory server = servers.get(id);
+        return server != null && server.isBroken();
     }
 
     /**
@@ -119,9 +165,9 @@ final class RefusalGuard {
             weigh(relieved, those(server -> !server.isRelieved()), shift.delay());
             return;
         }
-        evidence = new RefusalEvidence(serverErrors);
+        evidence = noEvidence();
         // During a wait, the refusals may be those of another proxy's try.
-        if (kept.isEmpty() && outSince.isEmpty()) {
+        if (kept.isEmpty() && absent.isEmpty()) {
             learn();
         }
     }
@@ -145,7 +191,7 @@ final class RefusalGuard {
             added = expected.addedBy(risen);
             settledAt = now + WINDOW / 2 + 2 * delay;
             undoneAt = now;
-            evidence = new RefusalEvidence(serverErrors);
+            evidence = noEvidence();
         }
     }
 

@@ -75,6 +75,14 @@ final class ServerRefusalHistory {
         unanswered = 0;
     }
 
+    /** Forgets the latest requests of a server that goes out. Its baseline and its wait still hold when it returns. */
+    void leave() {
+        closeWindow();
+        recent = RefusalCounts.NONE;
+        streak = 0;
+        relieved = false;
+    }
+
     /** Takes the latest requests for the baseline. */
     void restartBaseline() {
         baseline = recent;
@@ -97,6 +105,10 @@ final class ServerRefusalHistory {
 
     Optional<String> kept() {
         return kept;
+    }
+
+    boolean isKeptAt(double now) {
+        return kept.isPresent() && now < keptUntil;
     }
 
     boolean isRelieved() {

@@ -39,7 +39,8 @@ import org.bolabaden.outrider.config.registry.values.Percent;
  *
  * <p>The fastest server is not trusted to be the best. No peer counts as faster than the pool's {@link BaselineLatency}. The baseline leaves
  * out a peer that is far faster than that, one with many more errors, and {@link CanaryOverloadGuard}.
- * Nor is a quick refusal spare capacity: {@link RefusalGuard} undoes any shift of load that brings more 4xx or 5xx.
+ * Nor is a quick refusal spare capacity: {@link RefusalGuard} undoes any shift of load that brings more 4xx or 5xx, and
+ * {@link SpareCapacityGuard} allows none after an outage has brought them.
  *
  * <p>{@link SpilloverController} starts and ends the spillover from local servers. Behind Traefik, whose figures come too late to follow a
  * queue, the proxy then goes by the open requests, and {@link SpilloverLimit} protects the other servers.
@@ -65,10 +66,14 @@ public final class WeightController {
     private static final double CAUTION_MEMORY = 600;
     // If more of the requests go to other hosts, a hand-written haproxy.cfg has overruled the preference.
     private static final double PREFERENCE_IN_FORCE = 0.1;
+    private static final String NO_SPARE_CAPACITY =
+            "it keeps its load for now, because the servers of this pool have answered more load with 4xx or 5xx";
 
     private final Map<BackendId, ServerWeightState> servers = new HashMap<>();
     private final SpilloverController preference = new SpilloverController();
-    private final List<RefusalGuard> guards = List.of(RefusalGuard.ofAllRefusals(), RefusalGuard.ofServerErrors());
+    private final List<RefusalGuard> guards =
+            List.of(RefusalGuard.ofAllRefusals(), RefusalGuard.ofClientErrors(), RefusalGuard.ofServerErrors());
+    private final SpareCapacityGuard capacity = new SpareCapacityGuard();
     private final BaselineLatency normalLatency = new BaselineLatency();
     private final Ewma rate = new Ewma();
     private final Ewma elsewhere = new Ewma();
@@ -129,14 +134,32 @@ public final class WeightController {
     private Map<BackendId, String> kept(List<ServerTrafficSample> members, LoadShift shift, double elapsed) {
         Map<BackendId, String> kept = new HashMap<>();
         guards.forEach(guard -> guard.step(members, shift, elapsed).forEach(kept::putIfAbsent));
+        capacity.step(members, shift, elapsed);
         members.stream()
-                .filter(sample -> sample.suspicion().isPresent()
-                        || server(sample).errors().rate() > NOTABLE_ERRORS)
+                .filter(this::hasErrors)
                 .map(ServerTrafficSample::id)
                 .filter(id -> guards.stream().anyMatch(guard -> guard.excuses(id)))
                 .forEach(id -> kept.putIfAbsent(
                         id, "it keeps its load for now, because its errors may come from the load that it has gained"));
+        members.stream()
+                .filter(sample -> isNeeded(sample) && (hasErrors(sample) || isSlow(sample, members)))
+                .forEach(sample -> kept.putIfAbsent(sample.id(), NO_SPARE_CAPACITY));
         return kept;
+    }
+
+    private boolean hasErrors(ServerTrafficSample sample) {
+        return sample.suspicion().isPresent() || server(sample).errors().rate() > NOTABLE_ERRORS;
+    }
+
+    private boolean isSlow(ServerTrafficSample sample, List<ServerTrafficSample> members) {
+        return members.stream()
+                .map(peer -> server(peer).times())
+                .anyMatch(peer -> peer.isKnown() && server(sample).times().exceeds(peer.mean()));
+    }
+
+    /** Servers that have refused the load of one peer would refuse that of another, which is worth it only if that is broken. */
+    private boolean isNeeded(ServerTrafficSample sample) {
+        return refusesLoad() && guards.stream().noneMatch(guard -> guard.isBroken(sample.id()));
     }
 
     private Map<BackendId, ReducedWeight> lend(List<ServerTrafficSample> members, boolean together, double elapsed) {
@@ -157,6 +180,16 @@ public final class WeightController {
         Map<BackendId, ReducedWeight> lowered = new HashMap<>();
         servers.forEach((id, server) -> server.lowered().ifPresent(share -> lowered.put(id, share)));
         return lowered;
+    }
+
+    /** Returns true if the servers have lately refused the load of another, after a shift or during an outage. */
+    public boolean refusesLoad() {
+        return capacity.isLacking() || guards.stream().anyMatch(RefusalGuard::isWaiting);
+    }
+
+    /** Begins with a wait, because the servers refused load before Outrider's restart. */
+    public void assumeRefusals() {
+        capacity.assumeLacking();
     }
 
     /** Returns the pool's responses a second. */
@@ -226,7 +259,7 @@ public final class WeightController {
                 rules, trickle, rate() / all.shares(), tight ? MAX_CAUTION : caution, shedding, elapsed, delay);
         for (int at = 0; at < serving.size(); at++) {
             ServerTrafficSample sample = serving.get(at);
-            if (kept.contains(sample.id())) {
+            if (kept.contains(sample.id()) || isNeeded(sample)) {
                 server(sample).restore();
             } else if (server(sample).steer(all.without(parts.get(at)), sample.suspicion(), step)) {
                 caution = Math.min(2 * caution, MAX_CAUTION);

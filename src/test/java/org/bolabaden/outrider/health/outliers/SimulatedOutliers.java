@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.health.outliers;
 
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +19,7 @@ public record SimulatedOutliers(OutlierDetectionStage stage) {
             HealthTracker health,
             Supplier<Map<BackendId, ResponseCounts>> counts,
             OutlierDetectionStage.Prober prober,
+            Path state,
             Runnable replan,
             EventSink events) {
         return new SimulatedOutliers(new OutlierDetectionStage(
@@ -33,6 +35,7 @@ public record SimulatedOutliers(OutlierDetectionStage stage) {
                         Set::of,
                         new SaturatedBackendAnnouncements(Map::of, _ -> {}),
                         prober),
+                state,
                 replan,
                 events));
     }

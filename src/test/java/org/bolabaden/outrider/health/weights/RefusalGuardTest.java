@@ -149,6 +149,21 @@ class RefusalGuardTest {
     }
 
     @Test
+    void aServerThatRestartsDuringItsWaitStillKeepsItsLoad() {
+        RefusalGuard guard = RefusalGuard.ofAllRefusals();
+        LoadShift none = new LoadShift(Set.of(), false, 0.1);
+        LoadShift offTheFirst = new LoadShift(Set.of(second("a", 0, 0).id()), false, 0.1);
+        IntStream.range(0, 18).forEach(_ -> guard.step(List.of(second("a", 6, 0), second("b", 6, 0)), none, 1));
+        IntStream.range(0, 2).forEach(_ -> guard.step(List.of(second("a", 1, 0), second("b", 11, 5)), offTheFirst, 1));
+
+        IntStream.range(0, 3).forEach(_ -> guard.step(List.of(second("b", 12, 0)), none, 1));
+
+        assertThat(guard.isWaiting()).isTrue();
+        assertThat(guard.step(List.of(second("a", 6, 0), second("b", 6, 0)), none, 1))
+                .containsOnlyKeys(second("a", 0, 0).id());
+    }
+
+    @Test
     void oneSecondOfServerErrorsUndoesAShiftInAPoolThatHadNone() {
         assertThat(undoesAtOnce(0, 3)).isTrue();
     }

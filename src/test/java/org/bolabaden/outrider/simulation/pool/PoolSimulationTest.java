@@ -44,7 +44,7 @@ class PoolSimulationTest {
         SplittableRandom random = new SplittableRandom(seed);
         int size = random.nextInt(2, 5);
         boolean local = random.nextInt(3) == 0;
-        SimulatedPool pool = new SimulatedPool(seed, RuleCase.settings(home, ""), size, local);
+        SimulatedPool pool = new SimulatedPool(seed, home, RuleCase.settings(home, ""), size, local);
         pool.adopt(pool.servers.values());
         pool.rate = size * random.nextDouble(2, 55);
         List<String> story =
@@ -147,7 +147,7 @@ class PoolSimulationTest {
     }
 
     private static SimulatedPool rateLimited() throws Exception {
-        SimulatedPool pool = new SimulatedPool(1, RuleCase.settings(home, ""), 3, false);
+        SimulatedPool pool = new SimulatedPool(1, home, RuleCase.settings(home, ""), 3, false);
         pool.adopt(pool.servers.values());
         pool.servers.values().stream().skip(1).forEach(peer -> peer.rateLimit = 22);
         pool.clock.run(10);
@@ -156,7 +156,7 @@ class PoolSimulationTest {
 
     @Test
     void aFlappingPeerTakesTheClientsOfALocalServerAtOnce() throws Exception {
-        SimulatedPool pool = new SimulatedPool(1, RuleCase.settings(home, ""), 2, true);
+        SimulatedPool pool = new SimulatedPool(1, home, RuleCase.settings(home, ""), 2, true);
         pool.rate = 20;
         pool.adopt(pool.servers.values());
         pool.clock.run(5);

@@ -42,7 +42,8 @@ enum RuleCase {
     }
 
     SimulatedPool run(Path home, boolean on) throws Exception {
-        SimulatedPool pool = new SimulatedPool(1, settings(home, key(on)), 3, this == SPILLOVER || this == LOCAL_FIRST);
+        SimulatedPool pool =
+                new SimulatedPool(1, home, settings(home, key(on)), 3, this == SPILLOVER || this == LOCAL_FIRST);
         pool.adopt(
                 pool.servers.values().stream().skip(this == UNCHECKED ? 1 : 0).toList());
         if (!on) {

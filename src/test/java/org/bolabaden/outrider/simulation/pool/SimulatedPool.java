@@ -2,6 +2,7 @@ package org.bolabaden.outrider.simulation.pool;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.EnumSet;
@@ -13,6 +14,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Random;
 import java.util.Set;
+import java.util.UUID;
 import java.util.stream.IntStream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Configuration;
@@ -50,7 +52,9 @@ final class SimulatedPool {
     // False for a proxy that counts no responses, as with TCP sessions.
     boolean counted = true;
     private final PoolProbes probes;
-    private final SimulatedOutliers outliers;
+    private final Configuration running;
+    private final Path state;
+    private SimulatedOutliers outliers;
     private final Planner planner;
     private Drains drains = Drains.NONE;
     private Plan plan = Plan.EMPTY;
@@ -58,7 +62,8 @@ final class SimulatedPool {
     private Map<BackendId, ResponseCounts> read = Map.of();
     private Instant readAt = Instant.EPOCH;
 
-    SimulatedPool(long seed, NodeSettings settings, int size, boolean firstIsLocal) {
+    SimulatedPool(long seed, Path home, NodeSettings settings, int size, boolean firstIsLocal) {
+        state = home.resolve("state-" + UUID.randomUUID());
         clock = new PoolClock(new Time(() -> {}), new Random(seed));
         List<Backend> backends = IntStream.range(0, size)
                 .mapToObj(at -> TestBackends.backend(
@@ -71,17 +76,10 @@ final class SimulatedPool {
                 OptionalInt.empty(),
                 backends,
                 CopyPolicy.UNSAID);
-        Configuration running = new Configuration(settings, TestBackends.registry(site), clock.instant());
+        running = new Configuration(settings, TestBackends.registry(site), clock.instant());
         proxy = new PoolProxy(clock, servers);
         probes = new PoolProbes(clock, servers, running, this::replan);
-        outliers = SimulatedOutliers.of(
-                () -> plan,
-                probes.health,
-                () -> read,
-                probes::frontPage,
-                this::replan,
-                event -> assertThat(event.toString()).doesNotContain("_fault"));
-        outliers.stage().configure(running);
+        outliers = startOutliers();
         planner = new Planner(
                 new Planner.Sources(
                         () -> plan.sequence() + 1,
@@ -90,12 +88,32 @@ final class SimulatedPool {
                         Map::of,
                         _ -> drains,
                         _ -> Optional.empty(),
-                        outliers.stage()::outliers,
+                        () -> outliers.stage().outliers(),
                         Set::of),
                 clock);
         replan();
         clock.every(READING, this::read);
         awaitClient(new Random(clock.random().nextLong()));
+    }
+
+    private SimulatedOutliers startOutliers() {
+        SimulatedOutliers started = SimulatedOutliers.of(
+                () -> plan,
+                probes.health,
+                () -> read,
+                probes::frontPage,
+                state,
+                this::replan,
+                event -> assertThat(event.toString()).doesNotContain("_fault"));
+        started.stage().configure(running);
+        return started;
+    }
+
+    /** Has outlier detection and the weights begin anew, with the same state directory. */
+    void restart() {
+        outliers.stage().close();
+        outliers = startOutliers();
+        replan();
     }
 
     PoolServer server(int number) {

@@ -3,6 +3,8 @@ package org.bolabaden.outrider.apply.haproxy.traffic;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.haproxy.desired.ActionPolicy;
 import org.bolabaden.outrider.apply.haproxy.desired.AllowedActions;
 import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
@@ -35,7 +37,19 @@ public final class BalancingConfigReader {
         return new PoolBalancingConfig(
                 !weighs,
                 compared.map(read -> writtenWeights(service, read)).orElse(Map.of()),
-                !ejects ? Ejections.NONE : tries ? Ejections.ALL : Ejections.BY_FRONT_PAGE);
+                !ejects ? Ejections.NONE : tries ? Ejections.ALL : Ejections.BY_FRONT_PAGE,
+                compared.map(read -> down(service, read)).orElse(Set.of()));
+    }
+
+    private static Set<BackendId> down(Service service, ReconcileSnapshot read) {
+        return service.backends().stream()
+                .map(Backend::id)
+                .filter(id -> Optional.ofNullable(read.mapping().servers().get(id))
+                        .filter(server -> read.checks().files().has(server.backend()))
+                        .flatMap(read.actual()::server)
+                        .filter(state -> state.operational() == 0)
+                        .isPresent())
+                .collect(Collectors.toSet());
     }
 
     /** Different weights in the registry replace the file's. */
