@@ -2,6 +2,7 @@ package org.bolabaden.outrider.health.weights;
 
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -109,6 +110,9 @@ public final class WeightController {
         record(members, elapsed);
         Map<BackendId, String> kept =
                 kept(members, LoadShift.of(shares, members, ejected, queue.spread(), lag), elapsed);
+        Set<BackendId> needed = new HashSet<>(needed(members));
+        explain(needed, members, kept);
+        needed.addAll(kept.keySet());
         List<ServerTrafficSample> locals =
                 members.stream().filter(ServerTrafficSample::preferred).toList();
         boolean prefers = !locals.isEmpty() && locals.size() < members.size();
@@ -123,7 +127,7 @@ public final class WeightController {
         } else {
             lenders.clear();
             List<ServerTrafficSample> serving = prefers && localShares.isEmpty() && standBy(members) ? locals : members;
-            steer(serving, kept.keySet(), rules, elapsed, lag);
+            steer(serving, needed, rules, elapsed, lag);
             lowered = CanaryOverloadGuard.protect(serving, lowered());
         }
         shares = new PoolWeightAdjustments(lowered, localShares, overload(members, elapsed), kept);
@@ -141,9 +145,6 @@ public final class WeightController {
                 .filter(id -> guards.stream().anyMatch(guard -> guard.excuses(id)))
                 .forEach(id -> kept.putIfAbsent(
                         id, "it keeps its load for now, because its errors may come from the load that it has gained"));
-        members.stream()
-                .filter(sample -> isNeeded(sample) && (hasErrors(sample) || isSlow(sample, members)))
-                .forEach(sample -> kept.putIfAbsent(sample.id(), NO_SPARE_CAPACITY));
         return kept;
     }
 
@@ -151,15 +152,29 @@ public final class WeightController {
         return sample.suspicion().isPresent() || server(sample).errors().rate() > NOTABLE_ERRORS;
     }
 
-    private boolean isSlow(ServerTrafficSample sample, List<ServerTrafficSample> members) {
+    /** Returns the servers whose load must not move. A pool that has refused one server's load would refuse another's. */
+    private Set<BackendId> needed(List<ServerTrafficSample> members) {
+        if (!refusesLoad()) {
+            return Set.of();
+        }
         return members.stream()
-                .map(peer -> server(peer).times())
-                .anyMatch(peer -> peer.isKnown() && server(sample).times().exceeds(peer.mean()));
+                .map(ServerTrafficSample::id)
+                .filter(id -> guards.stream().noneMatch(guard -> guard.isBroken(id)))
+                .collect(Collectors.toSet());
     }
 
-    /** Servers that have refused the load of one peer would refuse that of another, which is worth it only if that is broken. */
-    private boolean isNeeded(ServerTrafficSample sample) {
-        return refusesLoad() && guards.stream().noneMatch(guard -> guard.isBroken(sample.id()));
+    /** Gives a reason to the needed servers that are slow or have errors. The others need none. */
+    private void explain(Set<BackendId> needed, List<ServerTrafficSample> members, Map<BackendId, String> kept) {
+        double fastest = members.stream()
+                .map(sample -> server(sample).times())
+                .filter(ServerLatencyTracker::isKnown)
+                .mapToDouble(ServerLatencyTracker::mean)
+                .min()
+                .orElse(Double.POSITIVE_INFINITY);
+        members.stream()
+                .filter(sample -> needed.contains(sample.id()))
+                .filter(sample -> hasErrors(sample) || server(sample).times().exceeds(fastest))
+                .forEach(sample -> kept.putIfAbsent(sample.id(), NO_SPARE_CAPACITY));
     }
 
     private Map<BackendId, ReducedWeight> lend(List<ServerTrafficSample> members, boolean together, double elapsed) {
@@ -259,7 +274,7 @@ public final class WeightController {
                 rules, trickle, rate() / all.shares(), tight ? MAX_CAUTION : caution, shedding, elapsed, delay);
         for (int at = 0; at < serving.size(); at++) {
             ServerTrafficSample sample = serving.get(at);
-            if (kept.contains(sample.id()) || isNeeded(sample)) {
+            if (kept.contains(sample.id())) {
                 server(sample).restore();
             } else if (server(sample).steer(all.without(parts.get(at)), sample.suspicion(), step)) {
                 caution = Math.min(2 * caution, MAX_CAUTION);
