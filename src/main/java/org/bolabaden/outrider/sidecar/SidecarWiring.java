@@ -347,7 +347,8 @@ class SidecarWiring {
                         discovery::labelFaults,
                         new MissingDnsRecordCheck(
                                 HostResolver.Lookup.ofTheMachine(),
-                                lookup -> resolving.executeBlocking(Executors.callable(lookup), false))),
+                                lookup -> resolving.executeBlocking(Executors.callable(lookup), false),
+                                verdict::judgeSoon)),
                 certificates.served(),
                 new HealthRecheckOnCertificateChange.Inputs(
                         discovery::watched,

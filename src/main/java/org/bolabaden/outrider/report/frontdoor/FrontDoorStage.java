@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -88,6 +89,7 @@ public final class FrontDoorStage implements Stage, DiagnosticsProvider {
             List<ServedHostName> names,
             List<Path> authorities,
             Set<String> lookedUp,
+            DnsLookupTurn turn,
             Set<String> passedOn) {}
 
     public FrontDoorStage(
@@ -146,7 +148,8 @@ public final class FrontDoorStage implements Stage, DiagnosticsProvider {
                 && certificates.isAtRest()
                 && ways.isAtRest()
                 && inputs.lookups().areAtRest()) {
-            worker.mayRest(handshakes.untilSample());
+            worker.mayRest(Collections.min(
+                    List.of(handshakes.untilSample(), inputs.lookups().untilRecheck())));
         }
         return handshakes.pause(PACE);
     }
@@ -161,6 +164,7 @@ public final class FrontDoorStage implements Stage, DiagnosticsProvider {
     private Map<ServedHostName, RequestPathStepFault> look(PlanToApply update, FrontDoorSettings rules)
             throws InterruptedException {
         Named now = named(update);
+        inputs.lookups().takeTurn(now.turn());
         inputs.lookups().follow(now.lookedUp());
         Map<ServedHostName, RequestPathStepFault> found = new LinkedHashMap<>();
         Optional<TraefikConfig> traefik = inputs.traefik().running();
@@ -189,6 +193,7 @@ public final class FrontDoorStage implements Stage, DiagnosticsProvider {
                     ServedHostName.of(update.plan(), update.running().settings().traefik()),
                     ProxyListenAddresses.authorities(update.running()),
                     ServedHostName.toLookUp(update.plan(), update.running().settings()),
+                    DnsLookupTurn.of(update.running()),
                     PlannedRouting.of(update.plan()).passed().stream()
                             .filter(PassthroughService::isPassedOn)
                             .map(passthrough -> passthrough.copies().name().toString())

@@ -2,6 +2,7 @@ package org.bolabaden.outrider.report.frontdoor;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -33,8 +34,8 @@ import org.bolabaden.outrider.support.time.Deadline;
 
 /**
  * Knows whether the names that this node serves are in DNS. A name is looked up when it is new and then once a minute,
- * and more often while it has no address, while a node is dead, or when an operator asks about it. Safe for use by
- * several threads.
+ * at this node's {@link DnsLookupTurn}. It is looked up more often while it has no address or has just got it back,
+ * while a node is dead, or when an operator asks about it. Safe for use by several threads.
  */
 public final class MissingDnsRecordCheck {
 
@@ -49,10 +50,15 @@ public final class MissingDnsRecordCheck {
     private static final Duration WHILE_JUST_LOST = Duration.ofSeconds(3);
     private static final int QUICK_MISSES = 60;
     private static final Duration RECHECK = Duration.ofMinutes(1);
+    // A record that flaps could pass one lookup a minute, which would start its alert's delay again.
+    private static final Duration WHILE_JUST_BACK = Duration.ofSeconds(10);
+    private static final int JUST_BACK_LOOKUPS = 12;
     private static final int MAX_RECHECKED = 100;
     private static final int MAX_UNANSWERED = 3;
     // A name that stays at other addresses for this long has been moved on purpose.
     private static final Duration MOVED_FOR_GOOD = Duration.ofDays(1);
+    // Up to this many lost records are outages of their own, each with its own delay and recovery. More are one.
+    private static final int FEW = 3;
     private static final int MAX_NAMES = 10_000;
     private static final RequestPathStepFault MISSING = new RequestPathStepFault(
             RequestPathStep.DNS,
@@ -62,17 +68,10 @@ public final class MissingDnsRecordCheck {
             "Add a record with the public address of each node, or correct the name. If only"
                     + " your clients' resolver knows it, set health_checks.front_door to {dns: off}.",
             false);
-    private static final RequestPathStepFault LOST = new RequestPathStepFault(
-            RequestPathStep.DNS,
-            "lost_address",
-            "no address in DNS any more",
-            "this node's resolver had an A or AAAA record for the name, and now says that there is none",
-            "Put the record back, and check that the domain has not expired. If the name is gone on purpose, remove it"
-                    + " from its container's labels or from services.yaml.",
-            true);
 
     private final HostResolver.Lookup lookup;
     private final Executor workers;
+    private final Runnable changed;
     private final Duration period;
     private final AtomicBoolean rechecking = new AtomicBoolean();
     private final Map<String, Known> known = new ConcurrentHashMap<>();
@@ -81,6 +80,7 @@ public final class MissingDnsRecordCheck {
     private final Map<String, Deadline> due = new ConcurrentHashMap<>();
 
     private volatile Set<String> followed = Set.of();
+    private DnsLookupTurn turn = DnsLookupTurn.ALONE;
     private Deadline nextRecheck;
     private volatile String lastRechecked = "";
 
@@ -98,11 +98,13 @@ public final class MissingDnsRecordCheck {
     /**
      * What is known of a name.
      *
+     * @param watched how many more lookups come early, because it has just got its address back
      * @param earlier the addresses that it had before its present answer; empty if it has had no others
      * @param moved when other addresses count as its own
      */
-    private record Known(Answer response, int misses, Deadline stale, List<String> earlier, Deadline moved) {
-        static final Known NOTHING = new Known(Answer.NONE, 0, Deadline.now(), List.of(), Deadline.now());
+    private record Known(
+            Answer response, int misses, int watched, Deadline stale, List<String> earlier, Deadline moved) {
+        static final Known NOTHING = new Known(Answer.NONE, 0, 0, Deadline.now(), List.of(), Deadline.now());
 
         boolean isLost() {
             return response.denied() && !earlier.isEmpty();
@@ -111,13 +113,14 @@ public final class MissingDnsRecordCheck {
         Known after(Answer next) {
             // A resolver that gives no response, perhaps because it ran on the dead node, says nothing new of the name.
             if (next.equals(Answer.NONE) && (isLost() || !response.denied())) {
-                return new Known(response, misses, Deadline.after(FRESH), earlier, moved);
+                return new Known(response, misses, Math.max(0, watched - 1), Deadline.after(FRESH), earlier, moved);
             }
             boolean left =
                     !response.addresses().isEmpty() && Collections.disjoint(response.addresses(), next.addresses());
             return new Known(
                     next,
                     next.denied() ? misses + 1 : 0,
+                    next.denied() ? 0 : isLost() ? JUST_BACK_LOOKUPS : Math.max(0, watched - 1),
                     Deadline.after(FRESH),
                     left ? response.addresses() : earlier,
                     left ? Deadline.after(MOVED_FOR_GOOD) : moved);
@@ -128,12 +131,14 @@ public final class MissingDnsRecordCheck {
      * Creates the lookups without making one.
      *
      * @param workers run the lookups, which block
+     * @param changed is run when a name has lost its address or got it back, and must not block
      */
-    public MissingDnsRecordCheck(HostResolver.Lookup lookup, Executor workers) {
-        this(lookup, workers, RECHECK);
+    public MissingDnsRecordCheck(HostResolver.Lookup lookup, Executor workers, Runnable changed) {
+        this(lookup, workers, changed, RECHECK);
     }
 
-    MissingDnsRecordCheck(HostResolver.Lookup lookup, Executor workers, Duration period) {
+    MissingDnsRecordCheck(HostResolver.Lookup lookup, Executor workers, Runnable changed, Duration period) {
+        this.changed = changed;
         this.period = period;
         this.nextRecheck = Deadline.after(period);
         this.lookup = lookup;
@@ -157,24 +162,41 @@ public final class MissingDnsRecordCheck {
             }
         });
         if (!hosts.isEmpty() && nextRecheck.hasPassed() && rechecking.compareAndSet(false, true)) {
-            nextRecheck = Deadline.after(period);
+            planRecheck();
             workers.execute(this::recheck);
         }
+    }
+
+    /** Takes this node's turn. Only the thread that calls {@link #follow} may call it. */
+    void takeTurn(DnsLookupTurn own) {
+        if (!own.equals(turn)) {
+            turn = own;
+            planRecheck();
+        }
+    }
+
+    private void planRecheck() {
+        nextRecheck = Deadline.after(turn.until(period, Instant.now()));
+    }
+
+    /** Returns how long the thread that calls {@link #follow} may rest. */
+    Duration untilRecheck() {
+        return followed.isEmpty() ? period : nextRecheck.remaining();
     }
 
     /** Looks the names up in turn, on one worker, so that a silent resolver leaves the other one free. */
     private void recheck() {
         try {
             NavigableSet<String> names = new TreeSet<>(followed);
-            Iterator<String> turn = Stream.concat(
+            Iterator<String> queue = Stream.concat(
                             names.tailSet(lastRechecked, false).stream(), names.headSet(lastRechecked, true).stream())
                     .filter(host -> !due.containsKey(host))
                     .limit(MAX_RECHECKED)
                     .toList()
                     .iterator();
             int unanswered = 0;
-            while (turn.hasNext() && unanswered < MAX_UNANSWERED) {
-                String host = turn.next();
+            while (queue.hasNext() && unanswered < MAX_UNANSWERED) {
+                String host = queue.next();
                 Answer response = resolve(host);
                 take(host, response);
                 lastRechecked = host;
@@ -240,6 +262,12 @@ public final class MissingDnsRecordCheck {
         if (last != null && !response.addresses().isEmpty() && last.isLost()) {
             // The names that were lost together are likely to be back together.
             missing().filter(followed::contains).forEach(name -> due.put(name, Deadline.now()));
+            changed.run();
+        } else if (response.denied() && knownOf(host).isLost() && knownOf(host).misses() == missesOfAFault()) {
+            changed.run();
+        }
+        if (knownOf(host).watched() > 0 && followed.contains(host)) {
+            due.put(host, Deadline.after(WHILE_JUST_BACK));
         }
         // The name that was found may be the first of its domain, which makes the missing ones faults.
         missing().filter(followed::contains).forEach(name -> due.computeIfAbsent(name, this::nextLookup));
@@ -249,6 +277,10 @@ public final class MissingDnsRecordCheck {
         Known name = knownOf(host);
         boolean endCounts = name.isLost() && name.misses() < QUICK_MISSES && anyResolves();
         return Deadline.after(endCounts ? WHILE_JUST_LOST : WHILE_MISSING.after(name.misses()));
+    }
+
+    private int missesOfAFault() {
+        return anyResolves() ? MISSES_OF_A_FAULT : MISSES_OF_ALL;
     }
 
     private boolean anyResolves() {
@@ -333,10 +365,12 @@ public final class MissingDnsRecordCheck {
      * @param ofNodes tells whether an address is a node's
      */
     public List<SiteRequestPathFault> faults(Predicate<String> ofNodes) {
-        boolean anyResolves = anyResolves();
+        int misses = missesOfAFault();
+        boolean few = known.values().stream().filter(Known::isLost).count() <= FEW;
         Stream<SiteRequestPathFault> without = missing()
-                .filter(host -> knownOf(host).misses() >= (anyResolves ? MISSES_OF_A_FAULT : MISSES_OF_ALL))
-                .map(host -> new SiteRequestPathFault(host, knownOf(host).isLost() ? LOST : MISSING));
+                .filter(host -> knownOf(host).misses() >= misses)
+                .map(host -> new SiteRequestPathFault(
+                        host, knownOf(host).isLost() ? lost(few ? host : "the name") : MISSING));
         Stream<SiteRequestPathFault> elsewhere = known.entrySet().stream()
                 .filter(one -> hasLeft(one.getValue(), ofNodes))
                 .map(one -> new SiteRequestPathFault(one.getKey(), elsewhere(one.getValue())));
@@ -344,6 +378,17 @@ public final class MissingDnsRecordCheck {
                 .filter(fault -> followed.contains(fault.host()))
                 .sorted(Comparator.comparing(SiteRequestPathFault::host))
                 .toList();
+    }
+
+    private static RequestPathStepFault lost(String name) {
+        return new RequestPathStepFault(
+                RequestPathStep.DNS,
+                RequestPathStepFault.LOST_ADDRESS,
+                "no address in DNS any more",
+                "this node's resolver had an A or AAAA record for " + name + ", and now says that there is none",
+                "Put the record back, and check that the domain has not expired. If the name is gone on purpose, remove"
+                        + " it from its container's labels or from services.yaml.",
+                true);
     }
 
     private static boolean hasLeft(Known name, Predicate<String> ofNodes) {

@@ -72,6 +72,10 @@ public record Alert(AlertType type, String subject, Cause cause, Cause reported,
         return type == AlertType.SITE_DOWN || type == AlertType.NODE_DOWN;
     }
 
+    boolean isLostRecord() {
+        return cause.kind() == CauseKind.NAME && cause.subject().startsWith(RequestPathStepFault.LOST_ADDRESS);
+    }
+
     /** Returns true for a site that is down at that node because the node's proxy is. */
     boolean isSiteBehindProxyOf(String node) {
         return type == AlertType.SITE_DOWN

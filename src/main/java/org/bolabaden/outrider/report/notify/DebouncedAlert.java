@@ -14,8 +14,9 @@ import org.bolabaden.outrider.support.cause.CauseKind;
  * @param awaySince empty while the verdict has it
  */
 record DebouncedAlert(Alert alert, Instant since, Optional<Instant> firstCrash, Optional<Instant> awaySince) {
+    /** The time in which a failed probe or lookup was confirmed is a part of the delay. */
     static DebouncedAlert begin(Alert alert, AlertDelay delay, Instant now) {
-        boolean probed = delay.isSet() && alert.cause().kind() == CauseKind.VISIT;
+        boolean probed = delay.isSet() && (alert.cause().kind() == CauseKind.VISIT || alert.isLostRecord());
         return new DebouncedAlert(
                 alert, probed ? now.minus(PathObservation.CONFIRMATION) : now, Optional.empty(), Optional.empty());
     }

@@ -19,6 +19,9 @@ public record RequestPathStepFault(
     /** The kind of fault that ends by itself: the name's certificate is being ordered. */
     public static final String AWAITED = "order_awaited";
 
+    /** The kind of fault of a name that had an address in DNS, and has none now. */
+    public static final String LOST_ADDRESS = "lost_address";
+
     private static final int MAX = 600;
 
     /** Makes each text one printable line, since it may quote a label, another program or a peer. */

@@ -11,6 +11,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 import org.bolabaden.outrider.support.names.HostName;
 import org.junit.jupiter.api.Tag;
@@ -18,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The resolver's messages are those of glibc, as the JDK passes them on. */
@@ -29,7 +32,9 @@ class MissingDnsRecordCheckTest {
 
     private final Set<String> zone = ConcurrentHashMap.newKeySet();
     private final List<String> asked = new CopyOnWriteArrayList<>();
-    private MissingDnsRecordCheck lookups = new MissingDnsRecordCheck(this::resolve, Runnable::run);
+    private final AtomicInteger changes = new AtomicInteger();
+    private MissingDnsRecordCheck lookups =
+            new MissingDnsRecordCheck(this::resolve, Runnable::run, changes::incrementAndGet);
 
     private List<InetAddress> resolve(String host) throws UnknownHostException {
         asked.add(host);
@@ -107,6 +112,7 @@ class MissingDnsRecordCheckTest {
                     return List.of(HostName.literal(record).orElseThrow(() -> new UnknownHostException(record)));
                 },
                 Runnable::run,
+                changes::incrementAndGet,
                 Duration.ofMillis(200));
         awaitLookups(4);
     }
@@ -137,6 +143,70 @@ class MissingDnsRecordCheckTest {
                 .matches(fault -> fault.fault().outage());
         records.put("shop.example.org", NODE);
         awaitMissing(both);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3,3", "4,1"})
+    void aFewLostRecordsAreOutagesOfTheirOwnAndManyAreOne(int lost, int causes) {
+        List<String> names = IntStream.rangeClosed(0, lost)
+                .mapToObj("site%d.example.org"::formatted)
+                .toList();
+        Set<String> served = Set.copyOf(names);
+        lookups = new MissingDnsRecordCheck(this::resolve, Runnable::run, () -> {}, Duration.ofMillis(200));
+        zone.addAll(names);
+        await().atMost(Duration.ofMinutes(1)).pollInSameThread().until(() -> {
+            lookups.follow(served);
+            return asked.containsAll(names);
+        });
+
+        zone.retainAll(Set.of(names.getLast()));
+        awaitMissing(served, names.subList(0, lost).toArray(String[]::new));
+
+        assertThat(lookups.faults(NODE::equals).stream()
+                        .map(SiteRequestPathFault::fault)
+                        .distinct())
+                .hasSize(causes);
+    }
+
+    @Test
+    void theVerdictHearsAtOnceThatARecordIsLostAndThatItIsBack() {
+        followRecords();
+        assertThat(changes).hasValue(0);
+
+        records.remove("shop.example.org");
+        awaitMissing(both, "shop.example.org");
+        assertThat(changes).hasValue(1);
+
+        records.put("shop.example.org", NODE);
+        awaitMissing(both);
+        assertThat(changes).hasValue(2);
+    }
+
+    @Test
+    void aRecordThatIsLostAgainIsNoticedBeforeTheNodesNextTurn() {
+        Set<String> served = Set.of("wiki.example.org", "shop.example.org");
+        lookups = new MissingDnsRecordCheck(this::resolve, Runnable::run, () -> {}, Duration.ofDays(1));
+        zone.addAll(served);
+        await().atMost(Duration.ofMinutes(1)).pollInSameThread().until(() -> {
+            lookups.follow(served);
+            return asked.size() == 2;
+        });
+        zone.remove("shop.example.org");
+        await().atMost(Duration.ofMinutes(1))
+                .until(() ->
+                        lookups.ask("shop.example.org", Duration.ofSeconds(1)).denied());
+        zone.add("shop.example.org");
+        await().atMost(Duration.ofMinutes(1)).pollInSameThread().until(() -> {
+            lookups.follow(served);
+            return lookups.ask("shop.example.org", Duration.ofSeconds(1))
+                    .addresses()
+                    .contains(NODE);
+        });
+
+        zone.remove("shop.example.org");
+
+        awaitMissing(served, "shop.example.org");
+        assertThat(asked).containsOnlyOnce("wiki.example.org");
     }
 
     @ParameterizedTest
