@@ -26,8 +26,17 @@ final class AlertDebouncer {
     private final Map<FaultDedupKey, DebouncedAlert> seen = new LinkedHashMap<>();
     private final Map<FaultDedupKey, Instant> endedAt = new HashMap<>();
 
-    /** Records the alerts that are wanted, and returns those whose cause has lasted long enough. */
-    List<DebouncedAlert> lasting(FiringAlerts alerts, Predicate<Alert> desired, AlertDelay delay, Instant now) {
+    /**
+     * Records the alerts that are wanted, and returns those whose cause has lasted long enough.
+     *
+     * @param told tells whether the receiver has got an alert's message
+     */
+    List<DebouncedAlert> lasting(
+            FiringAlerts alerts,
+            Predicate<Alert> desired,
+            Predicate<FaultDedupKey> told,
+            AlertDelay delay,
+            Instant now) {
         seen.values().removeIf(one -> one.isOver(delay, now));
         seen.replaceAll((_, one) -> one.away(now));
         alerts.raised().values().stream()
@@ -36,13 +45,20 @@ final class AlertDebouncer {
                         alert.key(),
                         seen.getOrDefault(alert.key(), DebouncedAlert.begin(alert, delay, now))
                                 .present(alert, alerts.isCrash(alert), now)));
-        seen.values().removeIf(one -> one.isOver(delay, now));
-        // What falls a moment later by the same cause belongs into the same message.
+        // What a new process sees only while the proxies and containers start is no part of a later outage.
+        seen.values()
+                .removeIf(one -> one.isOver(delay, now)
+                        || (now.isBefore(settled) && one.awaySince().isPresent()));
+        Predicate<DebouncedAlert> ready = one -> !one.ready(alerts, delay).isAfter(now);
+        Predicate<DebouncedAlert> sent = one -> told.test(one.alert().key());
+        // What falls a moment later by the same cause belongs into the same message, unless that has been sent.
         Set<String> causes = present()
-                .filter(one -> !one.ready(alerts, delay).isAfter(now))
+                .filter(ready.and(sent.negate()))
                 .map(one -> one.alert().root())
                 .collect(Collectors.toSet());
-        return present().filter(one -> causes.contains(one.alert().root())).toList();
+        return present()
+                .filter(ready.or(sent).or(one -> causes.contains(one.alert().root())))
+                .toList();
     }
 
     private Stream<DebouncedAlert> present() {

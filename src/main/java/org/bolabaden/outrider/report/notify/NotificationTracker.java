@@ -100,7 +100,12 @@ public final class NotificationTracker {
     public Optional<Instant> judged(FiringAlerts verdict, Instant now) {
         AlertDelay delay = rules.delay();
         FiringAlerts alerts = delay.isSet() ? verdict.withUpdates() : verdict;
-        waiting.lasting(alerts, alert -> !rules.isOwnFailure(alert) && !isKnownSymptom(alert), delay, now)
+        waiting.lasting(
+                        alerts,
+                        alert -> !rules.isOwnFailure(alert) && !isKnownSymptom(alert),
+                        this::wasTold,
+                        delay,
+                        now)
                 .forEach(seen -> raise(seen, now));
         waitingEvents.lasting(alerts.grace(), delay, now).stream()
                 .filter(notification ->

@@ -36,6 +36,33 @@ class AlertDelayTest {
         assertThat(fleet.messages).isEmpty();
     }
 
+    private static Cause lostRecords(String... sites) {
+        return Cause.ofOutage(
+                CauseKind.NAME, "lost_address 1", "no address in DNS", "why", "next", Heard.START, List.of(sites));
+    }
+
+    @Test
+    void theConfirmationOfALostRecordCountsTowardsTheTwoMinutes() {
+        fleet.allSee(96, lostRecords("wiki"));
+        fleet.allSee(600);
+        assertThat(fleet.messages).isEmpty();
+
+        fleet.allSee(107, lostRecords("wiki"));
+        fleet.allSee(10);
+        assertThat(fleet.titles()).containsExactly("alder: wiki is down");
+    }
+
+    @Test
+    void aSiteThatFailsForAReasonThatWasReportedEarlierGetsItsOwnDelay() {
+        fleet.allSee(200, lostRecords("wiki"));
+        fleet.allSee(90, lostRecords("wiki", "shop"));
+        fleet.allSee(200, lostRecords("wiki"));
+        assertThat(fleet.titles()).containsExactly("alder: wiki is down");
+
+        fleet.allSee(120, lostRecords("wiki", "shop"));
+        assertThat(fleet.titles()).hasSize(2).last().asString().endsWith("shop is down");
+    }
+
     @Test
     void anUpdateCountsTowardsTheTwoMinutes() {
         fleet.allSee(100, UPDATING);
