@@ -19,7 +19,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.blackbox.Pki;
 import org.bolabaden.outrider.blackbox.Sidecar;
-import org.bolabaden.outrider.endtoend.rig.Daemon;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.bolabaden.outrider.endtoend.rig.FleetPhone;
 import org.bolabaden.outrider.endtoend.rig.Reports;
@@ -163,9 +162,7 @@ class LongOrdinaryLife {
         fleet.visiting(other, fleet.sites.stream().map(Site::page).toList(), () -> {
             type(node, "drain", node.name(), "--reason", "kernel update", "--for", "30m", "--force");
             Time.pass(5);
-            Time.together(fleet.copiesOn(node), Copy::stop);
-            Time.together(List.of(node.traefik(), node.haproxy(), node.outrider()), Daemon::stop);
-            fleet.switchOff(node);
+            fleet.shutDown(node);
             Time.pass(random.nextInt(20, 50));
             fleet.switchOn(node);
             type(other, "undrain", node.name());

@@ -8,13 +8,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.endtoend.rig.FleetPhone;
-import org.bolabaden.outrider.endtoend.rig.Sites;
-import org.bolabaden.outrider.endtoend.rig.Visit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,10 +37,7 @@ class LongOutages {
             List<Interruption> rounds = Stream.generate(() -> Interruption.draw(fleet, KINDS, 300, random))
                     .limit(ROUNDS)
                     .toList();
-            // Each node keeps a healthy site, or the rounds would add up to the failure of a host.
-            fleet.fleet
-                    .nodes()
-                    .forEach(node -> fleet.add(Visit.of(Sites.url("healthy-" + node)), Breakdown.nginx("/"), Set.of()));
+            fleet.addHealthySites();
             fleet.start(SEED);
             Instant start = Instant.now();
             List<Outage> outages = new CopyOnWriteArrayList<>();

@@ -21,6 +21,7 @@ import org.bolabaden.outrider.endtoend.rig.FleetPhone;
 import org.bolabaden.outrider.endtoend.rig.Installer;
 import org.bolabaden.outrider.endtoend.rig.LoginServer;
 import org.bolabaden.outrider.endtoend.rig.Reports;
+import org.bolabaden.outrider.endtoend.rig.Sites;
 import org.bolabaden.outrider.endtoend.rig.Source;
 import org.bolabaden.outrider.endtoend.rig.Visit;
 import org.bolabaden.outrider.endtoend.rig.Visitor;
@@ -103,6 +104,11 @@ final class SiteFleet implements AutoCloseable {
         return sites.getLast();
     }
 
+    /** Gives each node a site that stays up, or overlapping outages would add up to the failure of a host. */
+    void addHealthySites() {
+        fleet.nodes().forEach(node -> add(Visit.of(Sites.url("healthy-" + node)), Breakdown.nginx("/"), Set.of()));
+    }
+
     /** Counts round the nodes, from 0. */
     FleetNode node(int number) {
         return fleet.nodes().get(number % fleet.nodes().size());
@@ -173,6 +179,13 @@ final class SiteFleet implements AutoCloseable {
                 .flatMap(site -> site.copies().stream())
                 .filter(copy -> copy.node == node)
                 .toList();
+    }
+
+    /** Stops the host's containers and programs, and then cuts its power. */
+    void shutDown(FleetNode node) {
+        Time.together(copiesOn(node), Copy::stop);
+        Time.together(List.of(node.traefik(), node.haproxy(), node.outrider()), Daemon::stop);
+        switchOff(node);
     }
 
     /** Cuts the host's power. */
