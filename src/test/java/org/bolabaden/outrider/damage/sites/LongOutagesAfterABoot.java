@@ -23,7 +23,8 @@ class LongOutagesAfterABoot {
     private static final int SECONDS_OFF = 20;
     private static final int SECONDS_AFTER_THE_BOOT = 10;
     private static final int SECONDS_DOWN = 190;
-    private static final int SILENT_SECONDS = 100;
+    // Ten seconds of the two minutes are allowed for noticing and sending.
+    private static final int SILENT_SECONDS = 110;
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path directory;
