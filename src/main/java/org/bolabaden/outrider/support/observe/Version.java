@@ -6,10 +6,17 @@ import java.util.Properties;
 
 /** This program's version. */
 public final class Version {
+    // Each probe sends the version, and would otherwise read the resource.
+    private static final String NUMBER = read();
+
     private Version() {}
 
     /** Returns the version that the build recorded. */
     public static String number() {
+        return NUMBER;
+    }
+
+    private static String read() {
         try (InputStream in = Version.class.getResourceAsStream("/outrider-version.properties")) {
             Properties properties = new Properties();
             if (in != null) {
