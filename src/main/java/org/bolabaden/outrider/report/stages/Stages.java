@@ -240,7 +240,7 @@ public record Stages(
                 health.isolation().map(SuspectedPartition::reason),
                 health.summary(running.registry()),
                 drains.told(),
-                DrainingSessionsCounter.of(drains.inForce(), drainable(), this::busy),
+                DrainingSessionsCounter.of(drains.inForce(), this::drainable, this::busy),
                 peers.fleet());
         return report.offering(own.offers(), own.containers(), deadProxies())
                 .remembering(own.ages())

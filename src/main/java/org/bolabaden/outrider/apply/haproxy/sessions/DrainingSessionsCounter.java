@@ -18,15 +18,16 @@ public final class DrainingSessionsCounter {
     private DrainingSessionsCounter() {}
 
     /**
-     * Returns the remaining sessions of each drain.
+     * Returns the remaining sessions of each drain. Neither supplier is called while nothing is drained.
      *
-     * @param busy asks the proxies; not called while nothing is drained
+     * @param busy asks the proxies
      */
     public static Map<DrainId, RemainingSessions> of(
-            Drains drains, Registry registry, Supplier<Map<BackendId, BackendSessionCounter.Busy>> busy) {
+            Drains drains, Supplier<Registry> drainable, Supplier<Map<BackendId, BackendSessionCounter.Busy>> busy) {
         if (drains.isEmpty()) {
             return Map.of();
         }
+        Registry registry = drainable.get();
         Map<BackendId, BackendSessionCounter.Busy> asked = busy.get();
         Map<DrainId, RemainingSessions> left = new HashMap<>();
         drains.all().forEach(drain -> left.put(drain.id(), of(drain.target(), registry, asked)));
