@@ -53,10 +53,10 @@ final class Conversation {
                 ? SocketChannel.open(StandardProtocolFamily.UNIX)
                 : SocketChannel.open().setOption(StandardSocketOptions.SO_KEEPALIVE, true);
         boolean ended = false;
-        try (Selector selector = Selector.open()) {
+        try (ReusedSelector selector = ReusedSelector.take()) {
             channel.configureBlocking(false);
             int first = channel.connect(to) ? write(channel) : SelectionKey.OP_CONNECT;
-            List<String> response = converse(channel.register(selector, first));
+            List<String> response = converse(selector.register(channel, first));
             ended = true;
             return response;
         } finally {
@@ -100,12 +100,21 @@ final class Conversation {
                 key.interestOps(SelectionKey.OP_WRITE);
             } else if (key.isWritable()) {
                 key.interestOps(write(channel));
-            } else if (key.isReadable() && channel.read(response.room()) < 0) {
+            } else if (key.isReadable() && readsToTheEnd(channel, response)) {
                 // HAProxy closes when it has answered the line.
                 return response.lines();
             }
         }
         throw new Oversized(name + " sent more than " + (MAX_RESPONSE >> 20) + " MiB for one answer", response.lines());
+    }
+
+    /** Reads what has arrived, and returns true if the connection has ended. */
+    private static boolean readsToTheEnd(SocketChannel channel, ResponseLineBuffer response) throws IOException {
+        int read;
+        do {
+            read = channel.read(response.room());
+        } while (read > 0 && response.size() <= MAX_RESPONSE);
+        return read < 0;
     }
 
     private void await(Selector selector, long leftNanos) throws IOException {
