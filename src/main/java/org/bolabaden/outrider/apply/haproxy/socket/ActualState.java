@@ -93,7 +93,7 @@ public record ActualState(
                 }
             }
         }
-        return new ActualState(WorkerInfo.parse(String.join("\n", responses.getFirst())), states, servers, backends);
+        return new ActualState(WorkerInfo.parse(responses.getFirst()), states, servers, backends);
     }
 
     /** Returns a copy in which the servers of these backends are replaced by newer rows from the same worker. */

@@ -31,7 +31,7 @@ public final class ResponseTableCursor {
     private @Nullable String[] above = new String[128];
     // The present row. Reading a string costs two calls for each letter in the native executable.
     private String row = "";
-    private char[] line = new char[256];
+    private char[] line = new char[512];
     private int length;
     // The start in the row of each cell that has been found so far, followed by the start of the next cell.
     private int[] begins = new int[128];
@@ -51,9 +51,10 @@ public final class ResponseTableCursor {
     public static ResponseTableCursor before(List<String> table, char separator, String... needed)
             throws UnreadableReplyException {
         ResponseTableCursor row = new ResponseTableCursor(table, separator);
-        if (row.next() && row.row.startsWith("# ")) {
+        String header = row.rows.hasNext() ? row.rows.next() : "";
+        if (header.startsWith("# ")) {
             row.columns = COLUMNS.computeIfAbsent(separator, _ -> new MemoizedResult<>())
-                    .of(List.of(row.row), row::readColumns);
+                    .of(List.of(header), () -> row.readColumns(header));
         }
         if (!row.columns.keySet().containsAll(List.of(needed))) {
             throw new UnreadableReplyException(
@@ -62,7 +63,8 @@ public final class ResponseTableCursor {
         return row;
     }
 
-    private Map<String, Integer> readColumns() {
+    private Map<String, Integer> readColumns(String header) {
+        load(header);
         Map<String, Integer> names = new HashMap<>();
         begins[0] = 2;
         for (int column = 0; has(column); column++) {
@@ -76,7 +78,12 @@ public final class ResponseTableCursor {
         if (!rows.hasNext()) {
             return false;
         }
-        row = rows.next();
+        load(rows.next());
+        return true;
+    }
+
+    private void load(String text) {
+        row = text;
         length = row.length();
         if (length > line.length) {
             line = new char[Math.max(length, 2 * line.length)];
@@ -84,7 +91,6 @@ public final class ResponseTableCursor {
         row.getChars(0, length, line, 0);
         begins[0] = 0;
         cells = 0;
-        return true;
     }
 
     private boolean has(int column) {

@@ -204,6 +204,6 @@ public final class StateTableReader {
     }
 
     private static WorkerInfo worker(List<List<String>> responses) throws UnreadableReplyException {
-        return WorkerInfo.parse(String.join("\n", responses.getFirst()));
+        return WorkerInfo.parse(responses.getFirst());
     }
 }

@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.apply.haproxy.socket;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -16,16 +17,21 @@ public record WorkerInfo(long pid, String version, long uptimeSeconds) {
     private static final Pattern NUMBER = Pattern.compile("[0-9]{1,18}");
     private static final Pattern RELEASE = Pattern.compile("([0-9]{1,4})\\.([0-9]{1,4})");
     private static final int MAX_VERSION = 100;
+    private static final int MAX_THREAD_GROUPS = 9_999;
 
     public static WorkerInfo parse(String response) throws UnreadableReplyException {
-        long pid = number(value(response, "Pid").orElse(""));
+        return parse(ResponseLineBuffer.split(response));
+    }
+
+    public static WorkerInfo parse(List<String> response) throws UnreadableReplyException {
+        long pid = number(value(response, "Pid: ").orElse(""));
         if (pid <= 0) {
-            throw new UnreadableReplyException("'show info' with a Pid", response);
+            throw new UnreadableReplyException("'show info' with a Pid", String.join("\n", response));
         }
         return new WorkerInfo(
                 pid,
-                PrintableText.line(value(response, "Version").orElse("unknown"), MAX_VERSION),
-                number(value(response, "Uptime_sec").orElse("")));
+                PrintableText.line(value(response, "Version: ").orElse("unknown"), MAX_VERSION),
+                number(value(response, "Uptime_sec: ").orElse("")));
     }
 
     public boolean isAtLeast(int major, int minor) {
@@ -35,17 +41,18 @@ public record WorkerInfo(long pid, String version, long uptimeSeconds) {
                         || (number(release.group(1)) == major && number(release.group(2)) >= minor));
     }
 
-    /**
-     * Finds one field without splitting the response: only three of some eighty lines are needed, four times a second.
-     */
-    private static Optional<String> value(String response, String name) {
-        String start = name + ": ";
-        int at = response.startsWith(start) ? 0 : response.indexOf("\n" + start) + 1;
-        int end = response.indexOf('\n', at);
-        return response.startsWith(start, at)
-                ? Optional.of(response.substring(at + start.length(), end < 0 ? response.length() : end)
-                        .strip())
-                : Optional.empty();
+    /** Returns the worker's number of thread groups; 1 if the lines of {@code show info} do not say. */
+    public static int threadGroups(List<String> response) {
+        return Math.clamp(number(value(response, "NbThreadGroups: ").orElse("")), 1, MAX_THREAD_GROUPS);
+    }
+
+    private static Optional<String> value(List<String> response, String start) {
+        for (String line : response) {
+            if (line.startsWith(start)) {
+                return Optional.of(line.substring(start.length()).strip());
+            }
+        }
+        return Optional.empty();
     }
 
     private static long number(String text) {

@@ -6,8 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.ResponseTableCursor;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
@@ -23,7 +21,6 @@ import org.bolabaden.outrider.apply.haproxy.sync.CombinedPoll;
 final class ServerCountersReader {
     // With more moved backends than this, all servers are read in one table, which also keeps the request short.
     private static final int MAX_BACKENDS = 100;
-    private static final Pattern THREAD_GROUPS = Pattern.compile("\nNbThreadGroups: (\\d{1,4})");
 
     private final RuntimeSocket socket;
     private Map<String, Backend> backends = Map.of();
@@ -92,10 +89,8 @@ final class ServerCountersReader {
     }
 
     private List<String> statistics(List<List<String>> responses) throws UnreadableReplyException {
-        String info = String.join("\n", responses.getFirst());
-        worker = Optional.of(WorkerInfo.parse(info));
-        Matcher groups = THREAD_GROUPS.matcher(info);
-        threadGroups = groups.find() ? Integer.parseInt(groups.group(1)) : 1;
+        worker = Optional.of(WorkerInfo.parse(responses.getFirst()));
+        threadGroups = WorkerInfo.threadGroups(responses.getFirst());
         return responses.getLast();
     }
 
