@@ -14,9 +14,11 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**
@@ -29,6 +31,8 @@ public final class FileChangeWaiter implements AutoCloseable {
 
     // The names of interest in each directory; none stands for all.
     private Map<WatchKey, Set<Path>> names = Map.of();
+
+    private boolean hearsEveryWrite;
 
     private FileChangeWaiter(WatchService service) {
         this.service = service;
@@ -47,19 +51,40 @@ public final class FileChangeWaiter implements AutoCloseable {
     public void follow(Set<Path> paths) {
         Map<WatchKey, Set<Path>> next = new HashMap<>();
         Set<WatchKey> whole = new HashSet<>();
+        MountTable mounts = MountTable.read();
+        hearsEveryWrite = true;
         for (Path path : paths) {
             Path real = real(path);
-            if (Files.isDirectory(real)) {
-                register(real).ifPresent(whole::add);
+            boolean isDirectory = Files.isDirectory(real);
+            Path directory = isDirectory ? real : real.resolveSibling("");
+            Optional<WatchKey> key = register(directory);
+            if (isDirectory) {
+                key.ifPresent(whole::add);
             } else {
-                register(real.resolveSibling(""))
-                        .ifPresent(key ->
-                                next.computeIfAbsent(key, _ -> new HashSet<>()).add(real.getFileName()));
+                key.ifPresent(
+                        one -> next.computeIfAbsent(one, _ -> new HashSet<>()).add(real.getFileName()));
             }
+            hearsEveryWrite &= key.isPresent()
+                    && !hasLink(path)
+                    && mounts.isLocal(directory)
+                    && (isDirectory || !mounts.isMountPoint(real));
         }
         whole.forEach(key -> next.put(key, Set.of()));
         names.keySet().stream().filter(key -> !next.containsKey(key)).forEach(WatchKey::cancel);
         names = next;
+    }
+
+    /**
+     * Returns true if a hint comes whenever one of the followed paths is written, renamed over or deleted. None comes
+     * even then if a directory above is replaced.
+     */
+    public boolean hearsEveryWrite() {
+        return hearsEveryWrite;
+    }
+
+    private static boolean hasLink(Path path) {
+        return Stream.iterate(path.toAbsolutePath(), Objects::nonNull, Path::getParent)
+                .anyMatch(Files::isSymbolicLink);
     }
 
     private static Path real(Path path) {

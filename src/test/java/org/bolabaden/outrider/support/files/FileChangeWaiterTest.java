@@ -55,4 +55,20 @@ class FileChangeWaiterTest {
         events.await(longest);
         return Duration.ofNanos(System.nanoTime() - began);
     }
+
+    @Test
+    void itHearsEveryWriteOnlyOfPlainPathsInDirectoriesThatExist(@TempDir Path local) throws Exception {
+        Path plain = Files.createDirectory(local.toRealPath().resolve("plain"));
+        Path linked = Files.createSymbolicLink(plain.resolveSibling("linked"), plain);
+        try (FileChangeWaiter waiter = FileChangeWaiter.open().orElseThrow()) {
+            waiter.follow(Set.of(plain, plain.resolve("services.yaml")));
+            assertThat(waiter.hearsEveryWrite()).isTrue();
+
+            waiter.follow(Set.of(plain, linked.resolve("services.yaml")));
+            assertThat(waiter.hearsEveryWrite()).isFalse();
+
+            waiter.follow(Set.of(plain, plain.resolve("missing/services.yaml")));
+            assertThat(waiter.hearsEveryWrite()).isFalse();
+        }
+    }
 }

@@ -28,7 +28,8 @@ import org.bolabaden.outrider.support.time.Deadline;
  * <p>The watcher compares the files' stamps twice a second, and at once when inotify tells of a change. Inotify alone
  * would not do, since it follows a directory and not a path: after a link is swapped or a parent directory is replaced,
  * as git, Syncthing and Kubernetes do, it goes on watching what is no longer configured. A poll of 100 files takes
- * about a millisecond.
+ * about a millisecond. Plain files on a local disk, of which inotify reports every write, are compared only every two
+ * seconds.
  *
  * <p>{@link Patience} decides when a change is reported: by default once no further one was seen for 100 ms, or 500 ms
  * after the first at the latest. A change may be reported although nothing changed in the end; the
@@ -39,6 +40,7 @@ public final class RegistryWatcher implements Stage {
     private static final Duration MAX_TURN = Duration.ofMinutes(2);
     private static final Duration FIRST_POLL = Duration.ofMillis(250);
     private static final Duration IDLE = Duration.ofMillis(500);
+    private static final Duration BESIDE_INOTIFY = Duration.ofSeconds(2);
     private static final Duration SETTLING = Duration.ofMillis(50);
     private final Supplier<Set<Path>> watched;
     private final Runnable changed;
@@ -150,7 +152,7 @@ public final class RegistryWatcher implements Stage {
         }
         // A log in a directory of includes must not cause a poll for each of its lines.
         Deadline earliest = Deadline.after(SETTLING);
-        hints.get().await(TimerCoalescer.pause(IDLE));
+        hints.get().await(TimerCoalescer.pause(hints.get().hearsEveryWrite() ? BESIDE_INOTIFY : IDLE));
         return earliest.remaining();
     }
 
