@@ -17,6 +17,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.settings.CertificatePaths;
@@ -96,11 +97,21 @@ public final class DynamicConfigFileReader {
 
     /** Returns the files beside the rendered ones that Outrider did not write. */
     static List<Path> ofOthers(List<Template> templates) {
+        return ofOthers(templates, _ -> {});
+    }
+
+    /**
+     * Returns the files beside the rendered ones that Outrider did not write.
+     *
+     * @param deciding gets each other path whose change may change the result: the directories, and the links that
+     *     lead to no file
+     */
+    static List<Path> ofOthers(List<Template> templates, Consumer<Path> deciding) {
         List<Path> ours = rendered(templates);
         return ours.stream()
                 .map(Path::getParent)
                 .distinct()
-                .flatMap(directory -> files(directory, 1))
+                .flatMap(directory -> files(directory, 1, deciding))
                 .filter(file -> !ours.contains(file) && !OWN_FILES.contains(String.valueOf(file.getFileName())))
                 .distinct()
                 .toList();
@@ -113,7 +124,7 @@ public final class DynamicConfigFileReader {
     public static List<Path> beside(Path output, Path stateDir) {
         Path own = output.toAbsolutePath().normalize();
         Path history = Template.historyIn(stateDir).toAbsolutePath().normalize();
-        return files(own.resolveSibling(""), 1)
+        return files(own.resolveSibling(""), 1, _ -> {})
                 .filter(file -> !file.equals(own)
                         && !file.startsWith(history)
                         && !OWN_FILES.contains(String.valueOf(file.getFileName())))
@@ -127,7 +138,8 @@ public final class DynamicConfigFileReader {
     }
 
     /** A directory that cannot be listed is returned like a file, and so counts as unreadable. */
-    private static Stream<Path> files(Path directory, int depth) {
+    private static Stream<Path> files(Path directory, int depth, Consumer<Path> deciding) {
+        deciding.accept(directory);
         List<Path> entries = new ArrayList<>();
         try (DirectoryStream<Path> listing = Files.newDirectoryStream(directory)) {
             listing.forEach(entries::add);
@@ -142,7 +154,9 @@ public final class DynamicConfigFileReader {
             if (isProvided(entry) && Files.isRegularFile(entry)) {
                 found.add(entry);
             } else if (depth < DEEPEST && Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
-                files(entry, depth + 1).forEach(found::add);
+                files(entry, depth + 1, deciding).forEach(found::add);
+            } else if (isProvided(entry)) {
+                deciding.accept(entry);
             }
         }
         return found.stream();

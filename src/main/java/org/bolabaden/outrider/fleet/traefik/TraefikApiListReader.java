@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -46,7 +47,7 @@ public final class TraefikApiListReader {
     private static final Duration TAKES_A_FILE = Duration.ofSeconds(6);
 
     private final Map<String, ApiList> parsed = new HashMap<>();
-    private final MemoizedResult<Lists> few = new MemoizedResult<>();
+    private MemoizedResult<Lists> few = new MemoizedResult<>();
     /**
      * The API's {@code search} values, such as {@code @docker}, with which the routers were last listed. These requests
      * are repeated to detect changes; the set is empty if all routers come from files. There is no set after a
@@ -58,6 +59,7 @@ public final class TraefikApiListReader {
     private final MemoizedResult<TraefikConfig> adapted = new MemoizedResult<>();
     private TraefikConfig last = TraefikConfig.EMPTY;
 
+    private final DynamicFileFingerprints fingerprints = new DynamicFileFingerprints();
     private Map<Path, FileAttributesFingerprint> files = Map.of();
     private Deadline filesLoaded = Deadline.now();
 
@@ -138,6 +140,7 @@ public final class TraefikApiListReader {
                     List.of(entryPoints, routers, services, middlewares),
                     () -> all(entryPoints, routers, services, middlewares));
         }
+        forgetListsOfFew();
         boolean edited = hasEditedFiles(templates);
         if (edited
                 || before.filter(known -> known.from().equals(api.base())
@@ -179,6 +182,12 @@ public final class TraefikApiListReader {
         }
     }
 
+    /** Every large Traefik was small once, before it had loaded Outrider's files. */
+    private void forgetListsOfFew() {
+        few = new MemoizedResult<>();
+        List.of(ROUTERS, SERVICES, MIDDLEWARES).forEach(parsed::remove);
+    }
+
     boolean dependOnDockerAlone(JsonNode overview, List<NodeSettings.Template> templates) {
         Set<String> providers = new TreeSet<>();
         overview.path("providers").forEach(name -> providers.add(name.asText().toLowerCase(Locale.ROOT)));
@@ -189,8 +198,7 @@ public final class TraefikApiListReader {
 
     private boolean hasEditedFiles(List<NodeSettings.Template> templates) {
         Map<Path, FileAttributesFingerprint> before = files;
-        files = DynamicConfigFileReader.ofOthers(templates).stream()
-                .collect(Collectors.toMap(file -> file, FileAttributesFingerprint::of));
+        files = fingerprints.take(templates, Instant.now());
         if (!files.equals(before)) {
             filesLoaded = Deadline.after(TAKES_A_FILE);
         }

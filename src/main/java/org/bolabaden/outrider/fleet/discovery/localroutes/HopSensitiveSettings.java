@@ -52,9 +52,10 @@ public record HopSensitiveSettings(
     }
 
     private static boolean limitsByAddress(Middleware middleware) {
-        TraefikConfigTree source = middleware.settings().at("sourceCriterion");
-        return (middleware.type().equals("ratelimit")
-                        || (middleware.type().equals("inflightreq")
+        String type = middleware.type();
+        TraefikConfigTree source = middleware.definition().at(type, "sourceCriterion");
+        return (type.equals("ratelimit")
+                        || (type.equals("inflightreq")
                                 && source.at("ipStrategy").exists()))
                 && middleware.definition().at("usedBy").exists()
                 && middleware.name().indexOf(':') < 0
