@@ -74,6 +74,13 @@ public record Peer(
         return new Peer(node, other, contact, since, failures, heard, fault, view, sentToken, relay, mistaken);
     }
 
+    /** Returns true if only the time of the last response differs. */
+    boolean isAsBefore(Peer before) {
+        return heard.isPresent() == before.heard.isPresent()
+                && before.equals(new Peer(
+                        node, url, contact, since, failures, before.heard, fault, view, sentToken, relay, mistaken));
+    }
+
     Peer sentToken(boolean itself) {
         return new Peer(node, url, contact, since, failures, heard, fault, view, itself, relay, mistaken);
     }

@@ -311,8 +311,11 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider, Fail
             Peers before = peers;
             Peers after = step.apply(before).withoutLostRelays(clock.instant());
             peers = after;
-            facts.set(after.facts());
-            membership.publishEditions();
+            boolean same = after.areAsBefore(before);
+            if (!same) {
+                facts.set(after.facts());
+                membership.publishEditions();
+            }
             after.members().stream()
                     .filter(peer -> peer.answersDirectly()
                             && !before.of(peer.node()).map(Peer::heard).equals(Optional.of(peer.heard())))
@@ -321,19 +324,25 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider, Fail
             PeerEvents.between(before, after, inputs.drains().get(), clock.instant())
                     .forEach(events::emit);
             store.changed(before, after);
-            if (!before.made().equals(after.made()) || !before.revoked().equals(after.revoked())) {
-                keep();
-                followers.planner().run();
-                followers.routing().run();
+            if (!same) {
+                tellFollowers(before, after);
             }
-            if (!before.offers().equals(after.offers())
-                    || !PeerLiveness.of(before).equals(PeerLiveness.of(after))
-                    || !before.healthyRoutes().equals(after.healthyRoutes())) {
-                followers.routing().run();
-            }
-            if (!PeerSecretsFetcher.of(before).equals(PeerSecretsFetcher.of(after))) {
-                followers.certificates().run();
-            }
+        }
+    }
+
+    private void tellFollowers(Peers before, Peers after) {
+        if (!before.made().equals(after.made()) || !before.revoked().equals(after.revoked())) {
+            keep();
+            followers.planner().run();
+            followers.routing().run();
+        }
+        if (!before.offers().equals(after.offers())
+                || !PeerLiveness.of(before).equals(PeerLiveness.of(after))
+                || !before.healthyRoutes().equals(after.healthyRoutes())) {
+            followers.routing().run();
+        }
+        if (!PeerSecretsFetcher.of(before).equals(PeerSecretsFetcher.of(after))) {
+            followers.certificates().run();
         }
     }
 

@@ -4,6 +4,7 @@ import java.net.URI;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -102,6 +103,20 @@ public final class Peers implements PeerDrainSupplier {
                 of(node).map(known -> known.at(url))
                         .orElseGet(() -> Peer.first(node, url, now, Optional.ofNullable(remembered.get(node))))));
         return new Peers(next, byStore);
+    }
+
+    /** Returns true if only the times of the last responses differ. */
+    boolean areAsBefore(Peers before) {
+        if (shared != before.shared || members.size() != before.members.size()) {
+            return false;
+        }
+        Iterator<Peer> earlier = before.members.values().iterator();
+        for (Peer peer : members.values()) {
+            if (!peer.isAsBefore(earlier.next())) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Returns true if the peers' reports come through a store instead of direct requests. */

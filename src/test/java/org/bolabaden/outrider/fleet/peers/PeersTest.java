@@ -193,4 +193,21 @@ class PeersTest {
                 .as("a store that is back is one event, not one for each peer")
                 .isEmpty();
     }
+
+    @Test
+    void onlyAnUnchangedResponseOfAPeerThatWasUpLeavesThePeersAsBefore() {
+        Instant later = NOW.plusSeconds(2);
+        Peers up = both.answered(TWO, Optional.empty(), NOW);
+        Peers missed = failing(up, TWO, 1);
+
+        assertThat(up.answered(TWO, Optional.empty(), later).areAsBefore(up)).isTrue();
+        assertThat(up.areAsBefore(both)).isFalse();
+        assertThat(up.answered(TWO, Optional.of(draining(TWO)), later).areAsBefore(up))
+                .isFalse();
+        assertThat(missed.areAsBefore(up)).isFalse();
+        assertThat(missed.answered(TWO, Optional.empty(), later).areAsBefore(missed))
+                .isFalse();
+        assertThat(up.following(urls(TWO), Map.of(), false, later).areAsBefore(up))
+                .isFalse();
+    }
 }

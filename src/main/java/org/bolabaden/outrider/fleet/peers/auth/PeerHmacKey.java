@@ -5,10 +5,13 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.Base64;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 import javax.crypto.Mac;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 import javax.crypto.spec.SecretKeySpec;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The key that is derived from the token of {@code peers.token_file}, and the proofs made with it. A proof is an
@@ -28,6 +31,8 @@ public final class PeerHmacKey {
     private static final String RESPONSE = "answer GET /api/v1/local";
 
     private final SecretKeySpec key;
+    // Looking the algorithm up takes longer than a proof.
+    private final AtomicReference<@Nullable Mac> spare = new AtomicReference<>();
 
     private PeerHmacKey(byte[] key) {
         this.key = new SecretKeySpec(key, MAC);
@@ -101,12 +106,14 @@ public final class PeerHmacKey {
     }
 
     private byte[] macOf(byte[]... parts) {
-        Mac mac = hmac();
+        Mac mac = Objects.requireNonNullElseGet(spare.getAndSet(null), this::hmac);
         for (byte[] part : parts) {
             mac.update(ByteBuffer.allocate(Integer.BYTES).putInt(part.length).flip());
             mac.update(part);
         }
-        return mac.doFinal();
+        byte[] result = mac.doFinal();
+        spare.set(mac);
+        return result;
     }
 
     private Mac hmac() {

@@ -25,8 +25,8 @@ public record PeerRequestNonces(String node, String nonce, String random) {
 
     /** Returns the value of the header {@code Authorization} for this request. */
     public String header(PeerHmacKey key) {
-        return "%s node=\"%s\", nonce=\"%s\", random=\"%s\", proof=\"%s\""
-                .formatted(SCHEME, node, nonce, random, key.proofOf(this));
+        return SCHEME + " node=\"" + node + "\", nonce=\"" + nonce + "\", random=\"" + random + "\", proof=\""
+                + key.proofOf(this) + '"';
     }
 
     /**
