@@ -11,6 +11,7 @@ import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bolabaden.outrider.support.observe.KeyedMemoizer;
+import org.bolabaden.outrider.support.observe.ValueDeduplicator;
 
 /** Reads Prometheus' text format 0.0.4, as far as counters need it. Pure. */
 final class PrometheusTextParser {
@@ -21,6 +22,7 @@ final class PrometheusTextParser {
     private static final Pattern LABEL =
             Pattern.compile("(?<![^\\s,=\"])([^\\s,=\"]++)\\s*+=\"([^\"\\\\]*+(?:\\\\.[^\"\\\\]*+)*+)\"");
     private static final Pattern ESCAPED = Pattern.compile("\\\\(.)");
+    private static final ValueDeduplicator<String> TEXTS = new ValueDeduplicator<>();
 
     private PrometheusTextParser() {}
 
@@ -87,11 +89,11 @@ final class PrometheusTextParser {
         Map<String, String> labels = new HashMap<>();
         LABEL.matcher(Objects.requireNonNullElse(sample.group(2), ""))
                 .results()
-                .forEach(label -> labels.put(label.group(1), unescaped(label.group(2))));
+                .forEach(label -> labels.put(TEXTS.of(label.group(1)), TEXTS.of(unescaped(label.group(2)))));
         String number = sample.group(3);
         try {
             double value = Double.parseDouble(number.endsWith("Inf") ? number + "inity" : number);
-            return Optional.of(new Sample(sample.group(1), labels, value));
+            return Optional.of(new Sample(TEXTS.of(sample.group(1)), labels, value));
         } catch (NumberFormatException notANumber) {
             return Optional.empty();
         }

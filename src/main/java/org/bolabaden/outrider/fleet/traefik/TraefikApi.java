@@ -237,7 +237,7 @@ public final class TraefikApi {
 
     JsonNode json(String path, String text) throws IOException {
         try {
-            return JsonTrees.parse(text);
+            return JsonTrees.parse(text, new DeduplicatingNodeFactory());
         } catch (JsonProcessingException other) {
             throw noJson(path, other);
         }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.InputStream;
@@ -32,6 +33,10 @@ public final class JsonTrees {
      */
     public static JsonNode parse(String json) throws JsonProcessingException {
         return JsonRecordObjectMapper.MAPPER.readTree(json);
+    }
+
+    public static JsonNode parse(String json, JsonNodeFactory nodes) throws JsonProcessingException {
+        return JsonRecordObjectMapper.MAPPER.reader(nodes).readTree(json);
     }
 
     /**

@@ -180,7 +180,7 @@ public sealed interface HealthCheckDefinition {
                             "not a request path: '" + path + "' (it starts with '/' and has no spaces)");
                 }
                 host.ifPresent(HostName::requireValid);
-                headers = Collections.unmodifiableMap(new LinkedHashMap<>(headers));
+                headers = orderedCopy(headers);
                 if (headers.values().stream().anyMatch(value -> !value.matches("[\\x20-\\x7e]*"))) {
                     throw new IllegalArgumentException("a header's value has characters that are not visible ASCII");
                 }
@@ -215,9 +215,9 @@ public sealed interface HealthCheckDefinition {
                 Map<String, String> json,
                 Map<String, ExpectedHeaderValue> identity) {
             public Expectation {
-                headers = Collections.unmodifiableMap(new LinkedHashMap<>(headers));
-                json = Collections.unmodifiableMap(new LinkedHashMap<>(json));
-                identity = Collections.unmodifiableMap(new LinkedHashMap<>(identity));
+                headers = orderedCopy(headers);
+                json = orderedCopy(json);
+                identity = orderedCopy(identity);
             }
 
             /** Returns an expectation of only a status and, optionally, a text in the body. */
@@ -390,5 +390,10 @@ public sealed interface HealthCheckDefinition {
              */
             READ_POOL
         }
+    }
+
+    /** Most of these maps are empty, and each backend has several. */
+    private static <V> Map<String, V> orderedCopy(Map<String, V> map) {
+        return map.isEmpty() ? Map.of() : Collections.unmodifiableMap(new LinkedHashMap<>(map));
     }
 }

@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.support.observe.ValueDeduplicator;
 
 /**
  * A router's rule: matchers that are joined and negated. The matching methods expect the syntax of Traefik 3, which
@@ -45,8 +46,13 @@ public sealed interface Rule {
      * @param pattern the compiled argument of a matcher of hosts or paths; empty if it is no valid regular expression
      */
     record Matcher(String name, List<String> arguments, Optional<CachedRuleRegex> pattern) implements Rule {
+        // Outrider's own rules repeat the same matchers for each host name of the fleet.
+        private static final ValueDeduplicator<String> NAMES = new ValueDeduplicator<>();
+        private static final ValueDeduplicator<Matcher> MATCHERS = new ValueDeduplicator<>();
+
         public static Matcher of(String name, List<String> arguments) {
-            return new Matcher(name, List.copyOf(arguments), RuleMatcherEvaluator.compile(name, arguments.getFirst()));
+            return MATCHERS.of(new Matcher(
+                    NAMES.of(name), List.copyOf(arguments), RuleMatcherEvaluator.compile(name, arguments.getFirst())));
         }
 
         public String argument() {
