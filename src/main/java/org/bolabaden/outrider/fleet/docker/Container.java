@@ -97,10 +97,8 @@ public record Container(
     }
 
     static String program(String image) {
-        return image.replaceFirst("@.*", "")
-                .replaceFirst(".*/", "")
-                .replaceFirst(":.*", "")
-                .toLowerCase(Locale.ROOT);
+        String tagged = image.split("@", 2)[0];
+        return tagged.substring(tagged.lastIndexOf('/') + 1).split(":", 2)[0].toLowerCase(Locale.ROOT);
     }
 
     /**

@@ -32,7 +32,8 @@ public final class ContainerListParser {
     }
 
     static String name(JsonNode one) {
-        return one.path("Names").path(0).asText(one.path("Id").asText()).replaceFirst("^/", "");
+        String name = one.path("Names").path(0).asText(one.path("Id").asText());
+        return name.startsWith("/") ? name.substring(1) : name;
     }
 
     static Container container(JsonNode one) {

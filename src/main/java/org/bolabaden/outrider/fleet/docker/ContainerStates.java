@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.fleet.holders.ApplicationId;
 import org.bolabaden.outrider.fleet.ownership.ClaimedPlace;
+import org.bolabaden.outrider.support.observe.KeyedMemoizer;
 
 /**
  * The states of all containers of this node, the stopped ones included, by what their labels ask for. A name for which
@@ -43,6 +44,12 @@ public record ContainerStates(
      */
     public record Asker(String project, Set<String> requests, Set<String> singleRules, ContainerState state) {
 
+        /** Parsing the labels costs more than the rest of a listing, so a container's last result is used again. */
+        static Asker of(Container container, ContainerState state, KeyedMemoizer<String, Asker> last) {
+            Asker known = last.of(container.place(), container, () -> of(container, state));
+            return new Asker(known.project(), known.requests(), known.singleRules(), state);
+        }
+
         static Asker of(Container container, ContainerState state) {
             Stream<LabelDeclaredRouter> routers =
                     OutriderLabels.copies(container).isSingle() ? LabelDeclaredRouter.of(container) : Stream.empty();
@@ -67,10 +74,15 @@ public record ContainerStates(
      * @param details gives {@code State} of {@code docker inspect} for an entry, or a missing node
      */
     public static ContainerStates read(JsonNode list, Function<JsonNode, JsonNode> details) {
-        return read(list, details, _ -> false);
+        return read(list, details, _ -> false, new KeyedMemoizer<>());
     }
 
-    static ContainerStates read(JsonNode list, Function<JsonNode, JsonNode> details, Predicate<String> stopped) {
+    static ContainerStates read(
+            JsonNode list,
+            Function<JsonNode, JsonNode> details,
+            Predicate<String> stopped,
+            KeyedMemoizer<String, Asker> last) {
+        last.begin(List.of());
         Map<String, ContainerState> states = new HashMap<>();
         BinaryOperator<ContainerState> deciding = BinaryOperator.minBy(Comparator.comparing(ContainerState::kind));
         Set<String> ofOneOffs = new HashSet<>();
@@ -82,7 +94,7 @@ public record ContainerStates(
             } else if (!listed.path("State").asText().equals("removing")) {
                 ContainerState state =
                         ContainerState.of(listed, container, details.apply(listed), stopped.test(container.place()));
-                askers.add(Asker.of(container, state));
+                askers.add(Asker.of(container, state, last));
                 askers.getLast().requests().forEach(request -> states.merge(request, state, deciding));
             }
         }

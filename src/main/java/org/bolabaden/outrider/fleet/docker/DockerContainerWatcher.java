@@ -20,6 +20,7 @@ import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.observe.KeyedMemoizer;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
 import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
 
@@ -54,6 +55,7 @@ public final class DockerContainerWatcher implements Stage {
     private final RemovedComposeContainerDetector vanishing = new RemovedComposeContainerDetector();
     private final PrunedContainers pruned = new PrunedContainers();
     private final StuckContainerDetector troubles = new StuckContainerDetector();
+    private final KeyedMemoizer<String, ContainerStates.Asker> askers = new KeyedMemoizer<>();
     private Map<String, String> vanished = Map.of();
     private Set<String> troubled = Set.of();
     private Map<String, ContainerState> removed = Map.of();
@@ -142,7 +144,7 @@ public final class DockerContainerWatcher implements Stage {
         running = ContainerListParser.read(all);
         changes.listed(all, now);
         exits.follow(all, id -> api.state(version, id));
-        states = ContainerStates.read(all, exits::of, changes::wasStopped);
+        states = ContainerStates.read(all, exits::of, changes::wasStopped, askers);
         updates.listed(all, running, now);
         removed = crashes.listed(all, running, states.byRequest().keySet(), now);
         pruned.listed(all, states.byRequest().keySet(), now);

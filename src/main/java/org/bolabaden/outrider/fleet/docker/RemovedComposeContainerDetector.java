@@ -30,13 +30,16 @@ final class RemovedComposeContainerDetector {
      * Takes Docker's list of all containers, and returns the name of each vanished one by what its labels asked for.
      */
     Map<String, String> listed(JsonNode list, List<Container> running, Instant now) {
-        Set<List<String>> existing = roles(list.valueStream().map(ContainerListParser::container));
         Set<List<String>> active = roles(running.stream());
         ran.stream().filter(one -> !active.contains(role(one))).forEach(one -> stopped.put(one, now));
         ran = running.stream()
                 .filter(one -> !one.isOneOff() && one.label(PROJECT).isPresent())
                 .toList();
         stopped.values().removeIf(at -> now.isAfter(at.plus(AT_ONCE)));
+        if (stopped.isEmpty() && vanished.isEmpty()) {
+            return Map.of();
+        }
+        Set<List<String>> existing = roles(list.valueStream().map(ContainerListParser::container));
         stopped.keySet().stream().filter(one -> !existing.contains(role(one))).forEach(vanished::add);
         vanished.forEach(stopped::remove);
         Set<String> projects = projectsInUse(list);

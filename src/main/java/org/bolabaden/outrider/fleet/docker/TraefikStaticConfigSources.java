@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -19,6 +20,7 @@ import java.util.stream.Stream;
  * @param mounts the paths of the host by those in the container
  */
 public record TraefikStaticConfigSources(Map<String, String> flags, Map<String, String> mounts) {
+    private static final Pattern BLANKS = Pattern.compile("\\s+");
     private static final String VARIABLE = "TRAEFIK_";
     private static final List<String> FILES = List.of("traefik.yml", "traefik.yaml", "traefik.toml");
 
@@ -57,7 +59,8 @@ public record TraefikStaticConfigSources(Map<String, String> flags, Map<String, 
 
     /** Splits a command that is written as one text. */
     public static List<String> words(String command) {
-        return Stream.of(command.replaceAll("[\"']", "").strip().split("\\s+")).toList();
+        return Stream.of(BLANKS.split(command.replace("\"", "").replace("'", "").strip()))
+                .toList();
     }
 
     /**

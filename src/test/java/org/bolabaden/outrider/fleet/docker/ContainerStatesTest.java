@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.bolabaden.outrider.support.json.JsonTrees;
+import org.bolabaden.outrider.support.observe.KeyedMemoizer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -86,5 +87,24 @@ class ContainerStatesTest {
         }
 
         assertThat(asked).hasSize(60).doesNotHaveDuplicates().contains("web");
+    }
+
+    @Test
+    void aLaterListingHasTheContainersNewStateAndNewLabels() throws IOException {
+        KeyedMemoizer<String, ContainerStates.Asker> last = new KeyedMemoizer<>();
+        String renamed = RULE.replace("Shop.example", "store.example");
+        readAgain(listed("web", "running", "Up 1 second", RULE), last);
+
+        ContainerStates stopped = readAgain(listed("web", "exited", "Exited (0) now", RULE), last);
+        ContainerStates replaced = readAgain(listed("web", "running", "Up 1 second", renamed), last);
+
+        assertThat(stopped.askers().getFirst().state().kind()).isEqualTo(ContainerState.Kind.STOPPED);
+        assertThat(replaced.ofRouter("Shop@docker", "store.example.org")).isPresent();
+        assertThat(replaced.ofRouter("Shop@docker", "shop.example.org")).isEmpty();
+    }
+
+    private static ContainerStates readAgain(String container, KeyedMemoizer<String, ContainerStates.Asker> last)
+            throws IOException {
+        return ContainerStates.read(json("[" + container + "]"), _ -> MissingNode.getInstance(), _ -> false, last);
     }
 }

@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.List;
 import org.bolabaden.outrider.fleet.docker.ContainerInTransition.Kind;
 import org.bolabaden.outrider.support.json.JsonTrees;
+import org.bolabaden.outrider.support.observe.KeyedMemoizer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -32,7 +33,7 @@ class ContainerTransitionTrackerTest {
                 """.formatted(state, status).getBytes(UTF_8));
         changes.correct(list, NOW);
         changes.listed(list, NOW);
-        return ContainerStates.read(list, _ -> MissingNode.getInstance(), changes::wasStopped)
+        return ContainerStates.read(list, _ -> MissingNode.getInstance(), changes::wasStopped, new KeyedMemoizer<>())
                 .ofRouter("web@docker", "")
                 .orElseThrow()
                 .kind();
