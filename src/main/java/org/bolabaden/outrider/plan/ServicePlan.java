@@ -48,7 +48,13 @@ public record ServicePlan(
     }
 
     public boolean hasLoweredWeight() {
-        return servers.stream().anyMatch(server -> server.share().isPresent());
+        // Each pass over HAProxy asks every service, and a stream would cost more than the search.
+        for (ServerPlan server : servers) {
+            if (server.share().isPresent()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     ServicePlan atFullWeights() {

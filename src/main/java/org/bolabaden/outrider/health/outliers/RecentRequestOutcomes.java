@@ -28,7 +28,13 @@ final class RecentRequestOutcomes {
     }
 
     boolean hasFailures() {
-        return newestFirst.stream().anyMatch(sample -> sample.outcomes().bad() > 0);
+        // Each round asks every site, and a stream would cost more than the search.
+        for (Sample sample : newestFirst) {
+            if (sample.outcomes().bad() > 0) {
+                return true;
+            }
+        }
+        return false;
     }
 
     boolean isEmpty() {

@@ -28,7 +28,25 @@ final class PeriodicProbeSchedule {
 
     /** Makes the requests due whose turn has come. */
     void repeat(Instant now) {
-        applications.forEach(ways -> due(ways, now).forEach(history -> history.repeat(now)));
+        Instant aged = now.minus(PERIOD);
+        Instant recovered = now.minus(RECOVERING);
+        for (List<PathProbeHistory> ways : applications) {
+            if (!isFreshAndWell(ways, aged, recovered)) {
+                due(ways, now).forEach(history -> history.repeat(now));
+            }
+        }
+    }
+
+    /** This holds for nearly all applications in every round, so it allocates nothing. */
+    private static boolean isFreshAndWell(List<PathProbeHistory> ways, Instant aged, Instant recovered) {
+        boolean fresh = false;
+        for (PathProbeHistory way : ways) {
+            if (way.recoveredAt().isAfter(recovered) || way.failingSince().isPresent()) {
+                return false;
+            }
+            fresh |= way.answeredAt().isAfter(aged);
+        }
+        return fresh;
     }
 
     private static List<PathProbeHistory> due(List<PathProbeHistory> ways, Instant now) {
