@@ -11,11 +11,14 @@ import org.graalvm.nativeimage.RuntimeOptions;
  * objects, which with 5,000 services took half of all time.
  *
  * <p>It is set as a share, since the size cannot be changed after the start. An {@code -Xmn} overrides it.
+ *
+ * <p>One per cent of the heap must be a whole number of the collector's chunks of 512 KiB, as it is with 350 MiB. Else
+ * each collection gives the last chunk back to the kernel, and its pages are faulted in again.
  */
 final class YoungGenerationSizer implements Stage {
     private static final long MIN_BYTES = 3 << 20;
-    private static final long BYTES_PER_SERVICE = 18 << 10;
-    private static final int MAX_PERCENT = 12;
+    private static final long BYTES_PER_SERVICE = 14 << 10;
+    private static final int MAX_PERCENT = 11;
 
     @Override
     public void configure(Configuration running) {

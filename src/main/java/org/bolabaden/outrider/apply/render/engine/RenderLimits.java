@@ -4,7 +4,7 @@ import java.time.Duration;
 
 /**
  * The limits of one rendering. A runaway loop in a user's template must fail only its own output, not the process: the
- * native executable has a heap of 320 MiB, and holds a text about twice.
+ * native executable has a heap of 350 MiB, and holds a text about twice.
  *
  * @param bytes the largest size of the rendered text in UTF-8
  * @param time the most processor time, from the first expression to the last
