@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Mends the command line where the locale is C, as in containers and cron jobs. Java then loses each character beyond
+ * Fixes the command line where the locale is C, as in containers and cron jobs. Java then loses each character beyond
  * ASCII.
  */
 public final class ArgumentEncodingFix {

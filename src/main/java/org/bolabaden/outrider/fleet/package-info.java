@@ -1,6 +1,6 @@
 /**
- * What the nodes have: Traefik and Docker as they are read, the peers and their reports, the offers of each node, the
- * links between the nodes, and the owner of each name. Out go immutable facts for the plan. This group imports no
+ * What the nodes have: Traefik and Docker as they are read, the peers and their reports, the routes of each node, the
+ * links between the nodes, and the owner of each name. Out go immutable input for the plan. This group imports no
  * applier.
  */
 @NullMarked

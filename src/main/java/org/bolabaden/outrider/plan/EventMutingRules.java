@@ -67,7 +67,7 @@ public record EventMutingRules(
                 .or(() -> drains.covering(service, backend).map(Drain::toString));
     }
 
-    /** Returns why trouble with the whole node is expected, a drain or maintenance; empty if it is not. */
+    /** Returns why a fault of the whole node is expected, a drain or maintenance; empty if it is not. */
     public Optional<String> reason(NodeName node) {
         return drains.of(new DrainTarget.OfNode(node))
                 .map(Drain::toString)

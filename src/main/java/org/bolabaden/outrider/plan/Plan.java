@@ -20,7 +20,7 @@ import org.bolabaden.outrider.plan.ServerPlan.Admin;
  * @param sequence counts up with each plan of this process; it is drawn before the plan's inputs are read
  * @param services the services by name, in the registry's order
  * @param hopConfig what the proxies need for discovered routes, as the registry has it
- * @param fleet the passthrough names, and the files beside the rendered ones
+ * @param fleet the passthrough names, and the files beside the outputs
  * @param closed the services whose clients get the maintenance page, also those that have no container now
  * @param holds the holds of all nodes' running redeploys
  */

@@ -33,7 +33,7 @@ public final class PlannerThread implements AutoCloseable {
     private static final Duration MAX_TURN = Duration.ofSeconds(30);
     private static final Duration LAST_PLAN = Duration.ofSeconds(1);
 
-    // The shortest time between two plans that only the passing of time calls for.
+    // The minimum time between two plans that only the passing of time calls for.
     static final Duration PACE = Duration.ofSeconds(1);
 
     private final AtomicReference<@Nullable ReplanRequest> next = new AtomicReference<>();

@@ -59,7 +59,7 @@ public record ServerPlan(
         MAINT
     }
 
-    /** Whether a server is an active member of its pool, or a backup. */
+    /** Whether a server is an active server of its pool, or a backup. */
     public enum Role implements LowerCaseEnum {
         /** The server serves whenever it is ready. */
         ACTIVE,

@@ -13,7 +13,7 @@ import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
 /**
  * Decides which backend may get sessions in a service that has at most one primary. Pure.
  *
- * <p>The rules of pools do not apply: there are no standby servers, shares, weights or panic. Neither a window nor an
+ * <p>The rules of pools do not apply: there are no fallback servers, shares, weights or panic. Neither a window nor an
  * unforced drain takes the primary out, since no other backend could serve. A forced drain leaves the primary its
  * sessions, and gives it no new ones. All other backends are in maintenance, whatever their checks say.
  *

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reports a weight when it is lowered and when it is whole again, with the numbers that the proxy really has. In
- * between it can move several times a second, so only a half or a double is news. Time is an argument.
+ * between it can move several times a second, so only a half or a double is an event. Time is an argument.
  */
 final class WeightChangeEvents {
     private static final Duration PAUSE = Duration.ofSeconds(10);

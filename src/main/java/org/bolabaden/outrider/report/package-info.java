@@ -1,5 +1,5 @@
 /**
- * What operators see: the verdict, the API and its page, the history, notifications and OTLP. This group reads all the
+ * What operators see: the overview, the API and its page, the history, notifications and OTLP. This group reads all the
  * stages, and no stage imports it. A reader never delays a decision.
  */
 @NullMarked

@@ -82,7 +82,7 @@ final class HaproxyHealthFeedback implements Stage, TrafficCountersListener {
      * @return the number of the last plan that is outdated by this; 0 if none is
      */
     long onFirstSeen(ActualState actual) {
-        // Check the rendered files again: HAProxy may have started with one that was just being replaced.
+        // Check the outputs again: HAProxy may have started with one that was just being replaced.
         stages.get().outputs().look();
         if (!adopt(actual)) {
             return 0;

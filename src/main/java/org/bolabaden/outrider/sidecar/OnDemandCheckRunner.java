@@ -12,7 +12,7 @@ import org.bolabaden.outrider.report.traffic.HealthCheckCounter;
 
 /**
  * Makes extra checks on the probe engine. A discovered container gets none: its own request is patient already, and has
- * a budget.
+ * a rate limit.
  */
 record OnDemandCheckRunner(Supplier<ProbeEngine> engine, HealthCheckCounter counts) implements BusyBackendProber {
     @Override

@@ -43,7 +43,7 @@ public final class OutputUpdaterFactory {
 
     private OutputUpdaterFactory() {}
 
-    /** Returns the outputs for the sidecar. */
+    /** Returns the updater for the sidecar. */
     public static OutputUpdater outputs(
             NodeSettings settings,
             Optional<HaproxySyncStage> stage,
@@ -96,7 +96,7 @@ public final class OutputUpdaterFactory {
                 metrics);
     }
 
-    /** Returns the outputs for a command, which has no metrics and no runtime applier. */
+    /** Returns the updater for a command, which has no metrics and no runtime applier. */
     public static OutputUpdater outputs(NodeSettings settings, EventSink events, LiveRouterPlanner routerPlanner) {
         MeterRegistry unread = new SimpleMeterRegistry();
         return endingWithUs(outputs(
@@ -116,7 +116,7 @@ public final class OutputUpdaterFactory {
     }
 
     /**
-     * Returns the outputs for {@code lint}, on a machine that may lack the proxies. Without HAProxy its files are not
+     * Returns the updater for {@code lint}, on a machine that may lack the proxies. Without HAProxy its files are not
      * checked.
      */
     public static OutputUpdater forLint(NodeSettings settings, LiveRouterPlanner routerPlanner) {

@@ -31,7 +31,7 @@ final class PeriodicTask implements Stage {
     }
 
     /**
-     * Returns the chore that repeats failed writes until the disk takes them. It wakes no worker while no write has
+     * Returns the task that repeats failed writes until the disk takes them. It wakes no worker while no write has
      * failed.
      */
     static PeriodicTask retryWrites(Vertx vertx, List<FailedWriteRetrier> writers) {
@@ -44,7 +44,7 @@ final class PeriodicTask implements Stage {
     }
 
     /**
-     * Returns the chore that releases {@link ResidentMemoryTrimmer} after the start, and then regularly the pages that
+     * Returns the task that releases {@link ResidentMemoryTrimmer} after the start, and then regularly the pages that
      * a request or a reload has brought in.
      */
     static PeriodicTask releasePages(Vertx vertx) {
@@ -52,7 +52,7 @@ final class PeriodicTask implements Stage {
                 vertx, Duration.ofSeconds(5), Duration.ofMinutes(1), () -> true, ResidentMemoryTrimmer::release);
     }
 
-    /** Returns the chore that trims the heap. It wakes no worker unless that is due. */
+    /** Returns the task that trims the heap. It wakes no worker unless that is due. */
     static PeriodicTask trimHeap(Vertx vertx, HeapTrimmer heap) {
         return new PeriodicTask(vertx, HeapTrimmer.CALM, HeapTrimmer.CALM, heap::isDue, heap::trim);
     }

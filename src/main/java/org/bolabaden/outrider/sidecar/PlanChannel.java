@@ -16,7 +16,7 @@ import org.eclipse.microprofile.reactive.messaging.OnOverflow;
  *
  * <p>Only {@link PlannerThread} publishes, and the subscribers run on that thread, so they must not block. A channel
  * carries on in its sender's Vert.x context, if there is one: sent from a request's thread, a plan would wait for the
- * loop that writes answers.
+ * loop that writes responses.
  */
 @ApplicationScoped
 class PlanChannel {

@@ -6,7 +6,7 @@ import org.bolabaden.outrider.plan.PlanToApply;
 import org.bolabaden.outrider.report.stages.Stages;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 
-/** Hands each new plan to the writer of the small files beside the rendered ones. That writer has its own thread. */
+/** Hands each new plan to the writer of the small files beside the outputs. That writer has its own thread. */
 @ApplicationScoped
 class ProxyFileWriteTrigger {
 

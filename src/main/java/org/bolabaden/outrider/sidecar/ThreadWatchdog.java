@@ -15,7 +15,7 @@ import org.bolabaden.outrider.support.time.Deadline;
 
 /**
  * Checks every second or two that Outrider's own threads work, on a thread that does nothing else. It reports each
- * thread that is stuck, and its recovery. Its findings decide whether systemd's watchdog is fed.
+ * thread that is stuck, and its recovery. Its results decide whether systemd's watchdog is fed.
  */
 final class ThreadWatchdog implements AutoCloseable {
     private static final Duration PACE = Duration.ofSeconds(1);

@@ -10,7 +10,7 @@ import java.util.List;
 import org.bolabaden.outrider.blackbox.Namespaces;
 
 /**
- * A certificate authority that speaks ACME: Pebble, which proves names by the public DNS.
+ * A CA that speaks ACME: Pebble, which proves names by the public DNS.
  */
 public final class Authority {
     /** The HMAC key of the external account {@code customer}. */

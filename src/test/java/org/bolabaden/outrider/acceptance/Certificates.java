@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** TLS between the nodes: a backend that shows a certificate of an authority of one's own. */
+/** TLS between the nodes: a backend that shows a certificate of a CA of one's own. */
 @ExtendWith(SharedCluster.class)
 @Tag("long")
 class Certificates {

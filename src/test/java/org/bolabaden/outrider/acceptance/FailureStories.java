@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** "Failure stories (on purpose)", and what else befalls nodes: each under load, mended at its end. */
+/** "Failure stories (on purpose)", and what else befalls nodes: each under load, fixed at its end. */
 @ExtendWith(SharedCluster.class)
 class FailureStories {
     private static final List<String> STACK = List.of("redis", "sentinel", "site", "haproxy", "traefik");

@@ -39,7 +39,7 @@ final class LoadGenerator {
     static final long WRITE_EVERY_MILLIS = 50;
     private static final long LOOKED_UP_EVERY_MILLIS = 5_000;
     private static final int CONNECT_MILLIS = 1_000;
-    // A client's patience with a page.
+    // A client's timeout for a page.
     private static final int ANSWER_MILLIS = 10_000;
 
     // With this many keep-alive requests pending, new ones are skipped: a slow machine gets less load, not a growing

@@ -11,7 +11,7 @@ import org.bolabaden.outrider.endtoend.rig.Daemon;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
 
-/** The nodes of {@link SeedStories} for other tests. They have no repository, name server, authority or clients. */
+/** The nodes of {@link SeedStories} for other tests. They have no repository, name server, CA or clients. */
 public final class SeedFleet {
     private final Map<FleetNode, SeedsNode> nodes = new LinkedHashMap<>();
 

@@ -23,7 +23,7 @@ import org.bolabaden.outrider.config.distribution.GitRepository;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
 
 /**
- * Three nodes of one {@link SetUp}, the public DNS and the certificate authority on the internet, and the clients. The
+ * Three nodes of one {@link SetUp}, the public DNS and the CA on the internet, and the clients. The
  * site is on node1 and node2, Dozzle on node3, the Redis that begins as the primary on node1. Each test leaves it as it
  * found it.
  */

@@ -16,7 +16,7 @@ public final class Traffic {
     /**
      * Starts the load at once.
      *
-     * @param root the certificate authority that the clients trust
+     * @param root the CA that the clients trust
      */
     public Traffic(Namespaces network, String host, Path parent, Path root, Visits visits) {
         seen = parent.resolve("visits");

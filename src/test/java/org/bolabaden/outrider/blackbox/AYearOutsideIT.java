@@ -57,7 +57,7 @@ class AYearOutsideIT {
                 .toList();
     }
 
-    /** The trouble outlasts another attempt, and is mended then. */
+    /** The fault outlasts another attempt, and is fixed then. */
     private void isToldOnce(String trouble, String remedy, Callable<?> mending, String over) throws Exception {
         await().atMost(Sidecar.TIMEOUT)
                 .during(Duration.ofSeconds(3))

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Three nodes, each with its HAProxy, and a real Prometheus with the shipped rules, hurried up
- * ({@link Prometheus#hurried}). What the rules watch is broken for real and mended, all of it in one scene.
+ * ({@link Prometheus#hurried}). What the rules watch is broken for real and fixed, all of it in one scene.
  *
  * <p>Those of {@link #NOT_BROKEN_HERE} have the unit tests of the rules alone. It takes a minute, since the proof that
  * something is over is that time passes.

@@ -58,7 +58,7 @@ class ApiTlsIT {
     }
 
     /**
-     * The certificate that it shows is in {@code own.pem} and {@code own.key}, callers' authorities in {@code ca.pem}.
+     * The certificate that it shows is in {@code own.pem} and {@code own.key}, callers' CAs in {@code ca.pem}.
      */
     private Sidecar start() throws IOException {
         Files.writeString(directory.resolve("token"), "correct-horse-battery");

@@ -125,7 +125,7 @@ class DaemonIT {
         return file;
     }
 
-    /** A load that finds a new file is followed by another one, which would see a mended mode by luck. */
+    /** A load that finds a new file is followed by another one, which would see a fixed mode by luck. */
     private void awaitQuiet() {
         List<List<String>> seen = new ArrayList<>(List.of(loads()));
         await().atMost(Sidecar.TIMEOUT).pollInterval(Duration.ofSeconds(1)).until(() -> {

@@ -76,7 +76,7 @@ class DiscoveryIT {
                 .collect(Collectors.toSet());
     }
 
-    /** Visits a node until that answers; each client before is served too. */
+    /** Sends requests to a node until that answers; each client before is served too. */
     private static void awaitWithoutLoss(int number, String host, String response) {
         await(node(number).name()).atMost(Sidecar.TIMEOUT).until(() -> {
             String got = node(number).visit(host, "/");

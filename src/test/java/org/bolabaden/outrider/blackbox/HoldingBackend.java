@@ -32,7 +32,7 @@ final class HoldingBackend implements AutoCloseable {
     }
 
     /**
-     * Runs a visit that this server will hold. It gets a thread of its own, since the common pool may have only one.
+     * Runs a request that this server will hold. It gets a thread of its own, since the common pool may have only one.
      */
     CompletableFuture<String> inBackground(Supplier<String> visit) {
         return CompletableFuture.supplyAsync(visit, threads);

@@ -407,7 +407,7 @@ class PageIT {
 
     @Test
     void itIsServedWholeByTheSidecarAlone() throws Exception {
-        // The verdict is in it, and changes until then.
+        // The overview is in it, and changes until then.
         sidecar.awaitEvent("peer_down", any -> true);
         HttpResponse<String> page = ask("", request -> request.header("Accept", "*/*"));
 

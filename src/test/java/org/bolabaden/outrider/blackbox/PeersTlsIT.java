@@ -109,7 +109,7 @@ class PeersTlsIT {
     @Test
     void aNodeThatShowsACertificateOfAnotherAuthorityIsToldNothing() {
         start(one, "one", two, "two", pki, pki.issue("shown"));
-        // Who takes that authority's certificates itself, so that its own commands can ask it.
+        // Who takes that CA's certificates itself, so that its own commands can ask it.
         Pki theirs = new Pki(directory.resolve("theirs"));
         start(two, "two", one, "one", theirs, theirs.issue("stranger"));
 

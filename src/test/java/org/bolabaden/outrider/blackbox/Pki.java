@@ -8,7 +8,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 
-/** A certificate authority made with openssl and files, as an operator would make one. */
+/** A CA made with openssl and files, as an operator would make one. */
 public final class Pki {
     /** A certificate issued under this name has no common name. */
     public static final String NAMELESS = "nameless";
@@ -35,7 +35,7 @@ public final class Pki {
     /** The files of a certificate and its key. */
     public record Issued(Path certificate, Path key) {}
 
-    /** Creates an authority in that directory, and the directory if it is missing. */
+    /** Creates a CA in that directory, and the directory if it is missing. */
     public Pki(Path directory) {
         this.directory = directory;
         try {

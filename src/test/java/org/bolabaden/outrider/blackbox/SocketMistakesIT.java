@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** A socket by which Outrider cannot steer is called what it is, and the line that the cause prints mends it. */
+/** A socket by which Outrider cannot manage HAProxy is called what it is, and the line that the cause prints fixes it. */
 @Execution(ExecutionMode.CONCURRENT)
 class SocketMistakesIT {
     private static final int IMAGE_USER = 65532;

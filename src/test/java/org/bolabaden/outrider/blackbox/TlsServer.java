@@ -18,7 +18,7 @@ final class TlsServer implements AutoCloseable {
     private final int port = Sidecar.freePort();
     private Process process;
 
-    /** Makes the authority that signs its certificates: {@link #authority()}. */
+    /** Makes the CA that signs its certificates: {@link #authority()}. */
     TlsServer(Path parent) {
         try {
             directory = Files.createTempDirectory(parent, "tls-");

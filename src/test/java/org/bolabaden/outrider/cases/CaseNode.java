@@ -49,7 +49,7 @@ import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.PlanInput;
 import org.bolabaden.outrider.plan.Planner;
 
-/** One node of a case. In each turn it decides the routing, checks the backends and plans. */
+/** One node of a case. In each iteration it decides the routing, checks the backends and plans. */
 final class CaseNode {
     private static final Optional<TraefikVersion> VERSION = Optional.of(new TraefikVersion(3, 6, 0));
     private static final RiseFallThresholds THRESHOLDS = new RiseFallThresholds(2, 2);

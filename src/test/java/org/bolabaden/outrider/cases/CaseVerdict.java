@@ -31,7 +31,7 @@ import org.bolabaden.outrider.report.overview.PathObservation;
 import org.bolabaden.outrider.report.overview.ServiceHostNameIndex;
 import org.bolabaden.outrider.support.cause.Cause;
 
-/** Gathers a node's state at the end of a case, and prints the product's verdict on it. */
+/** Gathers a node's state at the end of a case, and prints the product's overview on it. */
 record CaseVerdict(CaseNode node, Collection<CaseNode> fleet, CaseFacts facts, Instant now) {
     /** Returns the headline, the causes, and the condition of each service with the plan for its backends. */
     String text(TraefikConfig written) {

@@ -8,7 +8,7 @@ import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The facts of each case lead to the proxies' files and the verdict that stand beside them. */
+/** The input of each case leads to the proxies' files and the overview that stand beside them. */
 class CasesTest {
     private static final String UPDATE = "outrider.update-cases";
 

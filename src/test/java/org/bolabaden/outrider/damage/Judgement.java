@@ -25,10 +25,10 @@ record Judgement(
         List<Timeline> unasked,
         Optional<Sample<String>> alert,
         boolean mayBeBlind) {
-    // Long enough for a verdict after the bound to have a failed attempt on each side.
+    // Long enough for an overview after the bound to have a failed attempt on each side.
     private static final Duration BEYOND = Sampler.TIMEOUT.plusSeconds(2);
 
-    /** How long after a change the verdict may be wrong, and the phone silent. */
+    /** How long after a change the overview may be wrong, and the phone silent. */
     record Bounds(Duration verdict, Duration message) {
         static final Bounds PROMISED = new Bounds(Duration.ofSeconds(15), Duration.ofSeconds(45));
     }

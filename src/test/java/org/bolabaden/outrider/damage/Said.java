@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
 
-/** One node's verdict, as its status page gets it. */
+/** One node's overview, as its status page gets it. */
 record Said(JsonNode overview, Map<String, String> conditions) {
     static final Said NOTHING = new Said(MissingNode.getInstance(), Map.of());
 

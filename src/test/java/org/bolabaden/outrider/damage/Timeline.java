@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 
 /** What one client got since a change, and what its node said meanwhile. Times are those of the nano clock. */
 record Timeline(String node, String service, List<Sample<String>> attempts, List<Sample<Said>> verdicts) {
-    // One attempt may take the client's whole patience.
+    // One attempt may take the client's whole timeout.
     private static final long NEAR = Sampler.TIMEOUT.plusSeconds(1).toNanos();
 
     List<Sample<String>> failures() {
@@ -19,14 +19,14 @@ record Timeline(String node, String service, List<Sample<String>> attempts, List
         return failures().stream().anyMatch(failure -> failure.answered() <= time && failure.answered() > time - NEAR);
     }
 
-    /** Returns the verdicts since that time before and after which the client failed. */
+    /** Returns the overviews since that time before and after which the client failed. */
     Stream<Sample<Said>> amidFailures(long since) {
         return verdicts.stream()
                 .filter(verdict -> verdict.asked() >= since && failsAt(verdict.asked()))
                 .filter(verdict -> failsAt(verdict.answered() + NEAR));
     }
 
-    /** Returns the verdicts around which the client was served: for that long before, and in its next attempts. */
+    /** Returns the overviews around which the client was served: for that long before, and in its next attempts. */
     Stream<Sample<Said>> amidSuccesses(Duration before) {
         List<Sample<String>> failures = failures();
         return verdicts.stream()

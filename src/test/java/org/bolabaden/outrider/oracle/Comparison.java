@@ -64,7 +64,7 @@ final class Comparison {
         return Stream.concat(easier.stream().distinct(), different.stream()).toList();
     }
 
-    /** The last answers to each request that {@link #findings} has sent. */
+    /** The last responses to each request that {@link #findings} has sent. */
     List<Exchange> exchanges() {
         return List.copyOf(latest.values());
     }

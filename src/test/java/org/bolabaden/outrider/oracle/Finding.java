@@ -66,7 +66,7 @@ record Finding(Kind kind, Exchange exchange) {
     }
 
     /**
-     * Whether the router of the one Traefik stays at home, so that the node goes on as it would without it. It takes
+     * Whether the router of the one Traefik stays local, so that the node goes on as it would without it. It takes
      * the host for an unknown one, as it did before Outrider started, or answers as the node that names the host.
      */
     private static boolean isServedAsWithoutTheRouter(Installation installation, Exchange exchange) {
@@ -91,7 +91,7 @@ record Finding(Kind kind, Exchange exchange) {
         if (!patterns.isPattern(exchange.router())) {
             return holds.test(Excuse.LOCAL_ONLY);
         }
-        // Where a shared pattern has no PROXY hop, the other nodes refuse its requests only if it is guarded.
+        // Where a shared pattern has no PROXY hop, the other nodes refuse its requests only if it is protected.
         boolean guarded = List.of(401, 403).contains(exchange.expected().status());
         return Stream.of(
                                 Excuse.LOCAL_ONLY,

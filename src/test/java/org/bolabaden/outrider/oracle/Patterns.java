@@ -70,14 +70,14 @@ record Patterns(SetUp setUp, Visit visit) {
                 || named().anyMatch(container -> container.toString().contains(HERE));
     }
 
-    /** Whether a router for the host is guarded and may take the request, or is disabled, or needs TLS passthrough. */
+    /** Whether a router for the host is protected and may take the request, or is disabled, or needs TLS passthrough. */
     boolean isKeptByANamedRouter() {
         return named().anyMatch(container ->
                 container.has("tcp") || routers(container).anyMatch(router -> keeps(router) && mayTake(router)));
     }
 
     /**
-     * Whether a router for the host may take the request. A login or list at the entry point guards each such router.
+     * Whether a router for the host may take the request. A login or list at the entry point protects each such router.
      */
     boolean mayGoToANamedRouter() {
         return named().flatMap(Patterns::routers).anyMatch(this::mayTake);

@@ -79,7 +79,7 @@ public final class SimulatedPeers implements PeerDrainSupplier {
             try {
                 file.write(peers);
             } catch (IOException full) {
-                // The disk's faults are no news here.
+                // The disk's faults are no events here.
             }
             drained.run();
         }

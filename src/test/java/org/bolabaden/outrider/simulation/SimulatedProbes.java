@@ -21,7 +21,7 @@ import org.bolabaden.outrider.health.verdicts.SuspectedPartition;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Event;
 
-/** The checks of a simulated sidecar, by the pace that the health board gives, and the eyes of its isolation guard. */
+/** The checks of a simulated sidecar, by the pace that the health tracker gives, and the eyes of its isolation guard. */
 final class SimulatedProbes implements ReachabilityCheck {
     private static final long SPREAD = 20_000_000;
     private static final long TOGETHER = 50_000_000;

@@ -38,7 +38,7 @@ final class CertificateDeployer {
     private record Told(List<CertificateWithKey> certificates, long worker) {}
 
     /**
-     * Creates the delivery without writing anything.
+     * Creates the deployer without writing anything.
      *
      * @param worker the process id of HAProxy's worker; empty while it does not answer
      */
@@ -54,7 +54,7 @@ final class CertificateDeployer {
         this.worker = worker;
     }
 
-    /** Gives the certificates to the proxies, and returns the problems. What failed is retried in the next call. */
+    /** Gives the certificates to the proxies, and returns the faults. What failed is retried in the next call. */
     List<CertificateFault> deliver(List<CertificateWithKey> certificates) {
         List<CertificateFault> faults = new ArrayList<>();
         if (!certificates.equals(written) || nextComparison.hasPassed()) {

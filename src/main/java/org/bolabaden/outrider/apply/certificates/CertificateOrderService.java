@@ -27,7 +27,7 @@ public interface CertificateOrderService {
     record Failure(String node, Instant at, String reason, String remedy) {}
 
     /**
-     * Called when this node's certificates, the wanted names, a peer's report, or a peer's reachability has changed.
+     * Called when this node's certificates, the required names, a peer's report, or a peer's reachability has changed.
      */
     void changed();
 

@@ -24,7 +24,7 @@ import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
 final class CertificateSyncWorker implements AutoCloseable {
     private static final Duration PAUSE = Duration.ofSeconds(2);
     private static final Duration UNTIL_FILES_REST = Duration.ofMillis(500);
-    // The thread counts as stuck if one round takes longer. A round may fetch a thousand certificates from a peer, at
+    // The thread counts as stuck if one iteration takes longer. An iteration may fetch a thousand certificates from a peer, at
     // up to three seconds each.
     private static final Duration MAX_TURN = Duration.ofHours(1);
 
@@ -53,7 +53,7 @@ final class CertificateSyncWorker implements AutoCloseable {
             EventSink events,
             InstantSource clock) {}
 
-    /** Creates the keeper and starts its thread. */
+    /** Creates the worker and starts its thread. */
     CertificateSyncWorker(NodeSettings settings, CertificateStore store, Surroundings context) {
         this.context = context;
         this.store = store;

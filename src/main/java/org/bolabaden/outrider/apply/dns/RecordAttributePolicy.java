@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  * <p>They follow watcher.yaml, unless the user has set up the name's records by hand. An adopted record keeps its
  * settings, and says so by {@link RecordOwnerComment#preserve}. Records beside it get the same settings and the same
  * mark, so that the settings outlast the adopted record. Such a record's proxy is never switched off, since it may be
- * the name's firewall and login.
+ * the name's firewall and access control.
  *
  * @param observed all address records that were read
  */

@@ -15,7 +15,7 @@ import org.bolabaden.outrider.apply.haproxy.traffic.PassiveCheckSignal;
 import org.bolabaden.outrider.apply.render.ReloadStrategy;
 
 /**
- * The applier's metrics for Prometheus: {@code outrider_haproxy_up}, {@code outrider_haproxy_commands_total{result}},
+ * The reconcile loop's metrics for Prometheus: {@code outrider_haproxy_up}, {@code outrider_haproxy_commands_total{result}},
  * {@code outrider_haproxy_drift_total}, {@code outrider_haproxy_suspicions_total{signal}},
  * {@code outrider_haproxy_reloads_total{result}} and the histogram {@code outrider_apply_seconds} (from verdict to
  * proven).

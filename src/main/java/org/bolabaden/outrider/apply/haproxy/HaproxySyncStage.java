@@ -134,12 +134,12 @@ public final class HaproxySyncStage implements Stage, DiagnosticsProvider {
         return passiveChecks;
     }
 
-    /** Returns the source of observations, which has none while Outrider steers. */
+    /** Returns the source of observations, which has none while Outrider manages HAProxy. */
     public DryRunObserver observer() {
         return passiveChecks.observer();
     }
 
-    /** Returns the applier, which carries plans out and proves reloads. */
+    /** Returns the reconcile loop, which carries plans out and proves reloads. */
     public HaproxyReconcileLoop applier() {
         return applier;
     }
@@ -254,7 +254,7 @@ public final class HaproxySyncStage implements Stage, DiagnosticsProvider {
         return sessions.read(backends);
     }
 
-    /** Returns which services are steered in a hand-written haproxy.cfg. */
+    /** Returns which services are managed in a hand-written haproxy.cfg. */
     public ManagedServices steering() {
         if (applier.socketFault().isPresent()) {
             return ManagedServices.NONE;

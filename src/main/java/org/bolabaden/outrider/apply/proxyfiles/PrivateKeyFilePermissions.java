@@ -17,7 +17,7 @@ import org.bolabaden.outrider.support.secret.FileOwnership;
 
 /**
  * Decides who may read the keys in a proxy's directory. The proxy often runs as another user than Outrider, so the
- * directory's permissions decide, unless {@linkplain #beside a rendered file} names the proxy's group:
+ * directory's permissions decide, unless {@linkplain #beside an output} names the proxy's group:
  *
  * <ul>
  *   <li>A directory that only its owner and group may enter (0750), or that passes on its group (g+s), shares the keys
@@ -44,7 +44,7 @@ record PrivateKeyFilePermissions(Optional<Integer> group, boolean closed) {
     }
 
     /**
-     * Returns the readers of keys that lie beside a rendered file. If that file is readable for its group and closed to
+     * Returns the readers of keys that lie beside an output. If that file is readable for its group and closed to
      * others (0640), the group is the proxy's, whatever the directory says.
      */
     static PrivateKeyFilePermissions beside(Path rendered) throws IOException {

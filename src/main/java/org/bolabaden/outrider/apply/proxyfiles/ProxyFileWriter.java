@@ -35,7 +35,7 @@ import org.bolabaden.outrider.support.observe.MemoizedResult;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
 
 /**
- * The one writer of the files that lie beside the rendered ones. It has a thread of its own, so that no passthrough
+ * The one writer of the files that lie beside the outputs. It has a thread of its own, so that no passthrough
  * name waits for HAProxy's reload.
  *
  * <p>The plan's files are level-triggered: they are compared with each new plan, and every few seconds. The other files
@@ -98,9 +98,9 @@ public final class ProxyFileWriter implements Stage, DiagnosticsProvider, Router
     }
 
     /**
-     * Waits until the files of that plan are written, or known not to be. The rendered file of a plan must come after
+     * Waits until the files of that plan are written, or known not to be. The output of a plan must come after
      * them: its wildcard could serve a host that is passed through, a resolver orders for its hosts at once, and
-     * HAProxy refuses it without the authorities.
+     * HAProxy refuses it without the CAs.
      */
     public synchronized void await(long plan) throws InterruptedException {
         while (writtenPlan < plan && !closed) {

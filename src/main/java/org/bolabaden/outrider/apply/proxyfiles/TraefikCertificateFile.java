@@ -43,7 +43,7 @@ final class TraefikCertificateFile {
                     + " to that user's group, with mode 2750");
         }
         String text = text(certificates);
-        // The findings are not passed on, since they could quote a key.
+        // The errors are not passed on, since they could quote a key.
         if (!PrivateKeyFilePermissions.has(file, text)
                 && !DynamicConfigurationCheck.problemsOfOwn(file, text).isEmpty()) {
             throw new IOException("the new certificate file was not written, because Traefik would refuse it"

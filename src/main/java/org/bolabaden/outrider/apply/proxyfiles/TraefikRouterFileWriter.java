@@ -18,14 +18,14 @@ import org.bolabaden.outrider.support.files.StagingDirectory;
 
 /**
  * Writes one {@link OutriderOwnedRouterFile}. One file that Traefik cannot read makes it drop its whole directory, so
- * each is checked like the rendered file, and gets that file's permissions.
+ * each is checked like the output, and gets that file's permissions.
  */
 final class TraefikRouterFileWriter {
 
     private TraefikRouterFileWriter() {}
 
     /**
-     * Writes the file beside the rendered one, if it is missing or has another text.
+     * Writes the file beside the output, if it is missing or has another text.
      *
      * @throws IOException if it cannot be written, or Traefik would refuse the text; the file is then as it was
      */
@@ -53,7 +53,7 @@ final class TraefikRouterFileWriter {
             try {
                 Files.setAttribute(file, "unix:gid", Files.getAttribute(rendered, "unix:gid"));
             } catch (FileSystemException notMember) {
-                // Outrider is no member of the rendered file's group, so the new file keeps Outrider's own.
+                // Outrider is no member of the output's group, so the new file keeps Outrider's own.
             }
         }
         Files.setPosixFilePermissions(file, mode);

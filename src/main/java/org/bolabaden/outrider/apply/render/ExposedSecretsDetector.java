@@ -14,14 +14,14 @@ import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.support.secret.SecretFile;
 
 /**
- * Finds the secrets in a rendered file that every user of the machine can read.
+ * Finds the secrets in an output that every user of the machine can read.
  *
  * <p>Outrider reports such a file and leaves its mode alone. It cannot know which user the proxy runs as, and a proxy
  * that may not read its file serves nothing. A closed directory protects each new version of the file too.
  */
 final class ExposedSecretsDetector {
-    // Finds Header and Query matchers in a Traefik rule. Their values may be secrets, such as a key that bypasses a
-    // login.
+    // Finds Header and Query matchers in a Traefik rule. Their values may be secrets, such as a key that bypasses
+    // access control.
     private static final Pattern ASKS_FOR_VALUE = Pattern.compile("\\b(Header|Query)(Regexp)?\\(`[^`]+`,");
     // Only the running sidecar knows the secret that Traefik sends to HAProxy for a hop, so lint looks for the header
     // that carries it.

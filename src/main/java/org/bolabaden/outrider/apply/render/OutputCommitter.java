@@ -64,7 +64,7 @@ record OutputCommitter(
     }
 
     /**
-     * Validates and writes the rendered files that need replacing, and those whose validate command has finished since
+     * Validates and writes the outputs that need replacing, and those whose validate command has finished since
      * an earlier update. Returns the files that were written.
      */
     List<WrittenOutput> commit(List<FileOverwriteDecision.Due> due, List<Template> templates) {

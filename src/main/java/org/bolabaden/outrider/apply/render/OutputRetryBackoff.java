@@ -30,7 +30,7 @@ final class OutputRetryBackoff {
     }
 
     /**
-     * Returns true if the last failure for this rendered file was in the given kind of step, such as rendering.
+     * Returns true if the last failure for this output was in the given kind of step, such as rendering.
      * {@code kind} is a prefix of the text that identifies the attempt.
      */
     boolean anyOf(Path output, String kind) {

@@ -17,9 +17,9 @@ import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 
-/** Keeps the status of every output and emits its events: each distinct problem once, and its end. */
+/** Keeps the status of every output and emits its events: each distinct fault once, and its end. */
 final class OutputStatusReporter {
-    // How many events are remembered for a rendered file, to avoid repeating them. They are then all forgotten, since a
+    // How many events are remembered for an output, to avoid repeating them. They are then all forgotten, since a
     // template may fail with a new reason each time.
     private static final int MAX_REMEMBERED = 32;
 
@@ -61,7 +61,7 @@ final class OutputStatusReporter {
     }
 
     /**
-     * Returns the event {@code output_recovered}, for a rendered file whose problem ended without a write, as when the
+     * Returns the event {@code output_recovered}, for an output whose fault ended without a write, as when the
      * operator reloaded the proxy or undid an edit.
      */
     private static Event recovery(Template template, OutputStatus.State trouble) {
@@ -104,7 +104,7 @@ final class OutputStatusReporter {
         return ignoredReloads.values().stream();
     }
 
-    /** Returns true if the output has a reported problem, or has no status yet. */
+    /** Returns true if the output has a reported fault, or has no status yet. */
     boolean troubled(Template template) {
         return !statuses.containsKey(template.output()) || troubles.containsKey(template.output());
     }
@@ -120,13 +120,13 @@ final class OutputStatusReporter {
         }
     }
 
-    /** Puts the output's path in front of the event's reason, so that a problem and its recovery can be matched. */
+    /** Puts the output's path in front of the event's reason, so that a fault and its recovery can be matched. */
     private static Event named(Path output, Event event) {
         String reason = event.reason().orElse("");
         return reason.startsWith(output + ": ") ? event : event.reason(output + ": " + reason);
     }
 
-    /** Returns the status of the template's rendered file after the last update. */
+    /** Returns the status of the template's output after the last update. */
     Optional<OutputStatus> status(Template template) {
         return Optional.ofNullable(statuses.get(template.output()));
     }

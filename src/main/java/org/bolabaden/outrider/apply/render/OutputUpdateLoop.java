@@ -114,7 +114,7 @@ public final class OutputUpdateLoop implements Stage, DiagnosticsProvider {
         }
     }
 
-    /** The writer of the files that must be in place before a plan's rendered files. */
+    /** The writer of the files that must be in place before a plan's outputs. */
     public interface Preceding {
 
         /** Waits until the files of that plan are written, or known not to be. */
@@ -180,7 +180,7 @@ public final class OutputUpdateLoop implements Stage, DiagnosticsProvider {
     }
 
     /**
-     * Brings the rendered files up to date at once, and returns their statuses.
+     * Brings the outputs up to date at once, and returns their statuses.
      *
      * @param force true to overwrite files that a user has edited
      */
@@ -288,7 +288,7 @@ public final class OutputUpdateLoop implements Stage, DiagnosticsProvider {
     }
 
     /**
-     * Reports a bug that broke off an update of the rendered files. The files already written stay, and the next update
+     * Reports a bug that broke off an update of the outputs. The files already written stay, and the next update
      * runs as usual.
      */
     private void onFault(Throwable fault) {
@@ -297,7 +297,7 @@ public final class OutputUpdateLoop implements Stage, DiagnosticsProvider {
     }
 
     /**
-     * Stops updating the rendered files, and waits briefly for an update in progress. After that the user's commands
+     * Stops updating the outputs, and waits briefly for an update in progress. After that the user's commands
      * are killed, and an unfinished reload is not recorded as done. The files stay as they are.
      */
     @Override

@@ -7,7 +7,7 @@ import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.support.observe.Event;
 
 /**
- * The result of one attempt to bring a rendered file up to date.
+ * The result of one attempt to bring an output up to date.
  *
  * @param state the output's new state
  * @param reason one line that explains the state; empty if none is needed

@@ -64,7 +64,7 @@ public final class OutputUpdater implements AutoCloseable {
     private final WorldReadableSecretsReporter exposed;
     private final SocketlessHaproxyReloadPolicy steering;
 
-    /** How an update treats rendered files that a user has edited. */
+    /** How an update treats outputs that a user has edited. */
     public enum Mode {
         /** Edited files are left alone and reported. */
         NORMAL,
@@ -78,11 +78,11 @@ public final class OutputUpdater implements AutoCloseable {
     }
 
     /**
-     * Creates the outputs with the system's clock and the usual time limit.
+     * Creates the updater with the system's clock and the usual time limit.
      *
      * @param checks the check for each proxy; an output without one is checked by the user's command alone
      * @param reloads the reload for each proxy; a proxy without one is reloaded by the user's command
-     * @param runner runs the user's commands, and is closed with the outputs
+     * @param runner runs the user's commands, and is closed with the updater
      * @param lateVerdict asks for another round; it is run, on any thread, at the end of a validate command that
      *     outlasted its round
      */
@@ -109,7 +109,7 @@ public final class OutputUpdater implements AutoCloseable {
     }
 
     /**
-     * Creates the outputs with the given clock and time limit.
+     * Creates the updater with the given clock and time limit.
      *
      * @param limit the time after which the user's commands are killed
      */
@@ -148,7 +148,7 @@ public final class OutputUpdater implements AutoCloseable {
     }
 
     /**
-     * Updates all rendered files once: renders each template, and checks, writes and reloads what has changed.
+     * Updates all outputs once: renders each template, and checks, writes and reloads what has changed.
      *
      * @param templates all templates of this node, in their order
      * @param models gives the model for each template
@@ -225,7 +225,7 @@ public final class OutputUpdater implements AutoCloseable {
         return names.isEmpty() ? Optional.empty() : Optional.of(ErrorText.listed(names));
     }
 
-    /** Returns the texts that an update of the rendered files would write, with their problems. It changes nothing. */
+    /** Returns the texts that an update of the outputs would write, with their errors. It changes nothing. */
     public List<RenderPreview> preview(List<Template> templates, Function<Template, TemplateModel> models) {
         return previewing.preview(templates, models);
     }
@@ -331,7 +331,7 @@ public final class OutputUpdater implements AutoCloseable {
     }
 
     /**
-     * Waits for the user's validate commands that still run after the last update of the rendered files, at most for
+     * Waits for the user's validate commands that still run after the last update of the outputs, at most for
      * their time limit.
      *
      * @return true if there were any; the next update then uses their results

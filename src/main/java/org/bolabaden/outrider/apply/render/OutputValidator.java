@@ -35,7 +35,7 @@ record OutputValidator(Map<ProxyKind, OutputCheck> checks) {
      *
      * @param changed the candidates that are to be written
      * @param standing the present files, to which the candidates may refer
-     * @return the problems by template; a template without an entry has passed
+     * @return the errors by template; a template without an entry has passed
      */
     Map<Template, List<String>> problems(List<CandidateOutput> changed, List<CandidateOutput> standing) {
         Map<Template, List<String>> problems = new HashMap<>();

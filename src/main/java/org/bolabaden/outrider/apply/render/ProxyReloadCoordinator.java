@@ -56,7 +56,7 @@ record ProxyReloadCoordinator(
     }
 
     /**
-     * Reloads the proxies that read these rendered files, and records each file's resulting status.
+     * Reloads the proxies that read these outputs, and records each file's resulting status.
      *
      * @param templates all templates of this node
      */

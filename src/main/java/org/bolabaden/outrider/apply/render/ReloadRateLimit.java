@@ -37,7 +37,7 @@ final class ReloadRateLimit {
 
     /** The inputs of a file, by how soon HAProxy must learn of their change. */
     record Inputs(List<?> urgent, List<?> states) {
-        /** Sorts the facts of a model, whose file has that structure. */
+        /** Sorts the inputs of a model, whose file has that structure. */
         static Inputs of(String structure, TemplateModel model) {
             return new Inputs(
                     List.of(structure, each(model, Inputs::urgent)),

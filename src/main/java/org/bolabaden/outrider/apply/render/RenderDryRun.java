@@ -94,7 +94,7 @@ record RenderDryRun(
                 for (Template template : templates) {
                     String text = texts.get(template);
                     if (text != null) {
-                        // Each text to check gets its own directory, since two rendered files may have the same name.
+                        // Each text to check gets its own directory, since two outputs may have the same name.
                         Path place = Files.createDirectory(directory.resolve(String.valueOf(candidates.size())));
                         Path file =
                                 place.resolve(String.valueOf(template.output().getFileName()));
@@ -112,7 +112,7 @@ record RenderDryRun(
     }
 
     /**
-     * Adds the problems that the users' validate commands find in the candidates that passed. The commands run in
+     * Adds the errors that the users' validate commands find in the candidates that passed. The commands run in
      * parallel, so the wait is at most one time limit.
      */
     private Map<Template, List<String>> judged(List<CandidateOutput> candidates, Map<Template, List<String>> found) {

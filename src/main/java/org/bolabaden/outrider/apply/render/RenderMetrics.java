@@ -9,7 +9,7 @@ import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 public final class RenderMetrics {
     private final MeterRegistry registry;
 
-    /** The result of one attempt to update a rendered file, as the metrics count it. */
+    /** The result of one attempt to update an output, as the metrics count it. */
     enum Result implements LowerCaseEnum {
         /** The output was written. */
         SUCCESS,

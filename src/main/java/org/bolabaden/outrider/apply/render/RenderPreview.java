@@ -9,7 +9,7 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 /**
  * The text that an output would get if it were written now.
  *
- * @param text the rendered text; empty if the template has an error, which {@code problems} names
+ * @param text the rendered text; empty if the template has an error, which {@code errors} names
  * @param problems the reasons not to write it, one line each
  * @param current the file's present text; empty if there is no such file
  * @param held why the file would be left alone, with the remedy; empty if Outrider may write it

@@ -52,7 +52,7 @@ public record RenderSchedule(
 
     static final Duration COLLECTING = Duration.ofMillis(100);
     /**
-     * The shortest time between two rewrites for verdicts. Traefik forgets the results of its own checks whenever its
+     * The minimum time between two rewrites for verdicts. Traefik forgets the results of its own checks whenever its
      * file changes.
      */
     static final Duration BETWEEN_REWRITES = Duration.ofSeconds(2);

@@ -27,7 +27,7 @@ record UserConfigSectionsMerger(OutputStateStore store, OutputValidator checking
     }
 
     /**
-     * Accepts an edit that touches only the user's part of a rendered file. By the returned record, the edited file
+     * Accepts an edit that touches only the user's part of an output. By the returned record, the edited file
      * still counts as written by Outrider.
      */
     OutputState withUsersEdit(Template template, OutputState state, Optional<FileContent> disk) {

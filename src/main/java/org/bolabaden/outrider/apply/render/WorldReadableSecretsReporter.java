@@ -9,7 +9,7 @@ import org.bolabaden.outrider.support.observe.FaultTracker;
 import org.bolabaden.outrider.support.secret.SecretFile;
 
 /**
- * Reports each rendered file with secrets that all users can read: once, and again if its permissions were right in
+ * Reports each output with secrets that all users can read: once, and again if its permissions were right in
  * between. Not thread-safe.
  */
 final class WorldReadableSecretsReporter {

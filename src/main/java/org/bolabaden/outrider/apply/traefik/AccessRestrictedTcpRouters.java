@@ -19,7 +19,7 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
  * @param ours the entry points at which Outrider's routers serve HTTPS
  */
 record AccessRestrictedTcpRouters(TraefikConfig config, Set<String> ours) {
-    /** Returns each of them as a router that guards all requests for its hosts. */
+    /** Returns each of them as a router that protects all requests for its hosts. */
     Stream<UserDefinedRouter> all() {
         return config.tcp().routers().values().stream()
                 .filter(router -> router.tlsOptions().isPresent() && !router.isOwn())

@@ -26,7 +26,7 @@ import org.bolabaden.outrider.support.observe.MemoizedResult;
 import org.bolabaden.outrider.support.observe.PrintableText;
 
 /**
- * Names the catch-alls that take sites from one rendered file, each with the line to change. It judges the file's text,
+ * Names the catch-alls that take sites from one output, each with the line to change. It judges the file's text,
  * so it also holds for the user's own template, and for a catch-all that stands in the template itself.
  */
 final class CatchAllShadowingExplainer {
@@ -82,7 +82,7 @@ final class CatchAllShadowingExplainer {
                 .toList();
     }
 
-    /** A catch-all with a guard is meant to come first, and {@link RouterCoexistencePlanner} leaves the hosts to it. */
+    /** A catch-all with access control is meant to come first, and {@link RouterCoexistencePlanner} leaves the hosts to it. */
     private static Stream<UserDefinedRouter> catchAlls(UserTraefikConfiguration configuration) {
         return configuration.routers().stream()
                 .filter(router -> router.priority() > RouterCoexistencePlanner.LAST && router.isCatchAll())

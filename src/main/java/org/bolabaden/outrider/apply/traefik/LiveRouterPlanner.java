@@ -44,7 +44,7 @@ public final class LiveRouterPlanner implements RouterPlanner {
     // The first rendering waits this long for Traefik's files. Otherwise it would be written as if Traefik had no other
     // routers.
     private static final Duration FIRST_READ = Duration.ofSeconds(3);
-    // The same with sites in services.yaml, which would go round a login or fall below a catch-all. On a busy machine
+    // The same with sites in services.yaml, which would go round access control or fall below a catch-all. On a busy machine
     // the poller starts many seconds after the first plan.
     private static final Duration FIRST_READ_FOR_SITES = Duration.ofSeconds(30);
 
@@ -106,7 +106,7 @@ public final class LiveRouterPlanner implements RouterPlanner {
 
     /**
      * Reads Traefik once, for a command: it emits no events and writes nothing. Only the sidecar can use Outrider's own
-     * router to the API, so a command relies on the guards that the sidecar has remembered.
+     * router to the API, so a command relies on the protecting routers that the sidecar has remembered.
      */
     public static LiveRouterPlanner asked(NodeSettings settings) {
         ApiHealth health = new ApiHealth(event -> {});
@@ -236,7 +236,7 @@ public final class LiveRouterPlanner implements RouterPlanner {
 
     /**
      * Waits a limited time for the first reading of Traefik. It waits longer if services.yaml has HTTP services, since
-     * their routers could bypass a login in a container's labels, which only the API shows.
+     * their routers could bypass access control in a container's labels, which only the API shows.
      */
     private void awaitFirstSnapshot(Collection<Service> services) {
         boolean mayBypass = services.stream()

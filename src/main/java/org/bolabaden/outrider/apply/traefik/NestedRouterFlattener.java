@@ -85,7 +85,7 @@ public final class NestedRouterFlattener {
                         IntStream.rangeClosed(1, chain.routers().size()).mapToObj(depth -> upTo(depth, chain)))
                 .forEach(router -> routers.merge(router.name(), router, NestedRouterFlattener::both));
         // Add the child routers whose parent is at a provider that Outrider cannot see. Their own rules may still name
-        // the hosts that they guard.
+        // the hosts that they protect.
         config.http().routers().values().stream()
                 .filter(child -> !config.http().routers().keySet().containsAll(child.parentRefs()))
                 .flatMap(child -> resolver.passages(child, "").stream())

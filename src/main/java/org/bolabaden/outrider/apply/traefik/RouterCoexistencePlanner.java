@@ -28,16 +28,16 @@ import org.bolabaden.outrider.fleet.traefik.model.RuleHostCoverage;
 import org.bolabaden.outrider.support.names.HostName;
 
 /**
- * Decides which of Outrider's routers may stand beside the user's routers in Traefik, so that no login is bypassed.
+ * Decides which of Outrider's routers may stand beside the user's routers in Traefik, so that no access control is bypassed.
  * Pure.
  *
  * <ul>
- *   <li>A service that a router of the user's guards, at any of its host names, gets no router: neither at its names
+ *   <li>A service that a router of the user's protects, at any of its host names, gets no router: neither at its names
  *       nor the direct one. This holds after that router has gone, since a stopped container takes its router along.
- *   <li>If the user's routers guard some paths, Outrider leaves these paths out and writes no direct router.
- *   <li>If they guard nothing, they come first and Outrider's router takes the rest, unless services.yaml guards the
+ *   <li>If the user's routers protect some paths, Outrider leaves these paths out and writes no direct router.
+ *   <li>If they protect nothing, they come first and Outrider's router takes the rest, unless services.yaml protects the
  *       service: see {@link RouterPriorityPlanner}.
- *   <li>A service whose middlewares name a login, or are set to an empty list, gets all its routers: the user has
+ *   <li>A service whose middlewares name access control, or are set to an empty list, gets all its routers: the user has
  *       decided.
  * </ul>
  */
@@ -79,7 +79,7 @@ final class RouterCoexistencePlanner {
      * The planned routers.
      *
      * @param notes messages for the operator
-     * @param remembered the user's routers that guard a service, which still count after they have gone
+     * @param remembered the user's routers that protect a service, which still count after they have gone
      */
     record Decision(RouterCoexistenceRules routers, List<Note> notes, List<UserDefinedRouter> remembered) {
         Decision {
@@ -98,7 +98,7 @@ final class RouterCoexistencePlanner {
     /**
      * Plans the routers of the HTTP services.
      *
-     * @param before the user's routers that guarded a service when they were last seen
+     * @param before the user's routers that protected a service when they were last seen
      */
     static Decision decide(
             Collection<Service> services,
@@ -158,7 +158,7 @@ final class RouterCoexistencePlanner {
     }
 
     /**
-     * Returns the user's routers that take requests for a host. A router for every host counts only if it guards all
+     * Returns the user's routers that take requests for a host. A router for every host counts only if it protects all
      * requests.
      */
     private Stream<UserDefinedRouter> at(String host) {
@@ -220,9 +220,9 @@ final class RouterCoexistencePlanner {
     }
 
     /**
-     * Returns true if Outrider must leave the whole host to this router of the user's. That is so if the router guards
-     * every path, or is a guard whose rule Outrider cannot exclude from its own. It is also so if the router matches by
-     * a condition such as the client's address, unless it redirects or an unguarded router serves the whole host anyway
+     * Returns true if Outrider must leave the whole host to this router of the user's. That is so if the router protects
+     * every path, or has access control and a rule that Outrider cannot exclude from its own. It is also so if the router matches by
+     * a condition such as the client's address, unless it redirects or an unprotected router serves the whole host anyway
      * ({@code open}).
      */
     private boolean guardsAll(UserDefinedRouter router, RuleHostCoverage reach, boolean open) {
@@ -277,8 +277,8 @@ final class RouterCoexistencePlanner {
     }
 
     /**
-     * Returns rules for the hosts to exclude from the service's wildcards because a router of the user's guards them. A
-     * wildcard would otherwise serve such a host without its login while its container is stopped.
+     * Returns rules for the hosts to exclude from the service's wildcards because a router of the user's protects them. A
+     * wildcard would otherwise serve such a host without its access control while its container is stopped.
      */
     private List<String> guardedWithin(Service service, Set<String> own) {
         List<String> guarded = service.hosts().stream()
@@ -299,8 +299,8 @@ final class RouterCoexistencePlanner {
                         + " for the same host; remove your"
                         + " router to have Outrider serve the site"
                 : remedy(guard);
-        // If services.yaml guards some paths of the host, requests for them are refused, since the user's router lacks
-        // that guard.
+        // If services.yaml protects some paths of the host, requests for them are refused, since the user's router lacks
+        // that access control.
         boolean refused =
                 new RouterPriorityPlanner(service, hosts(service), List.of(), userConfig, notes::add).guardsPaths();
         notes.add(new Note(

@@ -16,8 +16,8 @@ import org.bolabaden.outrider.fleet.traefik.model.RuleHostCoverage;
  * Decides the priority of a service's routers among the user's.
  *
  * <ul>
- *   <li>Paths that services.yaml guards are above every label, of this node or another.
- *   <li>A whole host that services.yaml guards is above a router that serves all of it without a guard.
+ *   <li>Paths that services.yaml protects are above every label, of this node or another.
+ *   <li>A whole host that services.yaml protects is above a router that serves all of it without access control.
  *   <li>Otherwise the user's routers come first, except those that are meant to come last.
  * </ul>
  *
@@ -41,7 +41,7 @@ record RouterPriorityPlanner(
      */
     record Rank(int priority, boolean alone) {}
 
-    /** Returns true if services.yaml restricts the service to some paths and guards them. */
+    /** Returns true if services.yaml restricts the service to some paths and protects them. */
     boolean guardsPaths() {
         return isGuarded() && !service.site().reach().paths().isEmpty();
     }
@@ -74,7 +74,7 @@ record RouterPriorityPlanner(
                             .isEmpty());
         }
         // Rank below the user's routers. The exception: a service that is limited to paths does not give way to an
-        // unguarded router for the whole host.
+        // unprotected router for the whole host.
         return first(present()
                         .filter(router -> service.site().reach().paths().isEmpty()
                                 || userConfig.guards(router)

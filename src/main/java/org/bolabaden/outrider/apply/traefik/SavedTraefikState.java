@@ -12,11 +12,11 @@ import org.bolabaden.outrider.support.json.JsonRecord;
 import org.bolabaden.outrider.support.json.SkipIfInvalidRecord;
 
 /**
- * The facts about Traefik that are kept on disk for the times when it does not answer.
+ * The state of Traefik that is kept on disk for the times when it does not answer.
  *
  * @param version the release that it last reported
  * @param oldRules true if it last read rules in the syntax of Traefik 2
- * @param guards the user's routers that guarded a service when they were last seen
+ * @param guards the user's routers that protected a service when they were last seen
  * @param tlsOptions the TLS options that the HTTPS entry point last had
  * @param entryPoints what last decided the TLS of a host at each entry point
  */
@@ -69,7 +69,7 @@ record SavedTraefikState(
     }
 
     /**
-     * Reads the saved facts about Traefik from traefik.json in the state directory; {@link #NOTHING} if it cannot be
+     * Reads the saved state of Traefik from traefik.json in the state directory; {@link #NOTHING} if it cannot be
      * read.
      */
     static SavedTraefikState read(Path stateDirectory) {

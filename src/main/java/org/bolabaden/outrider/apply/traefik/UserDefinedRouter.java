@@ -29,11 +29,11 @@ public record UserDefinedRouter(
         Overlap overlap) {
     /**
      * The prefix of a placeholder in {@code middlewares} for a Traefik configuration key that Outrider does not know.
-     * Like an undefined middleware, the placeholder counts as a guard.
+     * Like an undefined middleware, the placeholder counts as access control.
      */
     static final String UNKNOWN_KEY = "?key ";
 
-    // The prefix of a TCP router's name, and of the placeholder in {@code middlewares} that describes its guard.
+    // The prefix of a TCP router's name, and of the placeholder in {@code middlewares} that describes its access control.
     private static final String TCP = "?tcp ";
 
     /** At how many of the entry points of Outrider's routers a router competes with them. */
@@ -67,7 +67,7 @@ public record UserDefinedRouter(
     }
 
     /**
-     * A TCP router that is present and guards its hosts.
+     * A TCP router that is present and protects its hosts.
      *
      * @param hosts an HTTP rule for these hosts
      * @param guard describes what keeps clients out
@@ -76,7 +76,7 @@ public record UserDefinedRouter(
         return of(TCP + name, hosts, List.of(TCP + guard), false, 0);
     }
 
-    /** Describes the guard if this is a TCP router. */
+    /** Describes the access control if this is a TCP router. */
     Optional<String> tcpGuard() {
         return middlewares.stream()
                 .filter(name -> name.startsWith(TCP))

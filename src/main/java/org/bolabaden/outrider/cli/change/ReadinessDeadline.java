@@ -4,7 +4,7 @@ import java.time.Duration;
 
 /**
  * How much longer {@code redeploy} waits for a new container. The time in which Docker calls the container starting
- * does not count against the patience: its first health check comes only after a whole interval, which may be longer.
+ * does not count against the timeout: its first health check comes only after a whole interval, which may be longer.
  *
  * @param timeout what is left of the time for a container that is not starting
  * @param total what is left of the time for any container

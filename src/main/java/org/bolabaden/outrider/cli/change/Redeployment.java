@@ -61,7 +61,7 @@ final class Redeployment {
      *
      * @param anyway whether to continue although some clients will find no backend
      * @param throughTraefik whether clients come through Traefik, by a file that Outrider writes
-     * @param limit how long to wait for the new container; its patience also limits the wait for sessions to end
+     * @param limit how long to wait for the new container; its timeout also limits the wait for sessions to end
      * @param wrapped whether the installer's wrapper prints a container's log
      */
     record Manner(boolean anyway, boolean throughTraefik, ReadinessDeadline limit, boolean wrapped) {

@@ -45,7 +45,7 @@ record ReloadResultPrinter(Terminal terminal, boolean json, boolean registry) {
         }
     }
 
-    /** Gets the state of the rendered files again, for those whose validate command was still running. */
+    /** Gets the state of the outputs again, for those whose validate command was still running. */
     private interface Later {
         Round next() throws IOException;
     }

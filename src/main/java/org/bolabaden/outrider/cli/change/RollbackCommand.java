@@ -58,8 +58,8 @@ public final class RollbackCommand extends JsonOutputBaseCommand {
         if (!json()) {
             terminal.say("serving services.yaml " + target + " until services.yaml changes");
         }
-        // After a rollback the registry is meant to differ from services.yaml, so the command fails only if a rendered
-        // file did not take effect.
+        // After a rollback the registry is meant to differ from services.yaml, so the command fails only if an
+        // output did not take effect.
         ReloadResultPrinter printer = new ReloadResultPrinter(terminal, json(), false);
         try {
             SidecarClient sidecar = new SidecarClient(settings);

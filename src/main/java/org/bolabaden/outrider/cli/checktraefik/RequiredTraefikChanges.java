@@ -18,7 +18,7 @@ final class RequiredTraefikChanges {
 
     final List<String> ports = new ArrayList<>();
 
-    /** Warnings about the user's Traefik, for problems where the user has to decide what to change. */
+    /** Warnings about the user's Traefik, for cases where the user has to decide what to change. */
     final List<String> warnings = new ArrayList<>();
 
     boolean isEmpty() {

@@ -261,7 +261,7 @@ public final class SidecarClient {
     }
 
     /**
-     * Returns advice on how this user can get access to the sidecar's UNIX socket. The text is empty if the user has
+     * Returns a remedy on how this user can get access to the sidecar's UNIX socket. The text is empty if the user has
      * access or there is no socket.
      */
     private String remedy() {

@@ -12,7 +12,7 @@ final class SocketPermissionHint {
     private SocketPermissionHint() {}
 
     /**
-     * Returns advice for a user who cannot open the socket, as the end of a sentence. It is empty if the user can open
+     * Returns a remedy for a user who cannot open the socket, as the end of a sentence. It is empty if the user can open
      * the socket or the socket does not exist.
      */
     static Optional<String> missing(Path socket) {

@@ -1,4 +1,4 @@
-/** What the commands of several groups share: their base classes, exit codes and advice. */
+/** What the commands of several groups share: their base classes, exit codes and remedies. */
 @NullMarked
 package org.bolabaden.outrider.cli.command;
 

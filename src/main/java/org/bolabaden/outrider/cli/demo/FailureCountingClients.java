@@ -75,7 +75,7 @@ final class FailureCountingClients implements AutoCloseable {
         return streaks.values().stream().map(Streak::since).max(Comparator.naturalOrder());
     }
 
-    /** Returns the nodes that gave the clients' last answers. */
+    /** Returns the nodes that gave the clients' last responses. */
     synchronized String servers() {
         return streaks.values().stream().map(Streak::server).distinct().sorted().collect(Collectors.joining(" and "));
     }

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * Answers the few requests that Traefik's Docker provider asks of Docker, so that a real Traefik reads the labels. It
+ * Answers the few requests that Traefik's Docker provider sends to Docker, so that a real Traefik reads the labels. It
  * changes nothing.
  */
 final class FakeDockerApi {

@@ -47,14 +47,14 @@ final class FixedRateClients implements AutoCloseable {
         return new Visit(response, Duration.ofNanos(System.nanoTime() - began));
     }
 
-    /** Returns the visits that begin from now on for so long. */
+    /** Returns the requests that begin from now on for so long. */
     RequestStats next(Duration span) {
         long now = System.nanoTime();
         return between(now, now + span.toNanos());
     }
 
     /**
-     * Returns the visits that begin between two values of {@link System#nanoTime}. It waits for all, or the slow ones
+     * Returns the requests that begin between two values of {@link System#nanoTime}. It waits for all, or the slow ones
      * would be missing.
      */
     RequestStats between(long from, long to) {

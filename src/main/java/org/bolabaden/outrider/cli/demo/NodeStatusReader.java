@@ -15,7 +15,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.support.json.JsonTrees;
 
-/** Reads what one node's Outrider and HAProxy say. A response is empty while they do not say it, or do not answer. */
+/** Reads what one node's Outrider and HAProxy say. A result is empty while they do not say it, or do not answer. */
 record NodeStatusReader(DemoNode node) {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 

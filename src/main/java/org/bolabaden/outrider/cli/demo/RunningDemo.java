@@ -34,7 +34,7 @@ record RunningDemo(DemoFleet fleet, Optional<DemoRedisClient> redis, DemoProcess
                 .toList();
     }
 
-    /** Visits a site, or writes to the Redis, through that node. */
+    /** Requests a site, or writes to the Redis, through that node. */
     DemoResponse ask(DemoNode via, String name) {
         return redis.isPresent() && name.equals(DemoRedis.NAME)
                 ? redis.get().write(via)

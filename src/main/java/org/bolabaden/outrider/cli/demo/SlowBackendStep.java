@@ -44,7 +44,7 @@ final class SlowBackendStep {
         tell.accept("%d requests per second go to %s for %s."
                 .formatted(FixedRateClients.PER_SECOND, witness.node().name(), SITE));
         try (FixedRateClients clients = new FixedRateClients(() -> demo.ask(witness.node(), SITE))) {
-            // The first answers of a cold backend may cost it some weight.
+            // The first responses of a cold backend may cost it some weight.
             tellVisits(
                     "before: ",
                     wait.forValue(

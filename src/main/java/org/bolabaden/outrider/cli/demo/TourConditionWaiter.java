@@ -29,7 +29,7 @@ final class TourConditionWaiter {
         this.endOfDemo = endOfDemo;
     }
 
-    /** Looks until there is a value, and returns it. {@code expected} completes the words "waited for". */
+    /** Polls until there is a value, and returns it. {@code expected} completes the words "waited for". */
     <T> T forValue(String expected, Supplier<Optional<T>> look) throws MissedException {
         Deadline deadline = Deadline.after(TIMEOUT);
         while (!endOfDemo.hasPassed()) {

@@ -73,7 +73,7 @@ final class TraefikDemoConfigWriter {
         return List.of(program.toString(), "-W", "-db", "-S", master, "-f", base.toString(), "-f", rendered.toString());
     }
 
-    /** The rendered files have the key of the PROXY hop. */
+    /** The outputs have the key of the PROXY hop. */
     private static Path closedDirectory(DemoNode node, String name) throws IOException {
         return DemoFiles.closedDirectory(node.directory().resolve(name));
     }

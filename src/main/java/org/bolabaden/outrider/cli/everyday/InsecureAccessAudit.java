@@ -26,7 +26,7 @@ final class InsecureAccessAudit {
     private InsecureAccessAudit() {}
 
     /**
-     * Returns one warning for each finding.
+     * Returns one warning for each of them.
      *
      * @param where the directory or file being checked; a single file may lie anywhere, so only sockets are checked for
      *     it

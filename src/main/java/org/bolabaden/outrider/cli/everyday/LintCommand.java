@@ -58,7 +58,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code outrider lint} prints every error in the configuration, one per line. Advice that is not an error goes to
+ * {@code outrider lint} prints every error in the configuration, one per line. Anything that is not an error goes to
  * standard error after {@code warning:}, and changes neither the exit code nor the JSON.
  */
 @Command(name = "lint", description = "Validates the configuration files and prints every error and warning.")

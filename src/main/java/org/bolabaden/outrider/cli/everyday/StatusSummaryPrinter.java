@@ -18,7 +18,7 @@ import org.bolabaden.outrider.report.api.json.StatusJson;
 import org.bolabaden.outrider.support.cause.Cause;
 
 /**
- * The output of {@code outrider status} without options: the verdict, what is wrong, and one line for all services that
+ * The output of {@code outrider status} without options: the overview, what is wrong, and one line for all services that
  * are healthy.
  */
 record StatusSummaryPrinter(StatusJson.Status status, List<Service> services) {

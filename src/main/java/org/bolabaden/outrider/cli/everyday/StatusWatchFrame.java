@@ -11,7 +11,7 @@ import org.bolabaden.outrider.report.api.json.ServiceJson.Service;
 import org.bolabaden.outrider.report.api.json.StatusJson;
 
 /**
- * One frame of {@code status --watch}: as much of the status as fits into the window, problems first.
+ * One frame of {@code status --watch}: as much of the status as fits into the window, faults first.
  *
  * @param at when the status was fetched
  */

@@ -24,7 +24,7 @@ import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 /**
  * Tells the proxies' files from others by their content, and reads them.
  *
- * @param found the findings in HAProxy's files
+ * @param found the results from HAProxy's files
  * @param statics Traefik's static files
  * @param dynamics Traefik's dynamic files
  * @param others files of neither proxy

@@ -14,7 +14,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * {@code outrider discovered} lists the routes found in container labels, the nodes that offer them, and the routes of
+ * {@code outrider discovered} lists the routes found in container labels, the nodes that report them, and the routes of
  * this node that are not shared.
  */
 @Command(

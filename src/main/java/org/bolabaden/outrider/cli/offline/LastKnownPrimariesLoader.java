@@ -18,7 +18,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
  * Gets the primaries for a command that makes a plan. They are those that the registry names, or else those that the
- * sidecar saved last, as at the sidecar's next start. Without them, a rendered file would offer no primary at all.
+ * sidecar saved last, as at the sidecar's next start. Without them, an output would have no primary at all.
  */
 final class LastKnownPrimariesLoader {
     private LastKnownPrimariesLoader() {}

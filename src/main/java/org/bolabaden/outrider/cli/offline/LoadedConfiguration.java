@@ -44,7 +44,7 @@ public record LoadedConfiguration(NodeSettings settings, Registry registry) {
         }
     }
 
-    /** Returns the remark that a response is not about the files as they are now. */
+    /** Returns the remark that the command's output is not about the files as they are now. */
     public static String lastGoodIsUsed(String why) {
         return "warning: this answer is for the last good configuration, not for the current files: "
                 + why.lines().findFirst().orElse("");

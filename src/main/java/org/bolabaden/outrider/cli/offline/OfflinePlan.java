@@ -108,7 +108,7 @@ public record OfflinePlan(
 
     /** Writes the output files in rounds, for a command that runs without a sidecar. */
     public record Delivery(OfflinePlan offline, OutputUpdater outputs, OutputUpdater.Mode mode) {
-        /** Makes the first attempt to write the rendered files, and returns the state of each. */
+        /** Makes the first attempt to write the outputs, and returns the state of each. */
         public List<OutputStatus> first() {
             return round(mode);
         }

@@ -10,7 +10,7 @@ public final class DiscoveredRouteText {
     private DiscoveredRouteText() {}
 
     /**
-     * Describes a route: the nodes that offer it, since when, its rule, and the nodes that run a different application
+     * Describes a route: the nodes that report it, since when, its rule, and the nodes that run a different application
      * under the same name.
      */
     public static String origin(DiscoveredRoutesJson.Route route) {

@@ -13,7 +13,7 @@ import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
 
-/** Prints the overall verdict and its causes as text. */
+/** Prints the overview and its causes as text. */
 public final class OverviewText {
     private OverviewText() {}
 

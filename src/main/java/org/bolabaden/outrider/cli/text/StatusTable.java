@@ -37,7 +37,7 @@ public final class StatusTable {
     }
 
     /**
-     * Returns the services that are down, then those with trouble, then the rest, each group in the registry's order.
+     * Returns the services that are down, then those with a fault, then the rest, each group in the registry's order.
      */
     public List<Service> services() {
         return services;
@@ -103,7 +103,7 @@ public final class StatusTable {
         }
     }
 
-    /** Prints the notes of the overview, which stand apart from the verdict. */
+    /** Prints the notes of the overview, which stand apart from its headline. */
     public void printNotes(Terminal terminal) {
         status.overview().ifPresent(overview -> OverviewText.printNotes(terminal, overview, true));
     }
@@ -117,7 +117,7 @@ public final class StatusTable {
         terminal.say(terminal.faint(row.formatted(HEADING, "HEALTH", "STATE", "WEIGHT", "LATENCY", "FOR", "WHY")));
     }
 
-    /** Prints the overall verdict, the state of the node, and at most the given number of causes. */
+    /** Prints the overview's headline, the state of the node, and at most the given number of causes. */
     public void printHead(Terminal terminal, int causes) {
         status.overview().ifPresent(overview -> OverviewText.printHeadline(terminal, overview));
         PrintWriter out = terminal.out();

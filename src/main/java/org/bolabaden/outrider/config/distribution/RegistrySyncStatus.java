@@ -13,7 +13,7 @@ import org.bolabaden.outrider.config.registry.settings.DistributionSettings.Meth
  * @param commit the fetched commit; it is in force unless the registry is broken, held or rolled back
  * @param fetchedAt when that commit was fetched
  * @param remoteError why the last fetch failed; empty if it succeeded
- * @param conflicts the conflict copies that Syncthing or a peer's edition made because two nodes changed the same file
+ * @param conflicts the conflict copies that Syncthing or a peer's version made because two nodes changed the same file
  */
 public record RegistrySyncStatus(
         Method method,

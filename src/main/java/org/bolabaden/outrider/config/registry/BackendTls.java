@@ -7,7 +7,7 @@ import org.bolabaden.outrider.support.names.HostName;
 /**
  * How the certificate of an {@code https} backend is verified, by the proxies and by the checks alike.
  *
- * @param ca a PEM file with the authorities that are trusted; empty: those of the system
+ * @param ca a PEM file with the CAs that are trusted; empty: those of the system
  * @param serverName the name that is asked for (SNI) and that the certificate must have; empty: the URL's host
  */
 public record BackendTls(Optional<Path> ca, Optional<String> serverName) {

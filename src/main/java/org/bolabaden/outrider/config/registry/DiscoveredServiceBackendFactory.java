@@ -51,7 +51,7 @@ public final class DiscoveredServiceBackendFactory {
      * @param madeUp whether the host is a name of a pattern that the application may not know
      * @param check the check that services.yaml sets for the host; empty if there is none
      * @param detour whether the request goes to a third node's Traefik, which must forward it to the owner
-     * @param mark this node's mark
+     * @param mark this node's secret
      */
     public record Asked(
             ServiceName service,

@@ -20,7 +20,7 @@ public record KnownNodes(
         Map<NodeName, String> callers,
         Set<NodeName> alive,
         Set<NodeName> removed) {
-    /** What a node knows before it has looked. */
+    /** What a node knows before its first poll. */
     public static final KnownNodes NONE = new KnownNodes(Map.of(), Map.of(), Set.of(), Set.of());
 
     /** Returns true if this node has ever had a response from another one. */

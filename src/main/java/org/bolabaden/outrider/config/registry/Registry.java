@@ -66,7 +66,7 @@ public record Registry(
                 version + "+" + mark, nodes, all, allowShrink, discovery, hopConfig, entries, defaultActions);
     }
 
-    /** Returns this registry with the forwarding settings that this node's proxies need for discovered routes. */
+    /** Returns this registry with the hop settings that this node's proxies need for discovered routes. */
     public Registry with(HopConfig other) {
         return new Registry(version, nodes, services, allowShrink, discovery, other, entries, defaultActions);
     }

@@ -4,7 +4,7 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /**
- * Identifies one version of a registry that peers pass to each other. All nodes serve the greatest edition, and the
+ * Identifies one version of a registry that peers pass to each other. All nodes serve the greatest version, and the
  * order does not depend on any clock.
  *
  * @param generation 1 for files that a node has found, and one more after each edit
@@ -27,7 +27,7 @@ public record RegistryVersion(long generation, int services, String version) imp
     /**
      * Parses the identifier of a registry's version, written as {@code generation-services-hash}.
      *
-     * @throws IllegalArgumentException if the text is not an edition
+     * @throws IllegalArgumentException if the text is not a version
      */
     public static RegistryVersion parse(String text) {
         String[] parts = text.split("-", -1);

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.regex.Pattern;
 
 /**
- * The public facts about a certificate, without its key.
+ * The public metadata of a certificate, without its key.
  *
  * @param fingerprint SHA-256 of the certificate, in lower-case hex
  * @param issuers how many certificates follow it in its chain
@@ -24,7 +24,7 @@ public record CertificateMetadata(
         }
     }
 
-    /** Creates the facts of a certificate that has no issuers in its chain. */
+    /** Creates the metadata of a certificate that has no issuers in its chain. */
     public CertificateMetadata(
             CertificateNames names, Instant notBefore, Instant notAfter, String fingerprint, CertificateOrigin origin) {
         this(names, notBefore, notAfter, fingerprint, origin, 0);

@@ -13,7 +13,7 @@ import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
- * Words the symptoms of this node's containers, each with the label that mends it. Pure.
+ * Words the symptoms of this node's containers, each with the label that fixes it. Pure.
  *
  * @param running Docker's containers, which tell the ports that an application is meant to have
  */

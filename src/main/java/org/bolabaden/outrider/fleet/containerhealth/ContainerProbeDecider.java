@@ -12,7 +12,7 @@ import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
 
 /**
- * Says whether a discovered backend needs a request, from the greetings of its edge, its ports and its owner's report.
+ * Says whether a discovered backend needs a request, from the hello probes of its edge, its ports and its owner's report.
  * Not thread-safe.
  */
 final class ContainerProbeDecider {

@@ -11,7 +11,7 @@ sealed interface ContainerProbeDecision {
     ContainerProbeDecision GONE = new Gone();
     ContainerProbeDecision ASK = new Ask();
 
-    /** Nothing suggests that the container has a problem. */
+    /** Nothing suggests that the container has a fault. */
     record Well() implements ContainerProbeDecision {}
 
     /** The node that owned the container no longer has it. */
@@ -20,6 +20,6 @@ sealed interface ContainerProbeDecision {
     /** Only a request to the container can tell its health. */
     record Ask() implements ContainerProbeDecision {}
 
-    /** The container counts as dead without a check request, which would be slow to fail or be answered by a login. */
+    /** The container counts as dead without a check request, which would be slow to fail or be answered by an auth middleware. */
     record Dead(FailureReason reason) implements ContainerProbeDecision {}
 }

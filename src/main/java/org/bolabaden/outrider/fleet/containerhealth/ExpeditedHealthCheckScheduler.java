@@ -42,7 +42,7 @@ record ExpeditedHealthCheckScheduler(ProbeEngine engine, NodeSettings.HealthChec
         }
     }
 
-    /** Checks the copies whose condition has changed, and their ports. */
+    /** Checks the copies whose readiness has changed, and their ports. */
     void atOnce(List<DiscoveredBackend> copies) {
         engine.within(
                 copies.stream()

@@ -4,7 +4,7 @@ import org.bolabaden.outrider.health.probe.CheckThrottlePolicy.Urgency;
 import org.bolabaden.outrider.health.verdicts.BackendHealth.State;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 
-/** Decides how long a check through an edge may wait for that edge's budget. Pure. */
+/** Decides how long a check through an edge may wait for that edge's rate limiter. Pure. */
 final class HealthCheckThrottlingPolicy {
     private HealthCheckThrottlingPolicy() {}
 

@@ -83,11 +83,11 @@ final class LocalContainerPortStates {
         return names.getOrDefault(port, List.of());
     }
 
-    /** Records the result of a port's check, and returns the names whose advice has changed. */
+    /** Records the result of a port's check, and returns the names whose probe decision has changed. */
     List<DiscoveredBackend> seen(Endpoint port, ProbeResult result) {
         List<DiscoveredBackend> behind = behind(port);
         if (result.passed() && streak(port).passes()) {
-            // One open port makes a container well, so a port that stays open changes no advice.
+            // One open port makes a container healthy, so a port that stays open changes no decision.
             remember(port, result, behind);
             return List.of();
         }
@@ -145,7 +145,7 @@ final class LocalContainerPortStates {
     }
 
     /**
-     * A middleware that lets Outrider in is no login, so it may well be one that starts the application. Its port may
+     * A middleware that lets Outrider in does not authenticate, so it may well be one that starts the application. Its port may
      * then close without a request to find out why, unless a copy waits to take over, or Docker has the container
      * running.
      */

@@ -15,7 +15,7 @@ import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
- * Finds the condition of this node's copy of a route. Pure.
+ * Finds why this node's copy of a route is unready. Pure.
  *
  * @param container the route's servers in Traefik; empty while Traefik lacks the route
  * @param changes those of the route's containers, without the starts after which the copy has answered
@@ -47,7 +47,7 @@ record LocalCopyReadiness(
     }
 
     /**
-     * Returns true while a response through Traefik says nothing about a new container: it may be a login's or a
+     * Returns true while a response through Traefik says nothing about a new container: it may be an auth middleware's or a
      * replica's.
      */
     boolean awaitsPort() {

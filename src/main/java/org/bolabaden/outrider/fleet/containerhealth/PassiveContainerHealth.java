@@ -54,7 +54,7 @@ record PassiveContainerHealth(RouteContainer container, List<ConsecutiveProbeFai
     }
 
     /**
-     * Decides whether to send a check request to a container whose ports this node cannot see. A login would answer in
+     * Decides whether to send a check request to a container whose ports this node cannot see. An auth middleware would answer in
      * its place, so a container behind one counts as healthy without a request.
      */
     private ContainerProbeDecision blind() {

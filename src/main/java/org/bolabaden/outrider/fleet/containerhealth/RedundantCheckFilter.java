@@ -71,7 +71,7 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
     private Map<BackendId, DiscoveredBackend> names = Map.of();
 
     /**
-     * Creates the watcher of discovered containers, which watches none yet.
+     * Creates the filter, which watches no discovered container yet.
      *
      * @param engine supplies the engine whose listener this is, from the first configuration on
      * @param listener receives the backends' check results, both real and inferred

@@ -9,8 +9,8 @@ import org.bolabaden.outrider.health.probe.ProbeResult;
  * Tells a sleeping container, which a middleware starts on demand, from a dead one. Immutable and pure.
  *
  * <p>Both have a closed port, so one request is sent through Traefik. A 2xx, or no response in time, comes from the
- * middleware: the container sleeps, and its closed port no longer counts as a failure. Any other answer may be a
- * login's, so the port is checked again. If it is still closed, the container is dead. If it is open, either the
+ * middleware: the container sleeps, and its closed port no longer counts as a failure. Any other response may be an
+ * auth middleware's, so the port is checked again. If it is still closed, the container is dead. If it is open, either the
  * request woke the container or a restart ended by chance, so it counts as sleeping only after the second time.
  *
  * @param step how far the test of the presently closed port has come

@@ -25,12 +25,12 @@ final class UnreachableTraefikBackendTracker {
     private static final ContainerProbeDecision HANGS =
             new ContainerProbeDecision.Dead(new FailureReason(FailureReason.Kind.RESPONSE_TIMEOUT));
 
-    /** For each edge that has failed two greetings in a row, whether it still takes connections. */
+    /** For each edge that has failed two hello probes in a row, whether it still takes connections. */
     private final Map<Endpoint, Boolean> failing = new HashMap<>();
 
     private Map<Endpoint, List<DiscoveredBackend>> names = Map.of();
 
-    /** Sets the discovered backends to watch, and returns one greeting for each Traefik through which they go. */
+    /** Sets the discovered backends to watch, and returns one hello probe for each Traefik through which they go. */
     Map<Endpoint, TlsHelloProbe> follow(List<DiscoveredBackend> all) {
         names = all.stream()
                 .collect(Collectors.groupingBy(backend -> backend.backend().address()));
@@ -54,7 +54,7 @@ final class UnreachableTraefikBackendTracker {
         return names.getOrDefault(edge, List.of());
     }
 
-    /** Returns the usual time between two greetings of an edge; empty if no backend is behind it. */
+    /** Returns the usual time between two hello probes of an edge; empty if no backend is behind it. */
     Optional<Duration> interval(Endpoint edge) {
         return names(edge).stream()
                 .findFirst()
@@ -62,7 +62,7 @@ final class UnreachableTraefikBackendTracker {
     }
 
     /**
-     * Takes an edge's greetings after a new result, and returns the discovered backends behind it to check now. These
+     * Takes an edge's hello probes after a new result, and returns the discovered backends behind it to check now. These
      * are all of them after the second failure in a row and on recovery from that. After the first failure, perhaps a
      * lost packet, they are only those with a copy. An edge that takes connections and does not answer may be
      * overloaded, so its first failure brings on no check.
@@ -80,14 +80,14 @@ final class UnreachableTraefikBackendTracker {
         return turned ? names(edge) : List.of();
     }
 
-    /** Returns true if an edge that used to answer has taken the last greeting, and not answered it in time. */
+    /** Returns true if an edge that used to answer has taken the last hello probe, and not answered it in time. */
     static boolean isUnanswered(ConsecutiveProbeFailures failures) {
         return failures.everPassed() && failures.failedBy(FailureReason.Kind.RESPONSE_TIMEOUT);
     }
 
     /**
      * Returns the owner's report of a container if the owner's Traefik answers or the report says dead. If that
-     * Traefik takes no connection, it advises a check request. If it hangs, the container counts as dead without a
+     * Traefik takes no connection, it asks for a check request. If it hangs, the container counts as dead without a
      * request, whose timeout would look like a slow page. A Traefik that only answers late takes a container out only
      * if a copy can serve sooner.
      *

@@ -26,8 +26,8 @@ import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
- * Keeps clients from a copy with a {@link CopyUnreadyReason} while another copy is up and has none. The condition then
- * stands for the copy's checks. A routine one makes it absent, which takes effect at once, ends with one answer, and is
+ * Keeps clients from a copy with a {@link CopyUnreadyReason} while another copy is up and has none. The reason then
+ * stands for the copy's checks. A routine one makes it absent, which takes effect at once, ends with one response, and is
  * no fault.
  *
  * <p>The node's whole copy is passed over, since a router to its good containers would go round their labels. The last
@@ -47,10 +47,10 @@ final class UnreadyCopyFilter {
     private Map<NodeName, Set<String>> reports = Map.of();
 
     /**
-     * A copy's condition and what follows from it.
+     * Why a copy is unready, and what follows from it.
      *
      * @param spare whether another copy can take its clients
-     * @param certain whether the condition holds against a check that passes
+     * @param certain whether the reason holds against a check that passes
      * @param awaitsAnswer whether only a response is missing to end its start
      */
     private record Finding(
@@ -215,7 +215,7 @@ final class UnreadyCopyFilter {
         return condition(id).equals(Optional.of(CopyUnreadyReason.STARTING));
     }
 
-    /** Returns the conditions of this node's copies, for its report. */
+    /** Returns why this node's copies are unready, for its report. */
     Set<String> entries() {
         return findings.values().stream()
                 .filter(one -> one.copy().backend().local())

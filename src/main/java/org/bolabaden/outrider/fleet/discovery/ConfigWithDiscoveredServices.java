@@ -161,8 +161,8 @@ public record ConfigWithDiscoveredServices(
      *
      * @param home the routers of this node that no hop can share
      * @param fault why this node's Traefik cannot be read now
-     * @param edge the advice on the settings of this node's Traefik; empty if it was never read
-     * @param faults further lines of advice
+     * @param edge the remedies for the settings of this node's Traefik; empty if it was never read
+     * @param faults further remedies
      */
     public DiscoveryStatus status(
             List<LocalOnlyRouter> home,

@@ -21,7 +21,7 @@ import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 public record DiscoveredApplication(String name, List<String> routers, List<String> services) {
     private record Parts(TreeSet<String> routers, TreeSet<String> services) {}
 
-    /** Returns the applications behind the routes that a node offers. Pure. */
+    /** Returns the applications behind the routes that a node shares. Pure. */
     public static List<DiscoveredApplication> of(NodeRoutes routes, NodeName node, Registry running) {
         TreeMap<String, Parts> all = new TreeMap<>();
         for (NodeRoute route : routes.routes()) {

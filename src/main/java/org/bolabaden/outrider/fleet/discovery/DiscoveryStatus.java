@@ -14,13 +14,13 @@ import org.bolabaden.outrider.fleet.discovery.services.RefusedPeerRoute;
  * @param on true if the settings switch discovery on
  * @param home the routers of this node's Traefik that other nodes do not serve
  * @param fault why this node's Traefik cannot be read now; empty if it can
- * @param offered how many routes each node offered last
+ * @param offered how many routes each node reported last
  * @param remedy the settings to change in this node's Traefik
  * @param hops the hop that this node uses to each entry point of the other nodes
  * @param unserved the routes of other nodes that this node refuses
  * @param excused one sentence for each route of this node that may be unsafe on the hop by headers, and stays shared
  *     only because an earlier release shared it
- * @param refused why a node's offers are not accepted, one line for each such node
+ * @param refused why a node's routes are not accepted, one line for each such node
  */
 public record DiscoveryStatus(
         boolean on,

@@ -29,7 +29,7 @@ import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 
-/** What this node's Traefik offers to the other nodes, judged reading by reading. Immutable and pure. */
+/** What this node's Traefik shares with the other nodes, judged reading by reading. Immutable and pure. */
 public final class LocalRoutes {
 
     private final HopSecret mark;
@@ -63,9 +63,9 @@ public final class LocalRoutes {
     }
 
     /**
-     * Starts with what an earlier process offered.
+     * Starts with what an earlier process shared.
      *
-     * @param newMark the mark of this node's requests, if that process had none
+     * @param newMark the hop secret of this node's requests, if that process had none
      */
     public static LocalRoutes restored(Optional<NodeRoutes> known, HopSecret newMark) {
         return new LocalRoutes(
@@ -76,7 +76,7 @@ public final class LocalRoutes {
      * Decides which routers can be shared, if the reading or the rules are new.
      *
      * @param resolved the addresses of the nodes that are given by name
-     * @param links this node's links, which it reports with its offers
+     * @param links this node's links, which it reports with its routes
      */
     public LocalRoutes after(
             Optional<TraefikPollResult> traefik,
@@ -134,7 +134,7 @@ public final class LocalRoutes {
                         .toList(),
                 reading.remedy().edge().readTimeout(),
                 Optional.of(facts.with(links).with(mark).with(judged.patterns()))));
-        // Unchanged offers keep their object, so that later comparisons succeed by identity.
+        // Unchanged routes keep their object, so that later comparisons succeed by identity.
         return new LocalRoutes(
                 mark,
                 seen.missed(),
@@ -143,7 +143,7 @@ public final class LocalRoutes {
     }
 
     /**
-     * Returns these offers with those of the hosts that containers ask for, stopped ones too, for which Traefik has no
+     * Returns a copy with those of the hosts that containers ask for, stopped ones too, for which Traefik has no
      * router.
      */
     public LocalRoutes besideContainers(List<ClaimedHost> asked) {
@@ -157,7 +157,7 @@ public final class LocalRoutes {
                 : new LocalRoutes(mark, missed, last, offers.map(routes -> routes.with(desired)));
     }
 
-    /** Returns these offers with the same routes at their ranks. */
+    /** Returns a copy with the same routes at their ranks. */
     public LocalRoutes ranked(List<NodeRoute> routes) {
         return routes.equals(routes())
                 ? this
@@ -171,7 +171,7 @@ public final class LocalRoutes {
         return new LocalRoutes(mark, missed, last, offers.map(routes -> routes.with(links)));
     }
 
-    /** Returns the offers for the other nodes; empty if neither this process nor an earlier one has read Traefik. */
+    /** Returns the routes for the other nodes; empty if neither this process nor an earlier one has read Traefik. */
     public Optional<NodeRoutes> offers() {
         return offers;
     }

@@ -18,7 +18,7 @@ record RegistryRequestMatch(Service service, String host) {
 
     /**
      * Returns true if that router gets the request instead of this service of services.yaml. This mirrors the
-     * priorities that Outrider writes for Traefik: guarded services first, then the user's routers, then host patterns
+     * priorities that Outrider writes for Traefik: protected services first, then the user's routers, then host patterns
      * and catch-alls.
      */
     boolean losesTo(Candidate router) {

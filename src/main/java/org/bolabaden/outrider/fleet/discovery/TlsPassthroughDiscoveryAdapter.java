@@ -43,7 +43,7 @@ public final class TlsPassthroughDiscoveryAdapter {
     private TlsPassthroughDiscoveryAdapter() {}
 
     /**
-     * Works out which names this node's Traefik offers for passing through.
+     * Works out which names this node's Traefik shares for passing through.
      *
      * @param resolved the addresses of the nodes that are given by name
      */
@@ -124,7 +124,7 @@ public final class TlsPassthroughDiscoveryAdapter {
                 nodeOffers.facts().filter(TraefikCapabilities::quiet).isPresent());
     }
 
-    /** Returns the hosts for which the node has an HTTPS router, whether it shares that router or keeps it at home. */
+    /** Returns the hosts for which the node has an HTTPS router, whether it shares that router or keeps it local. */
     private static Stream<String> httpsHosts(NodeRoutes nodeOffers) {
         return Stream.concat(
                         nodeOffers.routes().stream()

@@ -30,7 +30,7 @@ public record TraefikPollResult(
         List<UserDynamicFile> files) {
 
     /**
-     * Completes a reading with the advice on Traefik's settings.
+     * Completes a reading with the remedies for Traefik's settings.
      *
      * @param tlsChallenge tells whether a certificate resolver uses TLS-ALPN-01; it is asked only if there is a
      *     resolver

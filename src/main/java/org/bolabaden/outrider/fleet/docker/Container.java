@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The facts about a container that are needed to reach it.
+ * What must be known of a container to reach it.
  *
  * @param name its service's name in Compose, else its own name
  * @param place where it was found

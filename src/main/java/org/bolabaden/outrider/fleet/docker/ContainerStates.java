@@ -40,7 +40,7 @@ public record ContainerStates(
      * One container, and what its labels ask for.
      *
      * @param singleRules the rules of its routers, if it says {@code single}. Of two routers with one rule a node
-     *     offers only one
+     *     shares only one
      */
     public record Asker(String project, Set<String> requests, Set<String> singleRules, ContainerState state) {
 

@@ -27,7 +27,7 @@ import org.bolabaden.outrider.support.time.Deadline;
 public record DockerApi(Path socket) {
     private static final int TIMEOUT_MILLIS = 5_000;
     private static final Duration WHOLE = Duration.ofSeconds(10);
-    // The largest answer has room for some 10,000 containers.
+    // The largest response has room for some 10,000 containers.
     private static final int MAX = 32 << 20;
     private static final int MAX_EVENT = 1 << 20;
     private static final int PIECE = 16_384;

@@ -39,13 +39,13 @@ public record LocalPublishedServices(
      *     fault
      */
     public record NotReached(String container, String label, String reason, OptionalInt toPublish) {
-        /** Creates a fault that no published port mends. */
+        /** Creates a fault that no published port fixes. */
         public NotReached(String container, String label, String reason) {
             this(container, label, reason, OptionalInt.empty());
         }
 
         /**
-         * Returns the fault for the verdict. A label that asks for a name or a port in vain is an outage.
+         * Returns the fault for the overview. A label that asks for a name or a port in vain is an outage.
          *
          * @param address the address at which the other nodes reach that node
          */
@@ -104,7 +104,7 @@ public record LocalPublishedServices(
     }
 
     /**
-     * Returns the offers, but for those of other projects at a site that its holder's project offers too. Peers could
+     * Returns the published services, but for those of other projects at a site that its holder's project publishes too. Peers could
      * not tell them apart.
      */
     public List<PublishedPortService> offersOf(Function<ClaimedPlace, Optional<String>> holder) {

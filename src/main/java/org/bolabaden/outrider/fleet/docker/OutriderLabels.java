@@ -294,7 +294,7 @@ public final class OutriderLabels {
         offer(container, HTTP, value, site(host.group(1), published.get().published()));
     }
 
-    /** Offers the service, unless a registry would refuse its name or port. That fault affects only this container. */
+    /** Publishes the service, unless a registry would refuse its name or port. That fault affects only this container. */
     private void offer(Container container, String label, String value, PublishedPortService service) {
         if (PublishedPortService.canBe(service)) {
             offers.add(service.with(copies(container)));

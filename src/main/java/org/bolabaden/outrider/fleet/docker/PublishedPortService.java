@@ -70,7 +70,7 @@ public record PublishedPortService(
         return text.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,200}");
     }
 
-    /** Returns true if a registry accepts the offer's name and ports. */
+    /** Returns true if a registry accepts the service's name and ports. */
     public static boolean canBe(PublishedPortService published) {
         boolean named = published.section() == RegistrySection.HTTP
                 ? isHost(published.name()) && published.port() == 0

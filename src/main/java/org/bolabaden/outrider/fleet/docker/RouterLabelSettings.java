@@ -16,7 +16,7 @@ import org.bolabaden.outrider.support.names.HostName;
 /**
  * What Outrider's own labels say about the copies of Traefik's routers, by host name or by a router's name. Traefik
  * drops a stopped container's router later than Docker reports the stop. So each setting holds a little longer, or a
- * router that is for this node alone would be offered to the others in that moment. Immutable and pure.
+ * router that is for this node alone would be shared with the others in that moment. Immutable and pure.
  *
  * @param settings those of the running containers, and of those that have just stopped
  * @param stopped when each of the latter stopped

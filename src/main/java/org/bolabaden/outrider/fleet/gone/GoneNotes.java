@@ -54,7 +54,7 @@ public record GoneNotes(Map<NodeName, List<GoneNote>> missing, List<ForgottenSer
                 next, merged(notes.filter(note -> note.node().equals(self) || peers.contains(note.node()))));
     }
 
-    /** Returns the ledger with a note for each of these names. */
+    /** Returns these notes with one more for each of these names. */
     public GoneNotes forgetting(List<GoneService> names, Instant now) {
         Stream<ForgottenServiceTombstone> added = names.stream()
                 .map(gone ->

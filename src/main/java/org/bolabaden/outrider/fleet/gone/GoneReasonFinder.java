@@ -15,7 +15,7 @@ import org.bolabaden.outrider.fleet.ownership.StoppedContainerClaimRetention;
 /**
  * Finds out from Docker why this node has lost names. Pure.
  *
- * @param lacking the names that the node's offers still have although their router or container is gone, each with the
+ * @param lacking the names that the node's reports still have although their router or container is gone, each with the
  *     time since when; also the passthrough names that have just gone
  * @param present the {@link RouteClaimKey#id} of each name that the node has now
  * @param docker empty if Docker is not asked, or has not answered this process
@@ -29,7 +29,7 @@ public record GoneReasonFinder(
         boolean asksDocker,
         Set<String> awaited) {
 
-    /** Returns the names that are missing now, given those of the last decision. */
+    /** Returns the names that are gone now, given those of the last decision. */
     public List<GoneNote> after(List<GoneNote> before, Instant now) {
         Set<String> offered = lacking.keySet().stream().map(RouteClaimKey::id).collect(Collectors.toSet());
         Map<String, GoneNote> all = new HashMap<>();
@@ -47,7 +47,7 @@ public record GoneReasonFinder(
     }
 
     /**
-     * Another name is missing only while it is among the offers. It may have left them because it now stays at home.
+     * Another name is gone only while it is among the claims. It may have left them because it now stays local.
      */
     private static boolean outlastsItsOffer(GoneNote one) {
         return one.key().kind() == RouteClaimKey.Kind.PASSED

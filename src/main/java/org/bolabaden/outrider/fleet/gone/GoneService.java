@@ -30,7 +30,7 @@ public record GoneService(
     }
 
     /**
-     * Returns true if the name is down or its container has failed, so that an operator has something to mend or to
+     * Returns true if the name is down or its container has failed, so that an operator has something to fix or to
      * forget.
      */
     boolean isFault() {

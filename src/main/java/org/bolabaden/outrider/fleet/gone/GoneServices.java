@@ -78,7 +78,7 @@ public record GoneServices(List<GoneService> all, Set<NodeName> dead, Set<NodeNa
                                 gone.isDown() && gone.missing().absence().keepsClaim()));
     }
 
-    /** Returns the {@link RouteClaimKey#id} of each name of the node that an operator has to mend or to forget. */
+    /** Returns the {@link RouteClaimKey#id} of each name of the node that an operator has to fix or to forget. */
     public Set<String> faults(NodeName node) {
         return ids(node, all.stream().filter(GoneService::isFault));
     }

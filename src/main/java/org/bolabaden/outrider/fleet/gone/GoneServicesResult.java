@@ -21,9 +21,9 @@ import org.bolabaden.outrider.support.names.ClaimedHost;
 /**
  * Decides which names are gone, and which of them count as down. Pure.
  *
- * @param notes the ledger, with the notes marked whose outage has ended
+ * @param notes all notes, with those marked whose outage has ended
  * @param served the services that a running container serves
- * @param own the offers of this node, gone or not
+ * @param own the claims of this node, gone or not
  */
 public record GoneServicesResult(
         GoneNotes notes, GoneServices names, Set<ServiceName> served, List<RouteClaimOutcome> own) {
@@ -33,7 +33,7 @@ public record GoneServicesResult(
     /**
      * What the routing has decided.
      *
-     * @param offered the offers of all nodes
+     * @param offered the claims of all nodes
      * @param dead the dead nodes, each with the time at which it was last known to be alive
      * @param forbidden tells whether services.yaml or a node's name keeps a host from a node
      * @param taken the names of all services
@@ -50,7 +50,7 @@ public record GoneServicesResult(
     private record Lost(NodeName node, GoneNote missing) {}
 
     /**
-     * Judges the missing names of the ledger, and the names of the dead nodes.
+     * Judges the gone names in the notes, and the names of the dead nodes.
      *
      * @param before the names that were gone at the last decision
      */

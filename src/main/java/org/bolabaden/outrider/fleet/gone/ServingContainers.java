@@ -29,7 +29,7 @@ record ServingContainers(Map<String, List<RouteClaimOutcome>> byPlace, Set<Servi
     /**
      * Returns true if another container takes what the gone one has served.
      *
-     * @param offer the gone container's offer; empty if its node has dropped it
+     * @param offer the gone container's claim; empty if its node has dropped it
      */
     boolean replace(RouteClaimKey gone, Optional<RouteClaimOutcome> offer) {
         return byPlace.getOrDefault(place(gone), List.of()).stream().anyMatch(other -> replaces(other, gone, offer));

@@ -7,7 +7,7 @@ import org.bolabaden.outrider.fleet.ownership.RouteClaim;
  * What the copies of an application have in common.
  *
  * @param name the name of its service by Outrider's labels, or of its router in Traefik
- * @param project its Compose project. An empty Optional matches any: the offers of host names have none, and early
+ * @param project its Compose project. An empty Optional matches any: the claims to host names have none, and early
  *     releases tell none
  */
 public record ApplicationId(String name, Optional<String> project) {

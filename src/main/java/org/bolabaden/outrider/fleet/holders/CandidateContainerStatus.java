@@ -8,7 +8,7 @@ public record CandidateContainerStatus(Kind kind, ClaimedPlace place, Applicatio
 
     /** What is noted. */
     public enum Kind implements LowerCaseEnum {
-        /** The container runs in that Compose project, which the offer of a host name does not tell. */
+        /** The container runs in that Compose project, which the claim to a host name does not tell. */
         RUNS,
         /** The container was refused while the holder's node could not record that. */
         REFUSED,

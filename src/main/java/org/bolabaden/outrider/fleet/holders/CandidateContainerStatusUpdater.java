@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 /**
  * Brings the {@link CandidateContainerStatus}s on this node's containers up to date.
  *
- * @param before the ledger of the last decision
+ * @param before the stored holders of the last decision
  */
 record CandidateContainerStatusUpdater(StoredHolders before, HolderStep now) {
 

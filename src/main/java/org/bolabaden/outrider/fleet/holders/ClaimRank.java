@@ -6,7 +6,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.ownership.RouteClaim;
 
 /**
- * The stored place of one claim in the line for its host name. Of rivals that guards and priorities do not tell apart,
+ * The stored place of one claim in the line for its host name. Of rivals that access control and priorities do not tell apart,
  * the first holds the name. Like a {@link HolderRecord}, every node keeps it and tells it on, and the higher term is
  * right. Immutable.
  *

@@ -21,9 +21,9 @@ import org.bolabaden.outrider.fleet.ownership.RouteClaim;
  * sees, so a holder keeps its name even if its Outrider was off when the rival came. A new claim goes behind the first,
  * whatever the clocks say.
  *
- * @param claims the offers of all nodes, the stopped ones included
+ * @param claims the claims of all nodes, the stopped ones included
  * @param ownBefore this node's claims at the last decision
- * @param ownStopped the ids of this node's stopped claims that are not among its offers
+ * @param ownStopped the ids of this node's stopped claims that are not in its report
  * @param complete the nodes that have their state and have told all their claims
  * @param longDead the nodes that may return as new machines
  */
@@ -60,7 +60,7 @@ public record ClaimRankMerger(
             boolean ordered = needAnOrder(line);
             for (RouteClaim claim : line) {
                 ClaimRank.Of id = new ClaimRank.Of(claim);
-                // A passthrough name leaves the offers while it is stopped, so it needs a rank even without a rival.
+                // A passthrough name leaves the report while it is stopped, so it needs a rank even without a rival.
                 if (ordered || known.containsKey(id) || (claim.isPassed() && isOwn(id))) {
                     all.put(id, rank(claim, line, known));
                 }

@@ -89,7 +89,7 @@ public record HolderCandidate(
         return old.ended.filter(end -> !claim.since().isBefore(end)).isPresent();
     }
 
-    /** Returns the id by which the later steps know its offer. That of a host name has no project. */
+    /** Returns the id by which the later steps know its claim. That of a host name has no project. */
     ApplicationCopyId offerId() {
         return claim.hasHost() ? new ApplicationCopyId(node(), id.application().inAnyProject()) : id;
     }

@@ -98,8 +98,8 @@ public record HolderCandidates(
     }
 
     /**
-     * Returns true if a refused container is gone for good: the holder runs, and the offer has lapsed that outlasts a
-     * removal by ten minutes. A second project at a host name of the holder's node has no offer of its own, and stays
+     * Returns true if a refused container is gone for good: the holder runs, and the claim has lapsed that outlasts a
+     * removal by ten minutes. A second project at a host name of the holder's node has no claim of its own, and stays
      * refused.
      */
     boolean hasLeft(HolderRecord holder, ApplicationCopyId refused) {

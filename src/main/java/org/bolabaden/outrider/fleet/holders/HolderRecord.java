@@ -12,7 +12,7 @@ import org.bolabaden.outrider.fleet.ownership.ClaimedPlace;
 import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 
 /**
- * The stored fact of who holds one place. Every node keeps it and tells it on. Of two records for a place the one with
+ * The stored record of who holds one place. Every node keeps it and tells it on. Of two records for a place the one with
  * the higher counters is right, so all nodes end with the same one, in whichever order they hear of them. Immutable.
  *
  * @param term counts the holders of the place; 0 for a {@linkplain HolderRules#first guess}, which no other node takes
@@ -210,7 +210,7 @@ public record HolderRecord(
         return new HolderRecord(place, term + 1, 0, id, copyPolicy, standing, refused, names, turn);
     }
 
-    /** Returns the same fact with other names for its nodes. */
+    /** Returns the same record with other names for its nodes. */
     HolderRecord renamed(UnaryOperator<NodeName> name) {
 
         return new HolderRecord(

@@ -13,7 +13,7 @@ import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.observe.Event;
 
-/** Turns a decision on the holders into causes for the verdict, and into events. */
+/** Turns a decision on the holders into causes for the overview, and into events. */
 public record HolderReporter(HolderStep decision) {
     /** Returns the causes, which begin at that time. */
     public Stream<Cause> causes(Instant since) {

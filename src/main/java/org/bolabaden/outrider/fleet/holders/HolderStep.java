@@ -32,7 +32,7 @@ public record HolderStep(
     static final int MAX_ENDED = 500;
 
     /**
-     * What the step needs beside the present facts.
+     * What the step needs beside the present input.
      *
      * @param names the name that the last decision gave the service at each port
      */
@@ -143,7 +143,7 @@ public record HolderStep(
     }
 
     /**
-     * Rivals for a host that is not {@code single} are left to the rules for names, which know their guards and
+     * Rivals for a host that is not {@code single} are left to the rules for names, which know their access control and
      * priorities.
      */
     boolean refuses(HolderRecord holder, HolderCandidate candidate) {
@@ -190,7 +190,7 @@ public record HolderStep(
     }
 
     /**
-     * Returns true if a stopped container has to stay among its node's offers, because it must not count as new when it
+     * Returns true if a stopped container has to stay among its node's claims, because it must not count as new when it
      * starts again.
      */
     public boolean remembers(ClaimedPlace place, ApplicationCopyId id) {

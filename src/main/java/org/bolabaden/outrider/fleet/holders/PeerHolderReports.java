@@ -18,10 +18,10 @@ public record PeerHolderReports(
         Set<NodeName> answering,
         Set<NodeName> pending,
         boolean overdue) {
-    /** The facts of a command that asks no peer. */
+    /** The reports of a command that asks no peer. */
     public static final PeerHolderReports NONE = new PeerHolderReports(Map.of(), Set.of(), Set.of());
 
-    /** Creates the responses of a process that has not asked for long. */
+    /** Creates the reports of a process that has not asked for long. */
     public PeerHolderReports(
             Map<NodeName, Optional<HolderReport>> reports, Set<NodeName> answering, Set<NodeName> pending) {
         this(reports, answering, pending, false);

@@ -32,7 +32,7 @@ public record StoredHolders(
 
     /** Long enough for a private network to come up after a boot. */
     public static final Duration MAX_WAIT = Duration.ofSeconds(30);
-    /** The ledger of a node that has no file of holders. */
+    /** The state of a node that has no file of holders. */
     public static final StoredHolders UNSAVED = empty(Knowledge.UNSAVED);
 
     /** Whether a place without a record has no holder, or only one that this node has not heard of. */
@@ -72,7 +72,7 @@ public record StoredHolders(
         return new HolderReport(List.copyOf(holders.values()), ranks, addresses, Map.of(), notes, false);
     }
 
-    /** Returns the ledger with the newest record that any peer has of each place. */
+    /** Returns a copy with the newest record that any peer has of each place. */
     public StoredHolders hearing(FleetView fleet) {
         Stream<HolderRecord> told = fleet.peers().stream()
                 .flatMap(peer -> fleet.report(peer).stream())
@@ -114,7 +114,7 @@ public record StoredHolders(
         };
     }
 
-    /** Returns the stored ledger as it counts after the host has booted. */
+    /** Returns the stored holders as they count after the host has booted. */
     public StoredHolders afterBoot() {
         return new StoredHolders(
                 hasHeardAPeer() ? Knowledge.RETURNED : knowledge, true, holders, notes, ranks, addresses);
@@ -128,7 +128,7 @@ public record StoredHolders(
         return new StoredHolders(knowledge, waits, records, noted, ranks, addresses);
     }
 
-    /** Returns the ledger in which these claims have moved up to these ranks. */
+    /** Returns a copy in which these claims have moved up to these ranks. */
     public StoredHolders promoting(Map<ClaimRank.Of, Instant> heirs) {
         Map<ClaimRank.Of, ClaimRank> all = new TreeMap<>(ClaimRank.Of.ORDER);
         ranks.forEach(rank -> all.put(rank.claim(), rank));
@@ -161,13 +161,13 @@ public record StoredHolders(
         return knowledge == Knowledge.RETURNED;
     }
 
-    /** Returns the ledger after {@code outrider forget} for these places. */
+    /** Returns the holders after {@code outrider forget} for these places. */
     public StoredHolders forgetting(Set<ClaimedPlace> places) {
         return changed(one -> places.contains(one.place()) ? one.forgotten() : one);
     }
 
     /**
-     * Returns the ledger of a node that starts under a new name. If it has no address, its peers can only learn that
+     * Returns the holders of a node that starts under a new name. If it has no address, its peers can only learn that
      * from a new term.
      */
     public StoredHolders renaming(NodeName former, NodeName self) {

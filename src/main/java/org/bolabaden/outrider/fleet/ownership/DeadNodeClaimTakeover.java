@@ -11,14 +11,14 @@ import java.util.stream.Stream;
  *
  * <p>A container that was started after the node's last sign of life counts as a replacement, and always inherits the
  * host name. A container that was there before is another application that had lost the name. It inherits only a name
- * without a guard: Outrider cannot compare two logins, and a node's death must not let in the clients that the node
+ * without access control: Outrider cannot compare two auth middlewares, and a node's death must not let in the clients that the node
  * refused.
  *
  * @param claims the oldest first
  */
 record DeadNodeClaimTakeover(List<RouteClaim> claims, AbsentNodes nodes) {
     /**
-     * Takes the host from each container on a dead node that a living container replaces. If the dead one had a guard,
+     * Takes the host from each container on a dead node that a living container replaces. If the dead one had access control,
      * containers that had lost the host to it before the node died stay refused.
      */
     Stream<RejectedHostNameClaim> refusals() {
@@ -40,7 +40,7 @@ record DeadNodeClaimTakeover(List<RouteClaim> claims, AbsentNodes nodes) {
 
     /**
      * Returns true if the container of {@code claim} started after the node of {@code dead} died, and takes over its
-     * requests. A router for the whole host does not replace a guarded path, which it would open to everyone.
+     * requests. A router for the whole host does not replace a protected path, which it would open to everyone.
      */
     private boolean rescues(RouteClaim claim, RouteClaim dead) {
         return isAfterDeath(claim, dead)
@@ -48,7 +48,7 @@ record DeadNodeClaimTakeover(List<RouteClaim> claims, AbsentNodes nodes) {
     }
 
     /**
-     * Gives the host of a dead node's container to its replacement, {@code heir}. If the dead one had a guard, the
+     * Gives the host of a dead node's container to its replacement, {@code heir}. If the dead one had access control, the
      * containers that had lost to it are refused too: they are older than the replacement, and would otherwise win the
      * host.
      */

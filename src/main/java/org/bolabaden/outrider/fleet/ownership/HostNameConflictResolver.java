@@ -51,7 +51,7 @@ final class HostNameConflictResolver {
     }
 
     /**
-     * Returns the oldest claim that still competes for the host. A stopped container with a guard still competes, so
+     * Returns the oldest claim that still competes for the host. A stopped container with access control still competes, so
      * that it does not lose the host during a restart.
      */
     private Optional<RouteClaim> firstOfItsKind() {
@@ -82,9 +82,9 @@ final class HostNameConflictResolver {
     }
 
     /**
-     * Refuses the containers that had lost their rule to a guarded one which is gone for the moment, as during a
+     * Refuses the containers that had lost their rule to a protected one which is gone for the moment, as during a
      * restart, and that let in other clients. A container that started after it had gone is its replacement. They also
-     * stay refused beside a copy or a guarded replacement, which may be younger than they are.
+     * stay refused beside a copy or a protected replacement, which may be younger than they are.
      */
     private Stream<RejectedHostNameClaim> waitingForAGuardedOwner() {
         return left.stream()

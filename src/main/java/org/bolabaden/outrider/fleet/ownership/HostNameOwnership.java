@@ -25,8 +25,8 @@ public record HostNameOwnership(List<List<RouteClaim>> served, List<RejectedHost
     }
 
     /**
-     * Returns the ages that a node's guarded claims inherit. A copy or a replacement of a guarded owner may be younger
-     * than a rival that had lost to that owner. It takes an age just above the rival's, so that the name stays guarded
+     * Returns the ages that a node's protected claims inherit. A copy or a replacement of a protected owner may be younger
+     * than a rival that had lost to that owner. It takes an age just above the rival's, so that the name stays protected
      * when the owner is forgotten.
      */
     public Map<RouteClaim, Instant> inheritedAges(NodeName node) {

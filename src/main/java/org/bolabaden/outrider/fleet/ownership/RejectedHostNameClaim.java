@@ -33,7 +33,7 @@ public record RejectedHostNameClaim(RouteClaim claim, Kind kind, Optional<RouteC
         return new RejectedHostNameClaim(claim, kind, Optional.empty(), reason);
     }
 
-    /** Refuses a container without a guard the host that another node has for a guarded passthrough name. */
+    /** Refuses a container without access control the host that another node has for a protected passthrough name. */
     public static RejectedHostNameClaim guarded(RouteClaim claim, NodeName holder) {
         return of(
                 claim,

@@ -87,7 +87,7 @@ public record RouteClaim(
      * Which requests for a host a container asks to serve.
      *
      * @param all whether the rule takes every request for the host
-     * @param whole whether its node offers it for the whole host
+     * @param whole whether its node shares it for the whole host
      * @param priorities its router's priority for each scheme that it serves
      */
     public record Requests(String rule, boolean all, boolean whole, Map<EntryPointScheme, Integer> priorities) {
@@ -97,12 +97,12 @@ public record RouteClaim(
     }
 
     /**
-     * The login and address restrictions in front of a container that claims a host.
+     * The authentication and address restrictions in front of a container that claims a host.
      *
      * @param allowed the address ranges that it lets in; empty for all
-     * @param middleware its login, or a middleware that may be one
+     * @param middleware its auth middleware, or a middleware that may be one
      * @param byAddress whether its response may depend on the client's address
-     * @param named its guards other than address lists; empty too if its node's release does not name them
+     * @param named its access middlewares other than address lists; empty too if its node's release does not name them
      */
     public record Guard(
             List<String> allowed, AuthMiddlewarePresence middleware, boolean byAddress, List<AccessMiddleware> named) {
@@ -114,13 +114,13 @@ public record RouteClaim(
          */
         public static final Guard OF_CONNECTIONS = new Guard(List.of(), AuthMiddlewarePresence.NONE, true);
 
-        /** Creates the guard of a container whose node does not name its middlewares. */
+        /** Creates the access control of a container whose node does not name its middlewares. */
         public Guard(List<String> allowed, AuthMiddlewarePresence middleware, boolean byAddress) {
             this(allowed, middleware, byAddress, List.of());
         }
 
         /**
-         * Describes the guard for the user, as a suffix: {@code , with a login, behind staff (basicauth), for
+         * Describes the access control for the user, as a suffix: {@code , with authentication, behind staff (basicauth), for
          * 10.0.0.0/8}.
          */
         public String description() {
@@ -137,7 +137,7 @@ public record RouteClaim(
         }
 
         /**
-         * Returns false if the guards differ in their address lists, or in the kinds and numbers of their middlewares.
+         * Returns false if the two differ in their address lists, or in the kinds and numbers of their middlewares.
          */
         public boolean letsInLike(Guard other) {
             boolean bothNamed = isNamed() && other.isNamed();
@@ -147,13 +147,13 @@ public record RouteClaim(
             return allowed.equals(other.allowed) && sameKinds;
         }
 
-        /** Returns false if the container has guards that its node's release does not name. */
+        /** Returns false if the container has access middlewares that its node's release does not name. */
         public boolean isNamed() {
             return middleware == AuthMiddlewarePresence.NONE || !named.isEmpty();
         }
     }
 
-    /** Returns a claim by {@code outrider.http} that no offer is behind, to ask the rules for names about it. */
+    /** Returns a claim by {@code outrider.http} that no container is behind, to ask the rules for names about it. */
     static RouteClaim published(String host, NodeName node, Instant since, Optional<Instant> gone) {
         ClaimedHost name = new ClaimedHost(host);
         Asker label = Asker.label(RegistrySection.HTTP, host, Optional.empty());

@@ -5,8 +5,8 @@ import java.time.Instant;
 import java.util.Set;
 
 /**
- * The one rule for how long a node goes on offering what has stopped, by any kind of label. So long its clients are
- * refused and get no other application, its guard holds, and it keeps its rank.
+ * The one rule for how long a node goes on reporting what has stopped, by any kind of label. So long its clients are
+ * refused and get no other application, its access control holds, and it keeps its rank.
  *
  * @param awaited the ids of the claims that stay for any time, because their name is down or a holder needs them
  */

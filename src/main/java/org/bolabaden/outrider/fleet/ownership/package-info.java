@@ -1,5 +1,5 @@
 /**
- * Has the {@code RouteClaim}, the one form of all that nodes offer, and decides which node's container owns a host
+ * Has the {@code RouteClaim}, the one form of all that nodes share, and decides which node's container owns a host
  * name.
  *
  * <p>In come services.yaml, the claims of all nodes by Traefik's labels and by Outrider's own, and the nodes that are

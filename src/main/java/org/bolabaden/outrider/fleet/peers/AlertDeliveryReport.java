@@ -14,7 +14,7 @@ import org.bolabaden.outrider.support.observe.LowerCaseEnum;
  * @param delivered what the receiver has accepted, from this node or from a peer that said so
  */
 public record AlertDeliveryReport(String receiver, long ticket, List<Delivered> delivered) {
-    /** A node reports no more problems than this for a receiver. Each node sends the others itself. */
+    /** A node reports no more faults than this for a receiver. Each node sends the others itself. */
     public static final int MAX_PROBLEMS = 1_000;
 
     /** Joins the reports on two entries of {@code notify} that lead to the same place. */
@@ -26,10 +26,10 @@ public record AlertDeliveryReport(String receiver, long ticket, List<Delivered> 
     }
 
     /**
-     * One problem of which the receiver knows.
+     * One fault of which the receiver knows.
      *
-     * @param problem a hash that is equal on all nodes that see the problem
-     * @param incident tells this occurrence from earlier ones without a clock; the problems of one root cause share it
+     * @param problem a hash that is equal on all nodes that see the fault
+     * @param incident tells this occurrence from earlier ones without a clock; the faults of one root cause share it
      * @param level the level at which it was delivered
      * @param messages how often it was delivered, with the repetitions
      */
@@ -39,13 +39,13 @@ public record AlertDeliveryReport(String receiver, long ticket, List<Delivered> 
         }
     }
 
-    /** How far a delivered problem has come. */
+    /** How far a delivered fault has come. */
     public enum Phase implements LowerCaseEnum {
-        /** The node still sees the problem. */
+        /** The node still sees the fault. */
         OPEN,
         /** The node has seen its end, and the receiver does not know that yet. */
         ENDED,
-        /** The receiver has had the all-clear, or the problem was a one-off event. */
+        /** The receiver has had the recovery, or the fault was a one-off event. */
         CLEARED
     }
 }

@@ -60,7 +60,7 @@ public final class FleetMembershipManager {
      *
      * @param machine reads the addresses of this machine, in the spelling of {@link KnownNodes#plain}
      * @param disk runs the writes of the state file, one after the other
-     * @param changed is run when the roster has changed, and must not block
+     * @param changed is run when the member list has changed, and must not block
      */
     public record Inputs(Supplier<Peers> fleet, Supplier<Set<String>> machine, Executor disk, Runnable changed) {}
 
@@ -220,7 +220,7 @@ public final class FleetMembershipManager {
         }
     }
 
-    /** Returns the edition of each node that answers this one or polls it. */
+    /** Returns the registry version of each node that answers this one or polls it. */
     public Map<NodeName, RegistryVersion> editions() {
         publishEditions();
         return editions.get();

@@ -27,7 +27,7 @@ public final class HealthCheckDeduplicator implements ReducedCheckFrequencyPolic
     // same instant.
     private static final Duration SPREAD_PER_NODE = Duration.ofMillis(2);
 
-    // The probe loop turns at least once a second. Ten seconds without a turn mean a hang, not a busy machine.
+    // The probe loop iterates at least once a second. Ten seconds without an iteration mean a hang, not a busy machine.
     private static final Duration HUNG = Duration.ofSeconds(10);
 
     private final Vertx vertx;

@@ -38,7 +38,7 @@ record MemberList(
     static final MemberList NONE =
             new MemberList(Optional.empty(), Map.of(), Optional.empty(), Map.of(), List.of(), false, Set.of());
 
-    /** A removed node's address is kept from guarded names no longer than this, because another machine may get it. */
+    /** A removed node's address is kept from protected names no longer than this, because another machine may get it. */
     static final Duration MAX_CLOSED = Duration.ofDays(30);
 
     private static final int MAX_FORMER = 200;
@@ -51,7 +51,7 @@ record MemberList(
     record Former(NodeName node, String host, Instant since, boolean withdrawn) {}
 
     /**
-     * Returns the roster for another list. A node whose address stays under a new name is renamed, and has not left.
+     * Returns the member list for another list. A node whose address stays under a new name is renamed, and has not left.
      */
     MemberList following(NodeName name, Map<NodeName, String> next, Optional<String> nextOwn, Instant now) {
         List<Former> left = new ArrayList<>(former);
@@ -92,7 +92,7 @@ record MemberList(
     }
 
     /**
-     * Returns the roster after a peer has answered with its report.
+     * Returns the member list after a peer has answered with its report.
      *
      * @param listsThisNode whether that report has this node among its peers
      */
@@ -108,14 +108,14 @@ record MemberList(
         return new MemberList(self, listed, ownEntry, known, former, dropped, by);
     }
 
-    /** Returns the roster after a peer has said that this node is removed. */
+    /** Returns the member list after a peer has said that this node is removed. */
     MemberList toldRemoved(NodeName peer) {
         Set<NodeName> by = new HashSet<>(removedBy);
         by.add(peer);
         return listed.containsKey(peer) ? new MemberList(self, listed, ownEntry, addresses, former, dropped, by) : this;
     }
 
-    /** Returns the roster after the node at that address has said that it passes no more connections on. */
+    /** Returns the member list after the node at that address has said that it passes no more connections on. */
     MemberList withdrawn(String source) {
         List<Former> next = former.stream()
                 .map(one -> one.host().equals(source) ? new Former(one.node(), one.host(), one.since(), true) : one)

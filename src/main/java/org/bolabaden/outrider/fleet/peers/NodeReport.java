@@ -37,7 +37,7 @@ import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
  * @param drains the drains that operators made on this node
  * @param left the sessions that remain on this node for each drain in force, made here or elsewhere
  * @param sees whether it reaches each of its peers
- * @param offers the routes that its Traefik offers to the peers; empty if it sends none
+ * @param offers the routes that its Traefik shares with the peers; empty if it sends none
  * @param containers the services that peers reach at ports which its containers publish
  * @param deadProxies for each of its proxies that it considers dead, the reason
  * @param healthyRoutes the keys of its routes whose containers it checks and finds healthy, and for a copy that is
@@ -89,7 +89,7 @@ public record NodeReport(
     }
 
     /**
-     * Creates a node's report without offered routes, containers, dead proxies, certificates or a registry for the
+     * Creates a node's report without routes, containers, dead proxies, certificates or a registry for the
      * peers.
      */
     public NodeReport(
@@ -140,7 +140,7 @@ public record NodeReport(
                 && (!other.isDiscovered() || backends == other.backends().size());
     }
 
-    /** Returns a copy with these offers, published services and dead proxies. */
+    /** Returns a copy with these routes, published services and dead proxies. */
     public NodeReport offering(
             Optional<NodeRoutes> now, List<PublishedPortService> published, Map<String, String> dead) {
         return NodeReportBuilder.of(this, copy -> {

@@ -66,7 +66,7 @@ final class PeerClient implements AutoCloseable {
         this.onTlsFilesChecked = onTlsFilesChecked;
     }
 
-    /** A peer's complete answer, and the connection on which it came. */
+    /** A peer's complete response, and the connection on which it came. */
     record Answer(HttpConnection connection, int status, MultiMap headers, Buffer body) {
         /** Returns the ETag, which the next request names so that an unchanged report is not sent again. */
         Optional<String> tag() {
@@ -75,12 +75,12 @@ final class PeerClient implements AutoCloseable {
     }
 
     /**
-     * Sends a GET request to a peer. A request without a complete answer in time ends its connection: a peer that has
+     * Sends a GET request to a peer. A request without a complete response in time ends its connection: a peer that has
      * lost its power never closes it, and all later requests would wait for that one connection.
      *
      * @param within the time limit for getting a connection, and once more for the response
      * @param hungUp is called when the connection ends, which may be long after the response
-     * @return a future that fails when there is no complete answer, or the certificates cannot be used
+     * @return a future that fails when there is no complete response, or the certificates cannot be used
      */
     Future<Answer> get(String url, Map<String, String> headers, Duration within, Runnable hungUp) {
         RequestOptions request =

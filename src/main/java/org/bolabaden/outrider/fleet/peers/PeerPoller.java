@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sends requests to one peer, one after the other, and interprets its responses. The {@link PeerAuthHandshake} decides
- * how each request is authenticated, and only answers that are proven to be the peer's count. If no token is
- * configured, all answers count.
+ * how each request is authenticated, and only responses that are proven to be the peer's count. If no token is
+ * configured, all responses count.
  */
 final class PeerPoller implements AutoCloseable {
     private static final int OK = 200;
@@ -82,7 +82,7 @@ final class PeerPoller implements AutoCloseable {
     /**
      * Starts polling the peer.
      *
-     * @param waiting whether the peer is asked to hold its response until it has news
+     * @param waiting whether the peer is asked to hold its response until its report changes
      */
     PeerPoller(
             Vertx vertx,
@@ -247,7 +247,7 @@ final class PeerPoller implements AutoCloseable {
                         + "; check that node's address in services.yaml or peers.list");
             }
             tag = response.tag();
-            // Unchanged offers keep their object, so that later comparisons succeed by identity.
+            // Unchanged routes keep their object, so that later comparisons succeed by identity.
             offers = view.offers().equals(offers) ? offers : view.offers();
             NodeReport report = view.of(line.about()).offering(offers, view.containers(), view.deadProxies());
             Outcome outcome = lastReport.filter(report::saysTheSameAs).isPresent() ? Outcome.SAME : Outcome.NEWS;

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PeerReportCollector implements AutoCloseable {
     /**
-     * The request header that says for how many milliseconds the peer may hold its response, waiting for its offers to
+     * The request header that says for how many milliseconds the peer may hold its response, waiting for its routes to
      * differ from the report named by {@code If-None-Match}. Earlier releases ignore it and answer at once.
      */
     public static final String WAIT = "X-Outrider-Wait";
@@ -58,7 +58,7 @@ public final class PeerReportCollector implements AutoCloseable {
     /**
      * Polls exactly these peers from now on. Any thread may call this.
      *
-     * @param news true to ask the peers to answer at once when their offers change
+     * @param news true to ask the peers to answer at once when their routes change
      */
     public synchronized void follow(Peers how, Map<NodeName, URI> desired, boolean news) {
         waiting = news;

@@ -49,7 +49,7 @@ import org.bolabaden.outrider.support.tls.TlsFileReloadEvents;
  */
 public final class PeerReportTracker implements Stage, DiagnosticsProvider, FailedWriteRetrier {
     private static final long LOOK_MILLIS = 2_000;
-    // Listing the interfaces of a Docker host takes milliseconds, so it is done only at every fifteenth look.
+    // Listing the interfaces of a Docker host takes milliseconds, so it is done only at every fifteenth iteration.
     private static final int LOOKS_AN_ADDRESS_HOLDS = 15;
 
     private final Vertx vertx;
@@ -72,7 +72,7 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider, Fail
     private final FleetMembershipManager membership;
     private final AtomicLong looks = new AtomicLong();
     private volatile Optional<NodeSettings> settings = Optional.empty();
-    // The looks in a row at which this node was removed and had no router to another node. Traefik needs a moment to
+    // The iterations in a row in which this node was removed and had no router to another node. Traefik needs a moment to
     // load its files.
     private final AtomicLong looksWithdrawn = new AtomicLong();
     private final FailureReportingStateWriter stateWriter;
@@ -84,7 +84,7 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider, Fail
      *
      * @param own supplies this node's present report
      * @param drains supplies all drains in force, from this node or another; it must be quick
-     * @param edition supplies the edition that this node offers
+     * @param edition supplies the registry version that this node offers
      * @param sharing assigns the checks to nodes, if the fleet has a store
      * @param primaries gives the address of a service's offered primary; for an empty name, that of the only service
      *     with a primary
@@ -98,10 +98,10 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider, Fail
             Function<Optional<ServiceName>, Optional<Endpoint>> primaries) {}
 
     /**
-     * Who is told of the peers' news. None is called before the stage has started, and only the last may block.
+     * Who is told of changes in the peers' reports. None is called before the stage has started, and only the last may block.
      *
      * @param planner is run when the peers' drains change
-     * @param routing is run when the members, or the routes that they offer, change
+     * @param routing is run when the peers, or the routes that they share, change
      * @param certificates is run when a peer's certificates change, or a peer begins or stops answering
      * @param registry is run every few seconds, since what the peers have told may end a hold
      */
@@ -150,7 +150,7 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider, Fail
     }
 
     private void onMembersChanged() {
-        // The first list of members is an input of the routing, which does not exist yet.
+        // The first member list is an input of the routing, which does not exist yet.
         if (started) {
             followers.routing().run();
         }
@@ -240,7 +240,7 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider, Fail
         store.follow(running, desired.keySet());
     }
 
-    /** Returns the notices by which the nodes tell each other of their checks. */
+    /** Returns the counts by which the nodes tell each other of their checks. */
     public ProbeRequestCountExchange checkNotices() {
         return checkNotices;
     }
@@ -289,8 +289,8 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider, Fail
     }
 
     /**
-     * Records a report that another peer has relayed for one that does not answer this node. Empty news mean an
-     * unchanged report.
+     * Records a report that another peer has relayed for one that does not answer this node. It is empty if
+     * unchanged.
      */
     void relayed(NodeName peer, NodeName by, Optional<NodeReport> news) {
         change(now -> now.relayed(peer, by, news, clock.instant()));

@@ -90,7 +90,7 @@ public final class Peers implements PeerDrainSupplier {
     }
 
     /**
-     * Returns a copy that has exactly the wanted peers.
+     * Returns a copy that has exactly the desired peers.
      *
      * @param remembered the reports that an earlier process saved, which new peers start with
      * @param byStore true if the reports come through a store instead of direct requests
@@ -147,7 +147,7 @@ public final class Peers implements PeerDrainSupplier {
         return new Peers(next, shared);
     }
 
-    /** Returns the peers after one of them answered. Empty news mean an unchanged report. */
+    /** Returns the peers after one of them answered. The report is empty if unchanged. */
     public Peers answered(NodeName node, Optional<NodeReport> news, Instant now) {
         return changed(node, peer -> peer.answered(news, now));
     }
@@ -167,7 +167,7 @@ public final class Peers implements PeerDrainSupplier {
         return changed(node, peer -> peer.failed(why, true, now));
     }
 
-    /** Returns the peers after {@code by} relayed the report of {@code node}. Empty news mean an unchanged report. */
+    /** Returns the peers after {@code by} relayed the report of {@code node}. The report is empty if unchanged. */
     Peers relayed(NodeName node, NodeName by, Optional<NodeReport> news, Instant now) {
         return changed(node, peer -> peer.relayed(by, news, now));
     }
@@ -260,7 +260,7 @@ public final class Peers implements PeerDrainSupplier {
         return Boolean.FALSE.equals(report.sees().get(node));
     }
 
-    /** Returns the Traefik routes offered by each peer that was heard since this process began. */
+    /** Returns the Traefik routes shared by each peer that was heard since this process began. */
     public Map<NodeName, Optional<NodeRoutes>> offers() {
         Map<NodeName, Optional<NodeRoutes>> all = new LinkedHashMap<>();
         members.forEach((node, peer) -> peer.heardView().ifPresent(report -> all.put(node, report.offers())));

@@ -3,15 +3,15 @@ package org.bolabaden.outrider.fleet.peers;
 import java.time.Duration;
 
 /**
- * Decides when a peer is asked again. A peer that is asked to wait answers when it has news, or else after an interval.
- * It is then asked again at once, so that it can deliver the next news. A peer that does not wait, as in earlier
+ * Decides when a peer is asked again. A peer that is asked to wait answers when its report changes, or else after an interval.
+ * It is then asked again at once, so that it can deliver the next change. A peer that does not wait, as in earlier
  * releases, is asked once an interval. Pure.
  *
  * @param interval the time from one request to the next
- * @param waiting whether peers are asked to wait for news
+ * @param waiting whether peers are asked to wait for a change
  */
 record PollSchedule(Duration interval, boolean waiting) {
-    /** The shortest pause: a peer that always has news is asked ten times a second. */
+    /** The shortest pause: a peer whose report always changes is asked ten times a second. */
     static final Duration MIN = Duration.ofMillis(100);
 
     /** The outcome of a request to a peer. */
@@ -25,7 +25,7 @@ record PollSchedule(Duration interval, boolean waiting) {
     }
 
     /**
-     * Returns how long a peer may delay its response while it waits for news (long polling).
+     * Returns how long a peer may delay its response while it waits for a change (long polling).
      *
      * @param known true if its last response is known; without that the peer has nothing to compare with
      */
@@ -45,8 +45,8 @@ record PollSchedule(Duration interval, boolean waiting) {
         }
         return switch (outcome) {
             case NEWS -> MIN;
-            // A peer may end a long poll for news that it has just told. Taking it for a peer that does not wait would
-            // leave its next news unheard for an interval.
+            // A peer may end a long poll for a change that it has just reported. Taking it for a peer that does not wait would
+            // leave its next change unheard for an interval.
             case SAME -> {
                 if (took.compareTo(interval) >= 0) {
                     yield Duration.ZERO;

@@ -13,16 +13,16 @@ import org.bolabaden.outrider.support.observe.RequestCounts;
 /**
  * Tells each node how many of its containers' requests were Outrider's checks, since its Traefik counts those like
  * clients. A node adds its checks of a peer to its next request to that peer, so an idle fleet sends nothing. A
- * notice whose request fails is lost. Safe for use by several threads, and never blocks.
+ * count whose request fails is lost. Safe for use by several threads, and never blocks.
  */
 public final class ProbeRequestCountExchange {
     /**
-     * The request header with the notices, such as {@code shop.example.org/ok/2/1800}: the checks, and their
+     * The request header with the counts, such as {@code shop.example.org/ok/2/1800}: the checks, and their
      * microseconds.
      */
     public static final String HEADER = "X-Outrider-Checks";
 
-    // Notices beyond this length wait for the next request.
+    // Counts beyond this length wait for the next request.
     private static final int MAX_HEADER = 3_000;
 
     // Further services are left out while a list is full, as those of a node that is never asked.

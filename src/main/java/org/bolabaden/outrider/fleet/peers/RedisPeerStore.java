@@ -54,7 +54,7 @@ public final class RedisPeerStore extends PeerStoreClient {
 
     /** Selects the next address of a name that has several. */
     private int failedDials;
-    // In a Redis Cluster, the member that holds Outrider's keys. It is used until it fails.
+    // In a Redis Cluster, the node that holds Outrider's keys. It is used until it fails.
     private Optional<Endpoint> member = Optional.empty();
     private @Nullable Deadline looked;
 
@@ -152,7 +152,7 @@ public final class RedisPeerStore extends PeerStoreClient {
         if (lines != null && !lines.to().equals(to)) {
             hangUp();
         }
-        // Cluster members that are named by address present the certificate for the cluster's name.
+        // Cluster nodes that are named by address present the certificate for the cluster's name.
         Future<Lines> open = lines == null
                 ? connect(to, HostName.isAddress(to.host()) ? configured.host() : to.host())
                 : Future.succeededFuture(lines);

@@ -17,7 +17,7 @@ final class RedisStoreFailures {
 
     private RedisStoreFailures() {}
 
-    /** Returns the Redis Cluster member that has all keys of that prefix, if the failure is a MOVED that names it. */
+    /** Returns the Redis Cluster node that has all keys of that prefix, if the failure is a MOVED that names it. */
     static Optional<Endpoint> movedTo(Throwable failure, String prefix, Endpoint asked) {
         Matcher moved = MOVED.matcher(String.valueOf(failure.getMessage()));
         try {

@@ -37,7 +37,7 @@ final class BindablePorts {
     }
 
     /**
-     * Returns the wanted ports that are free.
+     * Returns the desired ports that are free.
      *
      * @param bound the ports that HAProxy binds for labels already
      * @param rendered tells whether HAProxy's files have a port, such as one of services.yaml

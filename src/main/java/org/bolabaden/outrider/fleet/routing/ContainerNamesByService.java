@@ -17,7 +17,7 @@ import org.bolabaden.outrider.fleet.gone.RouteClaimOutcome;
 public record ContainerNamesByService(Map<String, List<ContainerSummary>> byService) {
     public static final ContainerNamesByService NONE = new ContainerNamesByService(Map.of());
 
-    /** Finds the containers of this node's offers. A refused container stands behind no copy. */
+    /** Finds the containers of this node's claims. A refused container stands behind no copy. */
     static ContainerNamesByService of(List<RouteClaimOutcome> own, LocalPublishedServices docker) {
         ContainersByLabelLookup asking = new ContainersByLabelLookup(docker);
         Map<String, List<ContainerSummary>> found = new HashMap<>();

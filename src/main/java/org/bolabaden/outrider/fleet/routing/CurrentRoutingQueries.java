@@ -54,7 +54,7 @@ public final class CurrentRoutingQueries {
         return sources.drained.serving();
     }
 
-    /** Returns this node's offers to its peers, or empty if discovery is off or Traefik was not read yet. */
+    /** Returns this node's routes for its peers, or empty if discovery is off or Traefik was not read yet. */
     public Optional<NodeRoutes> own() {
         return routing.get().report().offers();
     }
@@ -71,7 +71,7 @@ public final class CurrentRoutingQueries {
                 .isPresent();
     }
 
-    /** Returns the latest offers of every node, this one included. */
+    /** Returns the latest routes of every node, this one included. */
     public Map<NodeName, NodeRoutes> told() {
         return routing.get().discovered().map(now -> now.saved().routes()).orElse(Map.of());
     }

@@ -126,7 +126,7 @@ public final class DiscoveryRoutingResult {
         return previous.gone.events().news().stream();
     }
 
-    /** Returns the findings on gone names, owners, pools, taken ports and moved nodes for the verdict. */
+    /** Returns the causes about gone names, owners, pools, taken ports and moved nodes for the overview. */
     List<Cause> causes(Instant now) {
         return Stream.of(
                         labelled.contests().causes(now).stream(),
@@ -185,14 +185,14 @@ public final class DiscoveryRoutingResult {
         return input.own().docker().map(LocalPublishedServices::running).orElse(List.of());
     }
 
-    /** Returns the services whose copies have guards of the same kinds, but with other names. */
+    /** Returns the services whose copies have access middlewares of the same kinds, but with other names. */
     public Set<ServiceName> unlikeGuards() {
         return AccessControlMismatch.among(discovered.shared().routes())
                 .map(copies -> copies.route().name())
                 .collect(Collectors.toSet());
     }
 
-    /** Returns how Traefik would reach an auth server on the way to the host, if its address has a container's name. */
+    /** Returns how Traefik would reach an auth server on the request path to the host, if its address has a container's name. */
     public Optional<String> loginRemedy(String host) {
         Registry files = input.configured().registry();
         Optional<String> address = Optional.ofNullable(files.nodes()
@@ -209,7 +209,7 @@ public final class DiscoveryRoutingResult {
         return TlsPassthroughDiscoveryAdapter.home(previous.own.traefik().home(), passthrough);
     }
 
-    /** Returns the advice on the settings of this node's Traefik; empty if it was never read. */
+    /** Returns the remedies for the settings of this node's Traefik; empty if it was never read. */
     Optional<TraefikHopRemedies> remedy() {
         return input.own().traefik().map(TraefikPollResult::remedy);
     }

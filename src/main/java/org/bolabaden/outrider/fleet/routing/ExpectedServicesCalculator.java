@@ -19,7 +19,7 @@ import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServicePlan;
 
 /**
- * Turns the services that the proxies have into those that the operator wants, for the verdict, the API and the
+ * Turns the services that the proxies have into those that the operator wants, for the overview, the API and the
  * metrics. The two differ where containers are gone. The proxies keep a removed name for a while, and have nothing for
  * a stopped TCP router or path. Pure.
  */

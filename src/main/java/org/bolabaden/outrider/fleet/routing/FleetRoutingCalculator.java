@@ -38,14 +38,14 @@ import org.bolabaden.outrider.fleet.routing.services.ServicesFromOutriderLabels;
 import org.bolabaden.outrider.fleet.routing.services.TurnApplier;
 
 /**
- * Decides who serves each name. {@link #decide} is pure: nodes with the same facts choose the same owners.
+ * Decides who serves each name. {@link #decide} is pure: nodes with the same input choose the same owners.
  *
  * <p>The steps run in one direction, and none reads the result of a later one:
  *
  * <ol>
- *   <li>This node's routers become its offers, as far as its labels share them.
- *   <li>The peers' offers are added, and rivals for a host get their stored ranks.
- *   <li>The hop to each node is chosen. The offers that count then become the {@link FleetRouteClaims} that the later
+ *   <li>This node's routers become its routes, as far as its labels share them.
+ *   <li>The peers' routes are added, and rivals for a host get their stored ranks.
+ *   <li>The hop to each node is chosen. The routes that count then become the {@link FleetRouteClaims} that the later
  *       steps read.
  *   <li>The stored holders of ports and of copies are brought up to date ({@link HolderState}).
  *   <li>Claims to host names compete, by Traefik's labels and by {@code outrider.http}.
@@ -87,7 +87,7 @@ public final class FleetRoutingCalculator {
                         : ConfiguredNodes.of(input.configured()));
     }
 
-    /** Decides from the present facts, and from what the last decision has left. */
+    /** Decides from the present input, and from what the last decision has left. */
     public static RoutingDecision decide(FleetRoutingInput input, PreviousRoutingState previous) {
         NodeSettings settings = input.configured().settings();
         if (settings.discovery().isEmpty()) {
@@ -188,7 +188,7 @@ public final class FleetRoutingCalculator {
     }
 
     /**
-     * HAProxy refuses a file that names a missing copy of the authorities, so there is no PROXY hop without that copy.
+     * HAProxy refuses a file that names a missing copy of the CA certificates, so there is no PROXY hop without that copy.
      */
     private HopChoices choices(NodeMoves moves) {
         boolean lacksCopy = NodeCaCertificates.isWanted(configured.settings(), moves.hops())

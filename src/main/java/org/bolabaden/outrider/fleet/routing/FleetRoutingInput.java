@@ -35,7 +35,7 @@ public record FleetRoutingInput(
         boolean recovering,
         Map<TurnEligibility.Of, TurnEligibility> checked) {
 
-    /** Creates the facts of a node that has its state, or has never had any. */
+    /** Creates the input of a node that has its state, or has never had any. */
     public FleetRoutingInput(
             Configuration configured,
             OwnNode own,
@@ -65,7 +65,7 @@ public record FleetRoutingInput(
             boolean authoritiesCopied,
             OptionalInt relayPort) {
 
-        /** Returns the facts of a node on which nothing was read yet. */
+        /** Returns the input of a node on which nothing was read yet. */
         public static OwnNode unread(String authorities) {
             return new OwnNode(Optional.empty(), Optional.empty(), Set.of(), authorities, true, OptionalInt.empty());
         }

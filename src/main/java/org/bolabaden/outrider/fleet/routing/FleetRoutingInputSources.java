@@ -65,7 +65,7 @@ final class FleetRoutingInputSources implements AutoCloseable {
      * Restores what an earlier process knew, and asks nothing yet.
      *
      * @param routing supplies the last decision; it is not called before the sources start
-     * @param changed is run when a source has news, and must not block
+     * @param changed is run when a source has changed, and must not block
      * @param updates is told at once of the containers that are being replaced, since a decision may take seconds on a
      *     busy host
      */
@@ -156,14 +156,14 @@ final class FleetRoutingInputSources implements AutoCloseable {
         }
     }
 
-    /** Returns false while a fact may change that no source reports. */
+    /** Returns false while an input may change that no source reports. */
     boolean areAtRest() {
         return !recovery.isUnderWay()
                 && relayFault.isEmpty()
                 && links.edges().budgets().slow().isEmpty();
     }
 
-    /** Collects the present facts. It reads a file or two, and waits for no other program. */
+    /** Collects the present input. It reads a file or two, and waits for no other program. */
     FleetRoutingInput input(PreviousRoutingState previous, Map<TurnEligibility.Of, TurnEligibility> checked) {
         Configuration configured = inputs.files().get();
         LatestPeerReports peers = inputs.peers().get();
@@ -213,7 +213,7 @@ final class FleetRoutingInputSources implements AutoCloseable {
 
     /**
      * Does what must be done before the decision's routers are written: it saves the leases, and opens the relay for
-     * challenges. Returns true if that has changed the facts.
+     * challenges. Returns true if that has changed the input.
      */
     boolean prepare(DiscoveryRoutingResult decided) {
         OptionalInt before = relayPort;
@@ -245,7 +245,7 @@ final class FleetRoutingInputSources implements AutoCloseable {
         }
     }
 
-    /** Returns why the relay for challenges, or HAProxy's copy of the nodes' authorities, is missing. */
+    /** Returns why the relay for challenges, or HAProxy's copy of the nodes' CA certificates, is missing. */
     List<String> faults() {
         NodeSettings settings = inputs.files().get().settings();
         Optional<String> copy = NodeCaCertificates.isWanted(settings, links.hops())

@@ -40,7 +40,7 @@ record GoneState(GoneNotes notes, Optional<GoneServices> names, GoneEvents event
     GoneState after(GoneServicesResult decision, ConfiguredNodes nodes, Instant now) {
         Predicate<NodeName> inFleet =
                 node -> node.equals(nodes.self()) || nodes.peers().contains(node);
-        // What had ended before this process began is no news.
+        // What had ended before this process began causes no event.
         GoneEvents last = names.isPresent() ? events : GoneEvents.knowing(decision.names());
         return new GoneState(decision.notes(), Optional.of(decision.names()), last.after(decision, inFleet, now));
     }
@@ -49,7 +49,7 @@ record GoneState(GoneNotes notes, Optional<GoneServices> names, GoneEvents event
         return new GoneState(notes.forgetting(gone, now), names, events);
     }
 
-    /** Returns the ids of this node's stopped names that stay among its offers beyond the usual ten minutes. */
+    /** Returns the ids of this node's stopped names that stay among its claims beyond the usual ten minutes. */
     Set<String> kept(NodeName self) {
         return names.map(known -> known.down(self)).orElseGet(() -> notes.waiting(self));
     }
@@ -73,7 +73,7 @@ record GoneState(GoneNotes notes, Optional<GoneServices> names, GoneEvents event
         for (RouteClaim claim : own.all()) {
             Optional<NodeRoute> route = own.route(claim);
             Optional<Instant> since = claim.gone().or(() -> route.flatMap(routes.missed()::lackingSince));
-            // A route that was missing stays so until a reading of Traefik has it.
+            // A route that was gone stays so until a reading of Traefik has it.
             boolean unseen = route.isPresent()
                     && known.contains(claim.id())
                     && (!routes.isRead() || routes.missed().once().contains(claim.id()));

@@ -29,7 +29,7 @@ import org.bolabaden.outrider.health.drain.DrainTarget;
  * The result of the step that decides the holders, which the next decision starts from. Immutable and pure.
  *
  * @param decision empty before the first decision of this process
- * @param kept the ids of this node's stopped names that stay among its offers
+ * @param kept the ids of this node's stopped names that stay among its claims
  */
 record HolderState(
         StoredHolders stored,

@@ -19,7 +19,7 @@ import org.bolabaden.outrider.fleet.ownership.StoppedContainerClaimRetention;
 import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
 
 /**
- * The one memory of what this node offers by all kinds of label, with what has
+ * The one memory of what this node shares by all kinds of label, with what has
  * {@linkplain StoppedContainerClaimRetention stopped}. Immutable and pure.
  *
  * @param passed the names that are passed through, without their leases
@@ -86,7 +86,7 @@ record LocalRouteClaims(
         return one -> byPlace.getOrDefault(one.place(), List.of()).stream().filter(one::isSameAs);
     }
 
-    /** Returns the claims with the ranks that they have among the fleet's offers. */
+    /** Returns the claims with the ranks that they have among the fleet's routes. */
     LocalRouteClaims rankedAs(ReportedRoutes all, NodeName self) {
         Optional<NodeRoutes> own = Optional.ofNullable(all.routes().get(self));
         return new LocalRouteClaims(

@@ -23,8 +23,8 @@ import org.bolabaden.outrider.plan.Plan;
  *
  * @param names every name and port that anything asks for
  * @param passed the passthrough names that this node is to serve
- * @param relays the ways of passthrough names through HAProxy
- * @param files the small files that are to lie beside the rendered ones
+ * @param relays the paths of passthrough names through HAProxy
+ * @param files the small files that are to lie beside the outputs
  * @param awaitsNodes true if neither this process nor an earlier one has heard a peer, or if a peer's name is not
  *     resolved yet. A file that is rendered now would lack that peer's routes
  * @param recovering true while this node learns again what it has lost with its state directory. Its files stay as they

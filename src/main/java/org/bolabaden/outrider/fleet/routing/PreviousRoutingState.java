@@ -60,7 +60,7 @@ public final class PreviousRoutingState {
     /**
      * Returns the memory with which a process begins.
      *
-     * @param mark becomes the mark of this node's requests, unless one was saved
+     * @param mark becomes the hop secret of this node's requests, unless one was saved
      */
     public static PreviousRoutingState of(SavedRouting saved, Configuration configured, HopSecret mark, Instant now) {
         ConfiguredNodes nodes = ConfiguredNodes.of(configured);

@@ -16,7 +16,7 @@ import org.bolabaden.outrider.fleet.traefik.OutriderOwnedRouters;
 import org.bolabaden.outrider.fleet.traefik.PlannedProxyFiles;
 import org.bolabaden.outrider.support.names.Endpoint;
 
-/** Chooses the small files that Outrider keeps beside the rendered ones. Pure. */
+/** Chooses the small files that Outrider keeps beside the outputs. Pure. */
 final class ProxyFilePlanner {
 
     private final NodeSettings settings;
@@ -53,7 +53,7 @@ final class ProxyFilePlanner {
     }
 
     /**
-     * Adds the routers to the relay for HTTP-01 challenges. They stay as they are while the relay is wanted and does
+     * Adds the routers to the relay for HTTP-01 challenges. They stay as they are while the relay is needed and does
      * not listen.
      */
     ProxyFilePlanner challenges(AcmeChallengeRelayStatus challenges, OptionalInt relayPort) {

@@ -15,7 +15,7 @@ import org.bolabaden.outrider.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.fleet.holders.ClaimRank;
 
 /**
- * The offers of all nodes with the holders' ranks written into them, as the later steps and earlier releases read them.
+ * The routes of all nodes with the holders' ranks written into them, as the later steps and earlier releases read them.
  * Pure.
  */
 record RankedRoutes(ReportedRoutes all, List<ClaimRank> ranks) {
@@ -59,7 +59,7 @@ record RankedRoutes(ReportedRoutes all, List<ClaimRank> ranks) {
                         one.gone()))
                 .toList();
         NodeRoutes next = nodeRoutes.withRoutes(routes).with(nodeRoutes.passed().with(names, stopped));
-        // Unchanged offers keep their object, so that later comparisons succeed by identity.
+        // Unchanged routes keep their object, so that later comparisons succeed by identity.
         return next.equals(nodeRoutes) ? nodeRoutes : next;
     }
 }

@@ -18,7 +18,7 @@ import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
 import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
 
 /**
- * The latest offers of every node, this one included, by all kinds of label. A node that is out of reach keeps its last
+ * The latest routes of every node, this one included, by all kinds of label. A node that is out of reach keeps its last
  * ones. Immutable and pure.
  *
  * <p>So does, for ten minutes, a node that answers but reports nothing of its Traefik. Discovery may be off there, or
@@ -28,7 +28,7 @@ import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
  * @param routes the routes and passthrough names of each node's Traefik
  * @param containers the containers with Outrider's own labels
  * @param nodes the nodes of services.yaml at that time, to recognise those that are renamed later
- * @param withoutOffers since when each such node has answered without offers
+ * @param withoutOffers since when each such node has answered without routes
  * @param longDead the nodes that have been dead for ten minutes
  */
 record ReportedRoutes(
@@ -68,7 +68,7 @@ record ReportedRoutes(
         return all;
     }
 
-    /** Returns the nodes that have answered without offers for too long. */
+    /** Returns the nodes that have answered without routes for too long. */
     Set<NodeName> overdue(Instant now) {
         return overdue(withoutOffers, now);
     }

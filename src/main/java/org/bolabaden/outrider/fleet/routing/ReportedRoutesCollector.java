@@ -30,7 +30,7 @@ import org.bolabaden.outrider.fleet.routing.reports.HostOwnershipTimestampReport
 import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
- * The steps of {@link FleetRoutingCalculator} that find what each node offers, and what it has ceased to offer. Pure.
+ * The steps of {@link FleetRoutingCalculator} that find what each node shares, and what it has ceased to share. Pure.
  */
 record ReportedRoutesCollector(
         FleetRoutingInput input,

@@ -63,7 +63,7 @@ record RoutingDecisionAssembler(
     LocalRoutingReport report(
             LocalRouteClaims own, PassthroughRouting passthrough, GoneNotes gone, HolderReport holders) {
 
-        // The peers keep this node's last offers meanwhile. New ones would lack the leases that it has granted.
+        // The peers keep this node's last routes meanwhile. New ones would lack the leases that it has granted.
         Optional<NodeRoutes> routes =
                 input.recovering() ? Optional.empty() : own.traefik().offers();
         return steps.of(

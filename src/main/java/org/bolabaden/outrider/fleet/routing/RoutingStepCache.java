@@ -9,7 +9,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Spares a decision the steps whose inputs have not changed since the last one. Most news concern few of the
+ * Spares a decision the steps whose inputs have not changed since the last one. Most changes concern few of the
  * steps. One instance serves one decision, and leaves the last one's results as they are.
  */
 final class RoutingStepCache {

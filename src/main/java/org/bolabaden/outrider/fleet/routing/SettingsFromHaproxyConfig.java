@@ -12,7 +12,7 @@ import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.support.files.FileContent;
 
 /**
- * The values that a node without state reads back from the file that it has rendered for HAProxy. The two proxies never
+ * The values that a node without state reads back from its output for HAProxy. The two proxies never
  * load their files at the same moment, so with a new key HAProxy would refuse Traefik's requests in between.
  */
 final class SettingsFromHaproxyConfig {

@@ -15,7 +15,7 @@ import org.bolabaden.outrider.support.time.Deadline;
 
 /**
  * The first seconds of a node that has lost its state directory while its proxies go on serving. Their files have
- * routes, hops and leases that this process does not know yet. So it changes no file and offers its peers nothing until
+ * routes, hops and leases that this process does not know yet. So it changes no file and shares nothing with its peers until
  * it has learnt them again. Thread-safe.
  */
 final class StateDirectoryLossRecovery {

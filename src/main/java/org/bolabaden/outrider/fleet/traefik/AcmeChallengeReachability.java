@@ -20,7 +20,7 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
  * Finds out how an HTTP-01 challenge gets through this node's Traefik to Outrider. Pure.
  *
  * <p>Traefik's own resolver has the highest priority of all, and the redirection of an entry point the next by default.
- * Both lie above what a router in a file may have. So the CA is redirected to HTTPS, where an address list, a login,
+ * Both lie above what a router in a file may have. So the CA is redirected to HTTPS, where an address list, authentication,
  * TLS options or a TCP router may stop it. In that case a TCP router, which comes before every HTTP router, hands the
  * connections of the HTTP entry point to Outrider during the order. That entry point serves nothing but its
  * redirection, which Outrider then sends itself.

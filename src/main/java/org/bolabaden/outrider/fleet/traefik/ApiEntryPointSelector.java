@@ -22,9 +22,9 @@ import org.bolabaden.outrider.support.time.Deadline;
 final class ApiEntryPointSelector {
     private static final List<String> USUAL_SECURE = List.of("websecure", "https");
     private static final List<String> USUAL_PLAIN = List.of("web", "http");
-    // Names that have worked get this many times the patience, since a Traefik that starts on a busy host is slow.
+    // Names that have worked get this many times the timeout, since a Traefik that starts on a busy host is slow.
     private static final int WORKED_BEFORE = 10;
-    // After this many times the patience, a router that Traefik has not loaded is reported.
+    // After this many times the timeout, a router that Traefik has not loaded is reported.
     private static final int PENDING = 4;
 
     private enum Step {

@@ -14,7 +14,7 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikService;
 /**
  * Explains why Outrider's own router is refused although Traefik has loaded it. The API that would name the entry
  * point's middlewares is the one that cannot be read. So the names come from an earlier reading, or else from the
- * guards in the user's files that no router lists.
+ * access middlewares in the user's files that no router lists.
  */
 final class ApiRouterRemedies {
     private ApiRouterRemedies() {}

@@ -95,7 +95,7 @@ public final class DynamicConfigFileReader {
                 .toList();
     }
 
-    /** Returns the files beside the rendered ones that Outrider did not write. */
+    /** Returns the files beside the outputs that Outrider did not write. */
     static List<Path> ofOthers(List<Template> templates) {
         return ofOthers(templates, _ -> {});
     }

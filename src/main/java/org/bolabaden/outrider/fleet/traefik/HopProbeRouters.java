@@ -13,10 +13,10 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * The Traefik routers with which nodes test their connections to each other, in a file of their own.
  *
  * <p>A node sends a TLS ClientHello with a special server name, one for each property to test. If the router
- * {@code :hop:proof} matches, Traefik closes the connection, which means yes; a TLS answer means no. No name leads to
+ * {@code :hop:proof} matches, Traefik closes the connection, which means yes; a TLS response means no. No name leads to
  * an application: {@code :hop:listener} forwards to HAProxy, which takes the ClientHello for a bad request.
  *
- * <p>They are TCP routers, because a login or an address list at the entry point would answer before any HTTP router.
+ * <p>They are TCP routers, because an auth middleware or an address list at the entry point would answer before any HTTP router.
  *
  * @param entryPoints the entry points for clients
  * @param nodes the addresses of all nodes

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 
-/** The files with routers of Outrider's own that lie beside the file that is rendered for Traefik. */
+/** The files with routers of Outrider's own that lie beside the output for Traefik. */
 public enum OutriderOwnedRouterFile {
     API("outrider-api.yaml"),
     CHALLENGES("outrider-acme.yaml"),

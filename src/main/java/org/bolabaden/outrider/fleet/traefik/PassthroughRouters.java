@@ -18,7 +18,7 @@ import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
- * The routers that pass connections through to other nodes, in a file of their own beside the rendered one. Every
+ * The routers that pass connections through to other nodes, in a file of their own beside the output. Every
  * Traefik 3 takes it.
  *
  * <p>The services ask for the PROXY protocol by a key that Traefik has warned of since 3.5.2. Its successor, in a

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The small files that a plan wants beside the rendered ones.
+ * The small files that a plan wants beside the outputs.
  *
  * @param rendered the files that built-in templates render for Traefik
  * @param routers the content of each file; empty if it is to be removed. A file that is not named stays as it is

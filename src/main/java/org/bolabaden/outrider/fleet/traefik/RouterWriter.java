@@ -22,12 +22,12 @@ public interface RouterWriter {
     };
 
     /**
-     * Writes the routers' file beside each rendered one, where it is missing or has another text.
+     * Writes the routers' file beside each output, where it is missing or has another text.
      *
      * @throws IOException if it cannot be written, or Traefik would refuse it; the file is then as it was
      */
     void keep(List<Path> rendered, OutriderOwnedRouters routers) throws IOException;
 
-    /** Removes the file from beside each rendered one, where it exists. */
+    /** Removes the file from beside each output, where it exists. */
     void remove(List<Path> rendered, OutriderOwnedRouterFile file) throws IOException;
 }

@@ -18,7 +18,7 @@ import org.bolabaden.outrider.support.tls.TrustAllManager;
 
 /** Reaches the API of a Traefik that has only {@code api: {}}, through a router of Outrider's own. Not thread-safe. */
 final class TraefikApiRouterClient {
-    // The pause after a refused request. A login or a ban list counts refusals, so they are not repeated every second.
+    // The pause after a refused request. An auth server or a ban list counts refusals, so they are not repeated every second.
     private static final Duration AFTER_REFUSAL = Duration.ofSeconds(15);
 
     // After this many polls with an aborted TLS handshake, the file with Outrider's API router is written anyway. A

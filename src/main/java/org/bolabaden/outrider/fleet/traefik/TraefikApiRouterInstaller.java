@@ -12,10 +12,10 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 
 /**
- * Keeps the {@link ApiRouterFile} beside the rendered file, at the {@link ApiEntryPointSelector}. Not thread-safe.
+ * Keeps the {@link ApiRouterFile} beside the output, at the {@link ApiEntryPointSelector}. Not thread-safe.
  *
  * <p>Traefik reads no file of a directory if it may not read one of them, and one that starts then never looks again.
- * So the file is always as readable as the rendered file; it holds no secret.
+ * So the file is always as readable as the output; it holds no secret.
  */
 final class TraefikApiRouterInstaller {
     // The time that Traefik gets to load the router file. It waits for 2 s before it reads a directory that has changed

@@ -24,7 +24,7 @@ import org.bolabaden.outrider.support.tls.SystemTrustManager;
 final class TraefikHttpClient {
     private static final int TIMEOUT_MILLIS = 2_000;
     private static final Duration WHOLE = Duration.ofSeconds(5);
-    // The largest answer holds some 150,000 lines of metrics: more than a thousand services with all their codes and
+    // The largest response holds some 150,000 lines of metrics: more than a thousand services with all their codes and
     // methods.
     private static final int MAX = 32 << 20;
 

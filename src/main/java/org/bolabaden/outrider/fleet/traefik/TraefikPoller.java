@@ -113,7 +113,7 @@ public final class TraefikPoller implements Stage {
      *
      * @param files supplies Outrider's present configuration
      * @param writer takes Outrider's own router to the API
-     * @param rateLimiter the budget of this node's Traefik
+     * @param rateLimiter the rate limiter of this node's Traefik
      */
     public TraefikPoller(
             Supplier<Configuration> files,
@@ -141,7 +141,7 @@ public final class TraefikPoller implements Stage {
                         .reason(bug.toString())));
     }
 
-    /** Returns the budget to which all requests to this node's Traefik are charged. */
+    /** Returns the rate limiter to which all requests to this node's Traefik are charged. */
     public TraefikProbeRateLimiter rateLimiter() {
         return rateLimiter;
     }
@@ -204,7 +204,7 @@ public final class TraefikPoller implements Stage {
     }
 
     private Duration turnAndAnswer() {
-        // Other threads wake this one for their readings, which brings no poll before its turn.
+        // Other threads wake this one for their readings, which brings no poll before it is due.
         boolean polls = nextTurn.hasPassed();
         responseDue = Optional.of(Deadline.after(OVERDUE));
         Duration pause = polls ? turn() : Duration.ZERO;
@@ -256,7 +256,7 @@ public final class TraefikPoller implements Stage {
             readAndPublish(now);
         }
         if (due) {
-            // After a rest, the next look tries a Traefik that has failed again.
+            // After a rest, the next poll tries a Traefik that has failed again.
             nextPaced =
                     resting ? began : began.plus(BETWEEN_LOOKS.multipliedBy(3).dividedBy(2));
             reader.api().ifPresent(discovery::ask);
@@ -295,8 +295,8 @@ public final class TraefikPoller implements Stage {
     }
 
     /**
-     * Reads Traefik and publishes the result. The planner gets it first, so that a fault in discovery cannot hide a
-     * login from it.
+     * Reads Traefik and publishes the result. The planner gets it first, so that a fault in discovery cannot hide an
+     * auth middleware from it.
      */
     private void readAndPublish(Configuration now) {
         URI edge = edge(now);

@@ -29,7 +29,7 @@ record TraefikServiceCounters(Map<String, OfService> services, Map<String, Respo
     static final Set<String> RELEVANT = Stream.concat(WANTED.stream(), TraefikRequestCounts.METRICS.stream())
             .collect(Collectors.toUnmodifiableSet());
 
-    // Rendered files reach Traefik through its file provider.
+    // Outputs reach Traefik through its file provider.
     private static final String PROVIDER = "@file";
 
     TraefikServiceCounters {

@@ -8,7 +8,7 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 /**
  * What is known of the Traefik on this node after one poll.
  *
- * @param files what the user's files beside the rendered one define
+ * @param files what the user's files beside the output define
  * @param running what its API showed last, with the TLS options of the files; empty if it never answered
  * @param version its release; empty if not known
  */

@@ -86,7 +86,7 @@ final class TraefikSnapshotReader {
         try {
             search.confine(settings, last.get().running().orElseThrow());
         } catch (IOException unwritable) {
-            // The next reading tries again. The rendered file lies in the same directory, and its writer reports this.
+            // The next reading tries again. The output lies in the same directory, and its writer reports this.
         }
     }
 

@@ -19,7 +19,7 @@ import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /**
- * One of the user's files in Traefik's dynamic directory, as far as the verdict needs it.
+ * One of the user's files in Traefik's dynamic directory, as far as the overview needs it.
  *
  * @param hosts the hosts that its routers name; none if the file is a Go template, whose result is not known
  * @param brokenLine the line at which the file is no valid YAML or TOML; 0 if the parser names none

@@ -71,7 +71,7 @@ public final class FollowedCheckFilter implements ProbeListener, Stage {
         return backend.followed().map(FollowedServer::checking).orElse(FollowedServer.Checking.AS_WRITTEN);
     }
 
-    /** Takes what HAProxy says of its servers now, and returns those whose news is worth a check. */
+    /** Takes what HAProxy says of its servers now, and returns those whose change is worth a check. */
     public synchronized List<BackendId> reported(Map<BackendId, HaproxyServerReport> all) {
         Map<BackendId, HaproxyServerReport> before = reports;
         reports = all;

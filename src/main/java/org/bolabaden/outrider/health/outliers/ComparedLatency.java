@@ -42,7 +42,7 @@ record ComparedLatency(double own, double copy) {
         return 2 * copy + 0.3;
     }
 
-    /** Returns false if no request may be sent, or a login would answer it. */
+    /** Returns false if no request may be sent, or access control would answer it. */
     static boolean canTell(HealthyUndrainedBackends healthy) {
         return FrontPageProbeResults.canCompare(healthy)
                 && healthy.service().route().stream().allMatch(route -> route.guard() == AuthMiddlewarePresence.NONE);

@@ -126,7 +126,7 @@ final class LatencyTrend {
         return outgrowsTimeout() ? Optional.of(low) : Optional.empty();
     }
 
-    /** The line bends where clients give up. Late answers before that tell a queue from a frozen copy. */
+    /** The line bends where clients give up. Late responses before that tell a queue from a frozen copy. */
     private boolean outgrowsTimeout() {
         Reading last = readings.getLast();
         return 4 * last.outcomes().unanswered() >= last.outcomes().requests()

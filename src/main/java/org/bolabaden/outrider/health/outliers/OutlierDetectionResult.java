@@ -37,7 +37,7 @@ public record OutlierDetectionResult(
         sharedLately = Set.copyOf(sharedLately);
     }
 
-    /** Returns an event for each spillover that has started or ended since the earlier findings. */
+    /** Returns an event for each spillover that has started or ended since the earlier result. */
     Stream<Event> spilloverSince(OutlierDetectionResult before) {
         return Stream.concat(shares.keySet().stream(), before.shares.keySet().stream())
                 .distinct()

@@ -42,7 +42,7 @@ import org.bolabaden.outrider.support.observe.TimerCoalescer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks at the proxies' counters once a second on a thread of its own, and keeps an {@link OutlierDetector} for each
+ * Reads the proxies' counters once a second on a thread of its own, and keeps an {@link OutlierDetector} for each
  * site that has clients. The weights of a pool with many clients follow each reading of HAProxy.
  */
 public final class OutlierDetectionStage implements Stage, DiagnosticsProvider {
@@ -262,11 +262,11 @@ public final class OutlierDetectionStage implements Stage, DiagnosticsProvider {
                 inputs.health().answeredClient(counted.backends().iterator().next(), traefikMovedAt);
             }
         }
-        // The reading may have waited for this turn.
+        // The reading may have waited for this iteration.
         traefikMovedAt = grown.isEmpty() ? traefikMovedAt : Instant.now().minus(PACE);
     }
 
-    /** A guard that fails keeps its clients out, so they move only to copies whose guards have the same names. */
+    /** Access control that fails keeps its clients out, so they move only to copies whose middlewares have the same names. */
     private void suspectMiddlewares(Set<String> routers, BackendsInRotation rotation, Instant now) {
         if (routers.isEmpty()) {
             return;

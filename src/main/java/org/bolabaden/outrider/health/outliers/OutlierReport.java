@@ -21,7 +21,7 @@ import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.FaultTracker.Changes;
 
-/** The findings of outlier detection at one moment, and their form for plans, events and {@code status}. Pure. */
+/** The results of outlier detection at one moment, and their form for plans, events and {@code status}. Pure. */
 record OutlierReport(
         Map<BackendId, OutlierState> suspicions,
         Map<ServiceName, SiteWideErrorRate> failing,

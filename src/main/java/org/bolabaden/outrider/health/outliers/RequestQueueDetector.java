@@ -11,7 +11,7 @@ import org.bolabaden.outrider.health.weights.LocalQueueingEvidence.Finding;
  *
  * <p>Traefik counts a request only when it has ended, and cannot tell a wait from a heavy page or a long poll. So long
  * times only raise a suspicion. A {@link ComparedLatency} decides: a queue also holds up Outrider's request, and the
- * same request shows whether another copy has room. Where the front page is not in the queue, or a login answers first,
+ * same request shows whether another copy has room. Where the front page is not in the queue, or access control answers first,
  * {@link LatencyTrend} finds the queue some seconds later.
  */
 final class RequestQueueDetector {

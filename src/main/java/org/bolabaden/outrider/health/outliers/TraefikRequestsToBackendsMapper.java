@@ -18,7 +18,7 @@ import org.bolabaden.outrider.support.observe.ResponseCounts;
  * Tells which backends had the requests that Traefik has counted since its last reading. Time is an argument.
  *
  * <p>Traefik counts by pool, and both its file and its counters lag behind the plan. So a backend that the plan has
- * taken out stays a member of its pool for one more reading. Otherwise its last failures would be blamed on its healthy
+ * taken out stays in its pool for one more reading. Otherwise its last failures would be blamed on its healthy
  * copy.
  */
 final class TraefikRequestsToBackendsMapper {

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.health.probe;
 
 import org.bolabaden.outrider.health.ratelimit.TraefikProbeRateLimiter;
 
-/** The budget to which a check is charged, and how long the check may wait for its turn. */
+/** The rate limiter to which a check is charged, and how long the check may wait for its turn. */
 public record CheckThrottlePolicy(TraefikProbeRateLimiter rateLimiter, Urgency urgency) {
     /** The kinds of waiting check, in the order in which they start. */
     public enum Urgency {

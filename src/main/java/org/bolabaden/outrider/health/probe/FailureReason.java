@@ -25,7 +25,7 @@ public record FailureReason(Kind kind, String detail) {
     /** The check chooses by role, and the backend has answered that it has another. */
     public static final FailureReason STANDBY = new FailureReason(Kind.ABSENT, "standby");
 
-    /** The backend has given that answer to HAProxy's own check. */
+    /** The backend has given that response to HAProxy's own check. */
     public static final FailureReason STANDBY_IN_HAPROXY = new FailureReason(Kind.ABSENT, "standby_in_haproxy");
 
     /** An operator has put the server of a followed HAProxy into maintenance. */
@@ -47,7 +47,7 @@ public record FailureReason(Kind kind, String detail) {
         /** No TCP connection within the timeout. */
         public static final Kind CONNECT_TIMEOUT = new Kind("connect_timeout");
 
-        /** Connected, but no complete answer within the timeout. */
+        /** Connected, but no complete response within the timeout. */
         public static final Kind RESPONSE_TIMEOUT = new Kind("response_timeout");
 
         /** A response with another status than expected; the detail is the status. */

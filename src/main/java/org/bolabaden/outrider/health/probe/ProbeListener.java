@@ -38,7 +38,7 @@ public interface ProbeListener {
      * called again every second.
      *
      * @param doubted whether the check was requested outside the schedule
-     * @return the budget of the edge that the check goes through; empty if it has none
+     * @return the rate limit of the edge that the check goes through; empty if it has none
      */
     default Optional<CheckThrottlePolicy> charge(Backend backend, boolean doubted) {
         return Optional.empty();

@@ -60,7 +60,7 @@ public record ProbeResult(
      * @param connect TCP handshake
      * @param tls TLS handshake
      * @param firstByte from the request sent to the first byte of the response
-     * @param total from start to verdict
+     * @param total from start to result
      */
     public record Timings(long dns, long connect, long tls, long firstByte, long total) {}
 

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * What a check saw of the peer besides its verdict.
+ * What a check saw of the peer besides its outcome.
  *
  * @param certificateExpiry until when the peer's certificate is valid; empty without TLS
  * @param said one short printable line: the output of the check's command, or the results of a combined check; else

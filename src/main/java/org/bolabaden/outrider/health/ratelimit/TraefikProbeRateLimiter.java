@@ -5,7 +5,7 @@ import java.util.function.LongSupplier;
 import org.bolabaden.outrider.support.observe.ObservableValue;
 
 /**
- * The one budget for all that this node asks of one edge. Thread-safe, and never blocks.
+ * The one rate limit for all that this node asks of one edge. Thread-safe, and never blocks.
  *
  * <p>A proxy signs a handshake even if its client has left. Checks that time out and are repeated can therefore keep a
  * proxy overloaded for ever. Two limits prevent that:
@@ -13,12 +13,12 @@ import org.bolabaden.outrider.support.observe.ObservableValue;
  * <ul>
  *   <li>Only a {@linkplain #window few} handshakes are under way at once, so a client never waits behind many.
  *   <li>When the edge keeps a connection waiting, all requests take {@linkplain #spend turns}, with a pause of twice
- *       that wait between them. The pause halves every two seconds, and shrinks with each prompt answer. A prompt edge
+ *       that wait between them. The pause halves every two seconds, and shrinks with each prompt response. A prompt edge
  *       has no pause.
  * </ul>
  *
  * <p>Waits are counted without the round trips and without the application's time for a page. A distant node or a
- * slow application thus shrinks no budget.
+ * slow application thus lowers no limit.
  */
 public final class TraefikProbeRateLimiter {
     // A Traefik that has used up its CPU quota stands still for less than 100 ms. A longer wait is a queue.
@@ -30,7 +30,7 @@ public final class TraefikProbeRateLimiter {
     private static final long MAX_WAIT = Duration.ofSeconds(3).toNanos();
     private static final long HALF_LIFE = Duration.ofSeconds(2).toNanos();
     private static final double AFTER_PROMPT_RESPONSE = 0.8;
-    // A late response or a timeout counts for this long, which covers the pause between two greetings and a late
+    // A late response or a timeout counts for this long, which covers the pause between two probes and a late
     // response.
     private static final long MEMORY = Duration.ofSeconds(8).toNanos();
     private static final int LATE_RESPONSES_UNTIL_SLOW = 3;
@@ -64,7 +64,7 @@ public final class TraefikProbeRateLimiter {
         }
     }
 
-    /** Creates the budget of an edge of which nothing is known. */
+    /** Creates the rate limiter of an edge of which nothing is known. */
     public TraefikProbeRateLimiter(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
         long longAgo = nanoTime.getAsLong() - MEMORY;
@@ -118,7 +118,7 @@ public final class TraefikProbeRateLimiter {
         }
         shrink(waited, now);
         if (waited >= LATE) {
-            // Answers that have waited together count once, so that one stop of a proxy does not make it slow.
+            // Responses that have waited together count once, so that one stop of a proxy does not make it slow.
             boolean separate = now - waited - lateAt.get() >= 0;
             lateResponses = answersLate() ? Math.min(lateResponses + (separate ? 1 : 0), LATE_RESPONSES_UNTIL_SLOW) : 1;
             lateAt.set(now);

@@ -31,17 +31,17 @@ public final class TraefikProbeRateLimiters {
         byAddress = next;
     }
 
-    /** Returns the budget of this node's Traefik. */
+    /** Returns the rate limiter of this node's Traefik. */
     public TraefikProbeRateLimiter own() {
         return own;
     }
 
-    /** Returns the budget of the Traefik at that address; empty if no discovered name is reached there. */
+    /** Returns the rate limiter of the Traefik at that address; empty if no discovered name is reached there. */
     public Optional<TraefikProbeRateLimiter> at(Endpoint edge) {
         return Optional.ofNullable(byAddress.get(edge));
     }
 
-    /** Returns the budget of the Traefik that has an entry point at that address, whatever its port. */
+    /** Returns the rate limiter of the Traefik that has an entry point at that address, whatever its port. */
     public TraefikProbeRateLimiter ofHost(Endpoint entryPoint) {
         return at(entryPoint)
                 .or(() -> byAddress.entrySet().stream()
@@ -51,7 +51,7 @@ public final class TraefikProbeRateLimiters {
                 .orElseGet(() -> new TraefikProbeRateLimiter(System::nanoTime));
     }
 
-    /** Returns the budget of that node's Traefik. One that has no discovered name counts as prompt. */
+    /** Returns the rate limiter of that node's Traefik. One that has no discovered name counts as prompt. */
     public TraefikProbeRateLimiter of(NodeName node) {
         return Objects.requireNonNullElseGet(byNode.get(node), () -> new TraefikProbeRateLimiter(System::nanoTime));
     }

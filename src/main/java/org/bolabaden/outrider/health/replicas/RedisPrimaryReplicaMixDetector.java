@@ -67,7 +67,7 @@ public final class RedisPrimaryReplicaMixDetector implements Stage, DiagnosticsP
     }
 
     /**
-     * Creates a watch that knows no pool yet.
+     * Creates a detector that knows no pool yet.
      *
      * @param written the registry of the user's files, since only there a line can be added
      * @param prober makes one check

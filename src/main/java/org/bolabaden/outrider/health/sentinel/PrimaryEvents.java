@@ -20,7 +20,7 @@ public final class PrimaryEvents {
 
     private PrimaryEvents() {}
 
-    /** Returns the events for a failover or conflict that a signal began or ended, before a decision is in force. */
+    /** Returns the events for a failover or conflict that an observation began or ended, before a decision is in force. */
     public static List<Event> seen(PrimaryTracker.Step step) {
         PrimaryState after = step.after();
         ServiceName service = after.tracked().service();

@@ -95,9 +95,9 @@ public final class PrimaryTracker {
     }
 
     /**
-     * Passes a signal to its service's detector.
+     * Passes an observation to its service's state.
      *
-     * @return the detector before and after the signal; empty if the service is not tracked
+     * @return the state before and after the observation; empty if the service is not tracked
      */
     public Optional<Step> accept(SentinelObservationMessage message) {
         return change(message.service(), state -> state.next(message.observation()));
@@ -125,15 +125,15 @@ public final class PrimaryTracker {
         return Optional.of(new Step(before, after));
     }
 
-    /** Returns the present state of all detectors. */
+    /** Returns the present state of all states. */
     public Snapshot snapshot() {
         return new Snapshot(finders);
     }
 
-    /** One service's detector before and after a signal. */
+    /** One service's state before and after an observation. */
     public record Step(PrimaryState before, PrimaryState after) {
         /**
-         * Returns true if the signal changed something to act on: the saved decision, the primary in use, or whether
+         * Returns true if the observation changed something to act on: the saved decision, the primary in use, or whether
          * the servers need fast polling.
          */
         public boolean matters() {
@@ -144,7 +144,7 @@ public final class PrimaryTracker {
         }
     }
 
-    /** The detectors of all services with a primary, at one moment. */
+    /** The states of all services with a primary, at one moment. */
     public record Snapshot(Map<ServiceName, PrimaryState> finders) {
         public Snapshot {
             finders = Map.copyOf(finders);

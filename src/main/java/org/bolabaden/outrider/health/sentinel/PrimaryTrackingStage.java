@@ -45,7 +45,7 @@ import org.bolabaden.outrider.support.observe.TimerCoalescer;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**
- * Keeps track of the primary of each service that has one. Signals are processed on the event loop, where they cost
+ * Keeps track of the primary of each service that has one. Observations are processed on the event loop, where they cost
  * microseconds. The resulting decisions come into force on the stage's own thread, which never waits for the disk. That
  * thread always takes the latest state of everything, so no queue can fill.
  */
@@ -181,7 +181,7 @@ public final class PrimaryTrackingStage implements Stage, DiagnosticsProvider {
         return true;
     }
 
-    /** Processes one signal of a Sentinel or Redis server. Never blocks; any thread may call it. */
+    /** Processes one observation of a Sentinel or Redis server. Never blocks; any thread may call it. */
     public void heard(SentinelObservationMessage message) {
         quietFrom.put(message.service(), Deadline.after(QUIET));
         if (!(message.observation() instanceof SentinelObservation.Viewed
@@ -347,7 +347,7 @@ public final class PrimaryTrackingStage implements Stage, DiagnosticsProvider {
         return inForce.urgent().isEmpty() ? TimerCoalescer.pause(CALM) : URGENT;
     }
 
-    /** Returns true if answers keep all timeouts running, and no warning waits for its time. */
+    /** Returns true if responses keep all timeouts running, and no warning waits for its time. */
     private boolean isAtRest() {
         return inForce.urgent().isEmpty()
                 && warnings.isEmpty()

@@ -22,11 +22,11 @@ import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.FaultTracker;
 
 /**
- * Warns of problems that last for a while: no primary is proven, no majority of the Sentinels is heard, or a Sentinel
- * disagrees. Each problem is reported once. Confined to one thread.
+ * Warns of faults that last for a while: no primary is proven, no majority of the Sentinels is heard, or a Sentinel
+ * disagrees. Each fault is reported once. Confined to one thread.
  */
 public final class PrimaryWarnings {
-    // An unknown primary is reported after this time; connecting and the first answers take under a second.
+    // An unknown primary is reported after this time; connecting and the first responses take under a second.
     static final Duration UNKNOWN = Duration.ofSeconds(3);
     static final Duration NO_QUORUM = Duration.ofSeconds(3);
     // A disagreement is reported after this time; Sentinels exchange their configuration every 2 s.
@@ -36,7 +36,7 @@ public final class PrimaryWarnings {
     private final FaultTracker<List<Object>> reported = new FaultTracker<>();
     private final FaultTracker<ServiceName> minReplicasReported = new FaultTracker<>();
 
-    /** A present problem, with the event that reports it once it has lasted for {@code limit}. */
+    /** A present fault, with the event that reports it once it has lasted for {@code limit}. */
     private record Wrong(Duration limit, Event event) {}
 
     /**
@@ -74,7 +74,7 @@ public final class PrimaryWarnings {
         return events;
     }
 
-    /** Returns true if the last look found no problem, however new. */
+    /** Returns true if the last check found no fault, however new. */
     boolean isEmpty() {
         return since.isEmpty();
     }

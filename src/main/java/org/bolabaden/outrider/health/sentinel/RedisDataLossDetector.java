@@ -18,7 +18,7 @@ import org.bolabaden.outrider.support.observe.FaultTracker;
 /**
  * Warns of a primary without persistence, and reports each restart of a primary. A primary that is back before the
  * Sentinels call it down stays the primary, and its replicas replace their data with whatever it has loaded. One thread
- * may look; any thread may read the losses.
+ * may check; any thread may read the losses.
  */
 final class RedisDataLossDetector {
     // Nothing tells Outrider that the data was restored, so the status shows a loss for this long.

@@ -23,7 +23,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
  *
  * <p>Where a check {@linkplain HaproxyServerReport.Question#PERHAPS_ROLE may ask for anything}, the first clear sight
  * decides. One server that passes beside others that decline is a primary. Several that pass are a pool, such as
- * Galera, which stays one when its members fail.
+ * Galera, which stays one when its servers fail.
  */
 final class PrimaryStandbyServiceDetector {
     // During a switchover, the last checks of two servers may both have passed.

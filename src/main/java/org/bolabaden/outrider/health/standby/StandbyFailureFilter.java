@@ -42,7 +42,7 @@ public final class StandbyFailureFilter implements ProbeListener, Stage {
     private int fall = 1;
 
     /**
-     * Creates a watch that knows no service yet.
+     * Creates a filter that knows no service yet.
      *
      * @param prober makes one check beside the schedule
      */

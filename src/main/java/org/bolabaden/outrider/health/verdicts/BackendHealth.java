@@ -155,7 +155,7 @@ public record BackendHealth(
      * Counts the changes of a backend's verdict.
      *
      * @param up the changes to up
-     * @param down the changes to down, except from held, which is not news
+     * @param down the changes to down, except from held, which is no event
      */
     public record Transitions(long up, long down) {
         static final Transitions NONE = new Transitions(0, 0);

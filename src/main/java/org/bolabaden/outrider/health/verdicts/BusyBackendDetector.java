@@ -41,7 +41,7 @@ final class BusyBackendDetector {
     private final InstantSource clock;
     private final Map<BackendId, BackendHealth> health;
     private final Map<BackendId, Answer> responses = new ConcurrentHashMap<>();
-    // When each backend last passed a patient check within seconds.
+    // When each backend last passed a check with a long timeout within seconds.
     private final Map<BackendId, Instant> queuedAt = new ConcurrentHashMap<>();
     private final Set<BackendId> awaited = ConcurrentHashMap.newKeySet();
     private final ObservableValue<Set<BackendId>> busy = new ObservableValue<>(Set.of());

@@ -48,7 +48,7 @@ public final class HealthEvents {
     }
 
     /**
-     * Returns the event for a copy that its node no longer offers; empty if a health check has reported its absence.
+     * Returns the event for a copy that its node no longer reports; empty if a health check has reported its absence.
      */
     public Optional<Event> withdrawn(BackendId id) {
         return Optional.of(statuses.getOrDefault(id, Status.UNVERIFIED))

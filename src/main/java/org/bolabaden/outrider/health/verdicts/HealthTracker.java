@@ -39,7 +39,7 @@ import org.bolabaden.outrider.support.observe.MemoizedResult;
 /**
  * Keeps the health of every backend that the registry lists, and tells one listener of every change of a verdict.
  *
- * <p>Results arrive on the probe loop's thread, one at a time; answers of witnesses and {@link #replace} may come from
+ * <p>Results arrive on the probe loop's thread, one at a time; responses of witnesses and {@link #replace} may come from
  * others, and wait for each other. Readers see each backend whole and never wait: all of them swap immutable values in
  * a concurrent map.
  */

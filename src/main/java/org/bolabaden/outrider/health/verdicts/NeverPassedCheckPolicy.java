@@ -7,7 +7,7 @@ import org.bolabaden.outrider.health.probe.ProbeResult;
 
 /**
  * Decides how much a failed check counts against a serving backend. A check that has never passed for any backend of
- * its service may ask the wrong request: another path, plain HTTP to a TLS port, a page behind a login. So it takes
+ * its service may send the wrong request: another path, plain HTTP to a TLS port, a page behind a login. So it takes
  * out no backend that answers in any way, while a backend that refuses the connection is still taken out. Pure.
  *
  * @param proven whether the check, as now configured, has passed for one of the service's backends

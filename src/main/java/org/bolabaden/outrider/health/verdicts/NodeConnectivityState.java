@@ -8,7 +8,7 @@ import java.time.Instant;
  *
  * <pre>
  *              a silent failure            a backend is suspected, and 1 s without a response
- *  Working ─────────────────────► Asking ──────────────────────────────────────────────────► Isolated
+ *  Working ─────────────────────► Probing ─────────────────────────────────────────────────► Isolated
  *     ▲                              │                                                           │
  *     └──────────────────────────────┴───────────────── a host answered ─────────────────────────┘
  * </pre>

@@ -20,7 +20,7 @@ public interface ReachabilityCheck {
 
     /**
      * Requests a test of this node's network by probing reference hosts, such as peers and gateways, and some other
-     * backends ({@link HealthTracker#others}). Answers go to {@link HealthTracker#onReachable}. It is called often
+     * backends ({@link HealthTracker#others}). Responses go to {@link HealthTracker#onReachable}. It is called often
      * while a backend does not answer, so implementations must batch the calls.
      */
     void ask();

@@ -14,7 +14,7 @@ import org.bolabaden.outrider.health.probe.ProbeResult;
  * @param heard when the first response came: the connection, or the refusal
  */
 public record ReachabilityEvidence(String from, Instant asked, Instant heard) {
-    // Linux resends the first SYN after this time, so an earlier answer was to the first attempt.
+    // Linux resends the first SYN after this time, so an earlier response was to the first attempt.
     private static final Duration RESENT = Duration.ofSeconds(1);
 
     /**

@@ -27,7 +27,7 @@ import org.bolabaden.outrider.support.time.Deadline;
  */
 public final class ReachabilityProber implements ReachabilityCheck, Stage {
     private static final Duration LOOK = Duration.ofSeconds(10);
-    // The worker counts as stuck if one round of its loop takes longer. Normally it waits ten seconds and works for
+    // The worker counts as stuck if one iteration of its loop takes longer. Normally it waits ten seconds and works for
     // milliseconds.
     private static final Duration MAX_TURN = Duration.ofMinutes(1);
     // Requests to ask other hosts are batched for this time. TimeoutStreak.PROMPT relies on it.

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.health.verdicts;
 import java.time.Instant;
 
 /**
- * The finding that this node seems to be cut off from all others.
+ * The suspicion that this node seems to be cut off from all others.
  *
  * @param since when the last other host fell silent
  * @param reason one line for operators that names the hosts that did not answer

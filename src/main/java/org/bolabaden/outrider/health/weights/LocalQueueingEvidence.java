@@ -9,7 +9,7 @@ package org.bolabaden.outrider.health.weights;
 public record LocalQueueingEvidence(Finding finding, String evidence, Spread spread) {
     public static final LocalQueueingEvidence UNWATCHED = new LocalQueueingEvidence(Finding.UNWATCHED, "");
 
-    /** Creates the finding for a pool whose proxy goes by the weights. */
+    /** Creates the evidence for a pool whose proxy goes by the weights. */
     public LocalQueueingEvidence(Finding finding, String evidence) {
         this(finding, evidence, Spread.BY_WEIGHT);
     }

@@ -26,7 +26,7 @@ record PoolRequestTotals(
     /**
      * Returns one server's part. It counts by its share, since that is where shed clients would go.
      *
-     * @param timed false if the server's time is no yardstick
+     * @param timed false if the server's time is no baseline
      * @param min the time with which it counts at least
      * @param max the time with which it counts at most
      */

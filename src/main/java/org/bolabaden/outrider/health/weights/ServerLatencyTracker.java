@@ -12,7 +12,7 @@ final class ServerLatencyTracker {
     private static final double SAMPLES = 15;
     private static final double USUAL_MEMORY = 600;
     private static final int SCATTER_READINGS = 100;
-    // The least evidence of slowness: so many slow readings, in which clients have lost so many yardsticks, and so
+    // The least evidence of slowness: so many slow readings, in which clients have lost so many times the peers' limit, and so
     // many seconds. The first two grow with the scatter.
     private static final double SLOW_READINGS = 2;
     private static final double CERTAINTY = 15;

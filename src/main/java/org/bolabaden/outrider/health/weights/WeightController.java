@@ -52,7 +52,7 @@ public final class WeightController {
     private static final double TRICKLE_RATE = 0.8;
     private static final double MIN_TRICKLE = 0.02;
     private static final double MAX_TRICKLE = 0.25;
-    // Errors are often quick. So the time of a server that gives this much more of them than another is no yardstick.
+    // Errors are often quick. So the time of a server that gives this much more of them than another is no baseline.
     private static final double MORE_ERRORS = 0.25;
     // Fewer errors cost a server no weight.
     private static final double NOTABLE_ERRORS = 0.03;
@@ -93,9 +93,9 @@ public final class WeightController {
     public record Rules(Optional<Percent> slowFloor, boolean errors) {}
 
     /**
-     * Takes what has happened since the last step. A server that is not among the members starts afresh when it returns.
+     * Takes what has happened since the last step. A server that is not among the samples starts afresh when it returns.
      *
-     * @param ejected the servers that are no members because outlier detection has ejected them
+     * @param ejected the servers that have no sample because outlier detection has ejected them
      * @param delay how long the proxy takes to apply a weight
      */
     public PoolWeightAdjustments step(

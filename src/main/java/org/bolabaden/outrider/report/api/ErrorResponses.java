@@ -31,7 +31,7 @@ class ErrorResponses {
     }
 
     /**
-     * Delays the refusal without blocking a thread, so that a client that keeps guessing tokens gets one answer a
+     * Delays the refusal without blocking a thread, so that a client that keeps guessing tokens gets one response a
      * second on each connection.
      */
     @ServerExceptionMapper

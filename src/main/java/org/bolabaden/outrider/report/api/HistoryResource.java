@@ -32,7 +32,7 @@ import org.bolabaden.outrider.report.stages.Stages;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
-/** The API routes for the overall verdict, past incidents and uptime. */
+/** The API routes for the overview, past incidents and uptime. */
 @Path("/api/v1")
 @Produces(MediaType.APPLICATION_JSON)
 @Tag(name = "History Resource")
@@ -57,7 +57,7 @@ public class HistoryResource {
         this.stages = stages;
     }
 
-    /** Returns the overall verdict in one sentence, and its causes. */
+    /** Returns the overview in one sentence, and its causes. */
     @GET
     @Path("/overview")
     public OverviewJson overview() {

@@ -100,7 +100,7 @@ public final class OpenApiDefaultsFilter implements OASFilter {
     }
 
     /**
-     * The scanner takes an {@code Optional} for a field that may be null. Answers leave such a field out, and have all
+     * The scanner takes an {@code Optional} for a field that may be null. Responses leave such a field out, and have all
      * others.
      */
     private static void describeAbsence(Schema record, boolean hasAllOthers) {

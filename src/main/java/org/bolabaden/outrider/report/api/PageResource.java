@@ -43,7 +43,7 @@ public class PageResource {
         document = named("index.html").content().replace("<style></style>", "<style>" + style + "</style>");
     }
 
-    /** Returns the page with the verdict already in it, for the first paint and for browsers without scripts. */
+    /** Returns the page with the overview already in it, for the first paint and for browsers without scripts. */
     @GET
     @Produces(MediaType.TEXT_HTML)
     @Operation(hidden = true)

@@ -19,7 +19,7 @@ import org.bolabaden.outrider.support.observe.MemoizedResult;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the long polls of peers that want to learn at once when this node's offered routes change. The requests wait
+ * Holds the long polls of peers that want to learn at once when this node's routes change. The requests wait
  * here before they enter the {@code GetRequestConcurrencyLimit}, so that they hold neither a thread nor another
  * client's turn.
  */
@@ -46,7 +46,7 @@ class PeerRouteLongPollHandler {
     }
 
     /**
-     * Continues a request at once, unless it is a long poll from a peer that already knows this node's offers. Call it
+     * Continues a request at once, unless it is a long poll from a peer that already knows this node's routes. Call it
      * on the request's event loop.
      */
     void await(HttpServerRequest request, Runnable next) {
@@ -78,7 +78,7 @@ class PeerRouteLongPollHandler {
     }
 
     /**
-     * Returns the ETag of this node's report to its peers. It ends in a hash of the offered routes and of which are
+     * Returns the ETag of this node's report to its peers. It ends in a hash of the routes and of which are
      * healthy, so that a long poll can tell whether the peer already knows both.
      */
     static String tag(String content, NodeReport report) {

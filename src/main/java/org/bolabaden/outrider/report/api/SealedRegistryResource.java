@@ -33,7 +33,7 @@ public class SealedRegistryResource {
         this.authentication = authentication;
     }
 
-    /** Returns the sealed registry to a peer whose edition is older than this node's. */
+    /** Returns the sealed registry to a peer whose version is older than this node's. */
     @GET
     @Blocking
     @Produces(MediaType.TEXT_PLAIN)

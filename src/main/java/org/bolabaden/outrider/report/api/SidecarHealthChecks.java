@@ -83,7 +83,7 @@ class SidecarHealthChecks {
                 .build();
     }
 
-    /** Reports the state of the rendered files. The check always passes, because the last good files keep serving. */
+    /** Reports the state of the outputs. The check always passes, because the last good files keep serving. */
     @Readiness
     HealthCheck outputs() {
         return () -> {

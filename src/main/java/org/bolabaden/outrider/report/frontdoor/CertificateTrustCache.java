@@ -9,7 +9,7 @@ import org.bolabaden.outrider.support.files.FileAttributesFingerprint;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**
- * Remembers which certificate chains a known authority has signed, since finding that out reads files. Not thread-safe.
+ * Remembers which certificate chains a known CA has signed, since finding that out reads files. Not thread-safe.
  */
 final class CertificateTrustCache {
     private static final Duration KEPT = Duration.ofMinutes(10);
@@ -20,9 +20,9 @@ final class CertificateTrustCache {
     private Deadline outdated = Deadline.after(KEPT);
 
     /**
-     * Sets the files with the user's authorities. All answers are forgotten if a file has changed, or they are old.
+     * Sets the files with the user's CAs. All results are forgotten if a file has changed, or they are old.
      *
-     * @return true if the responses were forgotten
+     * @return true if the results were forgotten
      */
     boolean follow(List<Path> authorities) {
         List<FileAttributesFingerprint> now =

@@ -19,10 +19,10 @@ public record ContainerProbeResult(Outcome outcome, String words) {
         SERVES
     }
 
-    /** The requests for one way's containers, and whether its page has worked and was found. */
+    /** The requests for one request path's containers, and whether its page has worked and was found. */
     record Question(List<FrontDoorProbe> containers, boolean worked, boolean found) {}
 
-    /** Asks each container, and returns the worst answer. Blocks. */
+    /** Probes each container, and returns the worst result. Blocks. */
     static ContainerProbeResult ask(List<Question> requests) {
         return requests.stream()
                 .flatMap(request ->

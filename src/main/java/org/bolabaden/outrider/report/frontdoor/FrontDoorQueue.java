@@ -11,7 +11,7 @@ import org.bolabaden.outrider.support.time.Deadline;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends the requests that are due, a few at a time and within the edge's budget. Its threads end when none waits.
+ * Sends the requests that are due, a few at a time and within the edge's rate limit. Its threads end when none waits.
  * Thread-safe.
  */
 final class FrontDoorQueue {
@@ -63,7 +63,7 @@ final class FrontDoorQueue {
     }
 
     /**
-     * Adds senders if the present ones all wait for answers. An edge that is behind gets one more at a time, up to the
+     * Adds senders if the present ones all wait for responses. An edge that is behind gets one more at a time, up to the
      * usual few.
      */
     synchronized void relieve() {
@@ -84,7 +84,7 @@ final class FrontDoorQueue {
         advanced(Duration.ZERO);
     }
 
-    /** Notes that a sender has got on. Its wait for a turn is the budget's doing, and calls for no other sender. */
+    /** Notes that a sender has got on. Its wait for a turn is the rate limiter's doing, and calls for no other sender. */
     private synchronized void advanced(Duration turn) {
         heldUp = Deadline.after(HELD_UP);
         heldUpWhileBehind = Deadline.after(turn.plus(timeoutWhileBehind));

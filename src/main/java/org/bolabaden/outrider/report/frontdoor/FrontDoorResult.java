@@ -10,10 +10,10 @@ import org.bolabaden.outrider.report.overview.PathObservation;
 /**
  * What a {@link FrontDoorProbe} got, and what that shows. Pure.
  *
- * @param status 0 without an HTTP answer
+ * @param status 0 without an HTTP response
  * @param words continues a sentence whose subject is the request. It has none of the response's text, since an error
  *     page may show the application's secrets, and these words go into messages.
- * @param followed the requests with which redirects were followed; the last one has got this answer
+ * @param followed the requests with which redirects were followed; the last one has got this response
  */
 record FrontDoorResult(Kind kind, int status, String words, List<FrontDoorProbe> followed) {
     /** The status of a server that knows no GET. It is no sign of a fault. */
@@ -23,11 +23,11 @@ record FrontDoorResult(Kind kind, int status, String words, List<FrontDoorProbe>
     private static final Pattern WANTS_TLS = Pattern.compile("(?i)\\b(?:https(?!:)|ssl|tls)\\b");
 
     enum Kind {
-        /** The application has answered, or a login in its place. */
+        /** The application has answered, or access control in its place. */
         ANSWERED,
         /** No request was sent, as when the application may sleep. */
         NOT_SENT,
-        /** No client can use this answer: it is an error of the proxy's own, or a redirect to itself. */
+        /** No client can use this response: it is an error of the proxy's own, or a redirect to itself. */
         FAILED,
         /** The application has refused this request, and may serve others. */
         UNCLEAR,
@@ -47,7 +47,7 @@ record FrontDoorResult(Kind kind, int status, String words, List<FrontDoorProbe>
         return new FrontDoorResult(kind, 0, words);
     }
 
-    /** Judges an HTTP answer by its status, its headers and the start of its body. */
+    /** Judges an HTTP response by its status, its headers and the start of its body. */
     static FrontDoorResult of(
             FrontDoorProbe probe, int status, Function<String, Optional<String>> header, String body) {
         // A page that sets a cookie may well send its client back to itself, once.

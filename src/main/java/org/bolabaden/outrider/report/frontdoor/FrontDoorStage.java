@@ -47,7 +47,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Checks on its own thread that this node's proxies have a router and a valid certificate for each host
  * name that it should serve. The same thread runs the {@link ProxyCertificateMonitor} for its other readers. Most
- * rounds use cached results and ask the proxies nothing.
+ * iterations use cached results and ask the proxies nothing.
  */
 public final class FrontDoorStage implements Stage, DiagnosticsProvider {
     private static final Duration PACE = Duration.ofSeconds(1);
@@ -154,7 +154,7 @@ public final class FrontDoorStage implements Stage, DiagnosticsProvider {
         return handshakes.pause(PACE);
     }
 
-    /** Judges no name, as before the first plan or with the check switched off. The watcher has other readers too. */
+    /** Judges no name, as before the first plan or with the check switched off. The certificate monitor has other readers too. */
     private Map<ServedHostName, RequestPathStepFault> lookWithoutNames() {
         inputs.misrouted().accept(Set.of());
         inputs.lookups().follow(Set.of());
@@ -288,18 +288,18 @@ public final class FrontDoorStage implements Stage, DiagnosticsProvider {
         return routing.routed();
     }
 
-    /** Returns what was seen of each way through this node's proxies. */
+    /** Returns what was seen of each request path through this node's proxies. */
     public List<PathObservation> ways() {
         return ways.evidence(inputs.traefik().answersNow());
     }
 
-    /** Has a service, or a host that has become none, asked at once. Waits that long for the evidence. */
+    /** Has a service, or a host that has become none, probed at once. Waits that long for the evidence. */
     public void askNow(String name, Duration timeout) throws InterruptedException {
         ways.askNow(name, timeout);
     }
 
     /**
-     * Asks this node's containers of a service directly, also while they are drained. Blocks for up to ten seconds for
+     * Probes this node's containers of a service directly, also while they are drained. Blocks for up to ten seconds for
      * each page.
      */
     public ContainerProbeResult askOwnCopy(String service) {

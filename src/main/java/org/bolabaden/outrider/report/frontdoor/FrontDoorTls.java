@@ -12,7 +12,7 @@ import org.bolabaden.outrider.support.tls.TrustAllManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the TLS handshakes of site probes, which are a large fleet's main cost at rest. A resumed session spares the
+ * Makes the TLS handshakes of front door probes, which are a large fleet's main cost at rest. A resumed session spares the
  * certificate and its signature. Only sessions of TLS 1.3 are kept: there a server that has forgotten one makes a full
  * handshake, so no probe fails for it. Thread-safe.
  */

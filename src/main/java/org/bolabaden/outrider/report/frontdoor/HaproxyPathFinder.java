@@ -19,12 +19,12 @@ import org.bolabaden.outrider.report.overview.PathObservation.Result;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
- * Finds the routes of services through HAProxy: by the settings where a built-in template makes them, and else by its
+ * Finds the request paths of services through HAProxy: by the settings where a built-in template makes them, and else by its
  * files. Pure.
  */
 record HaproxyPathFinder(NodeSettings settings, HaproxyFrontends.Reading haproxy) {
 
-    /** Returns no route if HAProxy has no backend for the service. */
+    /** Returns no request path if HAProxy has no backend for the service. */
     Stream<RequestPath> of(ProbedService probed) {
         Service service = probed.service();
         String backend = haproxy.backends().get(service.name());

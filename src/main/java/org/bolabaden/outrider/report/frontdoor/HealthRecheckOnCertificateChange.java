@@ -28,7 +28,7 @@ import org.bolabaden.outrider.support.time.Deadline;
  * Has a discovered container checked again when the certificate for its name has changed. Its check requests are
  * skipped while it seems healthy, so its health would otherwise rest on the first certificate. Not thread-safe.
  *
- * <p>For this node's own names the watcher's handshakes tell. The other names are verified by the probe engine, which
+ * <p>For this node's own names the monitor's handshakes tell. The other names are verified by the probe engine, which
  * connects as their checks do and never blocks the caller. A TLS handshake costs as much as thirty checks of an edge,
  * so the names behind one edge take turns.
  */
@@ -78,7 +78,7 @@ public final class HealthRecheckOnCertificateChange {
     /**
      * Verifies the next name of each edge whose turn has come.
      *
-     * @param faultless the chain that the watcher has found without fault for a target, which saves the handshake
+     * @param faultless the chain that the monitor has found without fault for a target, which saves the handshake
      */
     void verifyInTurn(Function<Target, Optional<PresentedCertificateChain>> faultless) {
         Map<Endpoint, List<Backend>> edges = byEdge();

@@ -99,7 +99,7 @@ public final class MissingDnsRecordCheck {
      * What is known of a name.
      *
      * @param watched how many more lookups come early, because it has just got its address back
-     * @param earlier the addresses that it had before its present answer; empty if it has had no others
+     * @param earlier the addresses that it had before its present result; empty if it has had no others
      * @param moved when other addresses count as its own
      */
     private record Known(

@@ -6,11 +6,11 @@ import org.bolabaden.outrider.fleet.traefik.model.Middleware;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 
 /**
- * The middlewares of a route that may keep a client out. Pure.
+ * The middlewares of a request path that may keep a client out. Pure.
  *
  * @param deciding the names of those that ask another program, such as a bouncer, and so may fail while nothing changes
  *     in Traefik
- * @param settings those of all guards, which change by a person's decision
+ * @param settings those of all these middlewares, which change by a person's decision
  */
 record PathAccessControl(List<String> deciding, List<TraefikConfigTree> settings) {
     static final PathAccessControl NONE = new PathAccessControl(List.of(), List.of());

@@ -5,9 +5,9 @@ import java.util.Optional;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
- * The application at the end of a way, as far as this node can ask it.
+ * The application at the end of a request path, as far as this node can ask it.
  *
- * @param name equal for all ways that end at the same containers; empty if this node repeats no request at rest
+ * @param name equal for all request paths that end at the same containers; empty if this node repeats no request at rest
  * @param containers the request for each of this node's containers, which goes round the proxy
  * @param logins the auth servers before it
  * @param frontPage the request for a second opinion, where a health path may pass while clients fail
@@ -20,7 +20,7 @@ record PathApplication(
         PathAccessControl guards) {
     static final PathApplication UNKNOWN = new PathApplication("", List.of(), List.of(), Optional.empty());
 
-    /** Creates an application without guards before it. */
+    /** Creates an application without access control before it. */
     PathApplication(
             String name, List<FrontDoorProbe> containers, List<Endpoint> logins, Optional<FrontDoorProbe> frontPage) {
         this(name, containers, logins, frontPage, PathAccessControl.NONE);

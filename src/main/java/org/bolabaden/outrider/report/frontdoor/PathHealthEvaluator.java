@@ -13,14 +13,14 @@ import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says what the record of one route shows at one moment, and notes in {@link ProbeSuccessHistory} what that proves.
+ * Says what the record of one request path shows at one moment, and notes in {@link ProbeSuccessHistory} what that proves.
  *
- * <p>The route has failed if a request that has worked keeps failing, whatever other paths answer. If only clients
+ * <p>The request path has failed if a request that has worked keeps failing, whatever other paths answer. If only clients
  * fail, it has errors. Where no request reaches the application, its clients decide alone. Only a response ends a
  * failure.
  *
  * @param shown the evidence so far
- * @param changed when the route last changed
+ * @param changed when the request path last changed
  */
 record PathHealthEvaluator(
         RequestPath path,
@@ -62,13 +62,13 @@ record PathHealthEvaluator(
                 .orElse(asked);
     }
 
-    /** @param reached whether the last request has reached the application, and not only its login */
+    /** @param reached whether the last request has reached the application, and not only its access control */
     boolean areClientsLost(@Nullable ProbeFailureStreak failure, Optional<SiteWideErrorRate> errors, boolean reached) {
         return areClientsTheOnlyEvidence(failure, errors, reached)
                 && clients.keepFailing(failure == null ? SOME : MANY, now);
     }
 
-    /** The kernel takes a connection for a frozen server, and a login answers for a dead application. */
+    /** The kernel takes a connection for a frozen server, and access control answers for a dead application. */
     private boolean areClientsTheOnlyEvidence(
             @Nullable ProbeFailureStreak failure, Optional<SiteWideErrorRate> errors, boolean reached) {
         if (failure != null) {

@@ -17,10 +17,10 @@ import org.bolabaden.outrider.report.overview.PathObservation.Result;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one record of evidence for a route: Outrider's own requests, and what its clients get. Time is an argument. Not
+ * The one record of evidence for a request path: Outrider's own requests, and what its clients get. Time is an argument. Not
  * thread-safe.
  *
- * <p>A route is asked for each {@link ProbeTrigger reason}, and a failed request is repeated until it is answered.
+ * <p>A request path is probed for each {@link ProbeTrigger reason}, and a failed request is repeated until it is answered.
  * {@link PathProbeSchedule} has the requests that are open, and {@link PathHealthEvaluator} says what the record shows.
  */
 final class PathProbeHistory {
@@ -43,7 +43,7 @@ final class PathProbeHistory {
     private Instant recoveredAt = Instant.MIN;
     private boolean reached;
     private boolean pageless;
-    // True while the route is well, and nothing has happened to it since that was judged.
+    // True while the request path is well, and nothing has happened to it since that was judged.
     private boolean settled;
     private Optional<SiteWideErrorRate> errors = Optional.empty();
     private PathHealthEvaluator.@Nullable Exchange good;
@@ -78,7 +78,7 @@ final class PathProbeHistory {
         return recoveredAt;
     }
 
-    /** Takes the route as it is now. A failure stands until a request shows its end. */
+    /** Takes the request path as it is now. A failure stands until a request shows its end. */
     void follow(RequestPath next, Instant now) {
         if (next.equals(path)) {
             return;
@@ -106,7 +106,7 @@ final class PathProbeHistory {
         ask(ProbeTrigger.CHANGE, shown.result().passes() ? now.plus(SETTLING) : now, GRACE);
     }
 
-    /** Has the route asked. The last response counts for the grace after that time. */
+    /** Has the request path probed. The last response counts for the grace after that time. */
     private void ask(ProbeTrigger reason, Instant at, Duration grace) {
         ProbeTrigger next = Collections.max(List.of(requests.round(), reason));
         if (shown.result().passes() && graceEnd.equals(Instant.MIN)) {
@@ -133,7 +133,7 @@ final class PathProbeHistory {
                         .toList();
     }
 
-    /** Returns true if the route has a request that has worked, and has not been probed since that time. */
+    /** Returns true if the request path has a request that has worked, and has not been probed since that time. */
     boolean isQuietSince(Instant time) {
         return good != null
                 && !pageless
@@ -147,7 +147,7 @@ final class PathProbeHistory {
         requests.sendAt(now);
     }
 
-    /** Asks at once for an operator, unless a response has just come. */
+    /** Probes at once for an operator, unless a response has just come. */
     void askNow(Instant now) {
         if (!path.isPort() && !pageless && now.isAfter(answeredAt().plus(PROMPT))) {
             ask(ProbeTrigger.EXPLAIN, now, PROMPT);
@@ -233,7 +233,7 @@ final class PathProbeHistory {
         return Optional.ofNullable(failure).filter(ProbeFailureStreak::real).map(ProbeFailureStreak::first);
     }
 
-    /** Returns true if the failure is in the verdict, and nothing on the route has changed since the last request. */
+    /** Returns true if the failure is in the overview, and nothing on the request path has changed since the last request. */
     boolean isKnownToFail() {
         return failure != null
                 && !requests.isRoundUnfinished()
@@ -241,7 +241,7 @@ final class PathProbeHistory {
                 && answeredAt().isAfter(changed);
     }
 
-    /** Returns the request that is due, whose answer must be given to {@link #take}. */
+    /** Returns the request that is due, whose response must be given to {@link #take}. */
     Optional<FrontDoorProbe> next(Instant now) {
         return isDue(now) ? requests.send(requestsOf(requests.round(), now)) : Optional.empty();
     }
@@ -288,7 +288,7 @@ final class PathProbeHistory {
         pageless = false;
         requests.continueAs(ProbeTrigger.REST);
         if (shown.result() == Result.FAILED) {
-            // The counters still show the outage's errors. The next probe that they bring on must not hide this answer.
+            // The counters still show the outage's errors. The next probe that they bring on must not hide this response.
             shown = evidence(now);
         }
     }
@@ -363,7 +363,7 @@ final class PathProbeHistory {
                         .contains(streak.probeResult().status());
     }
 
-    /** The clients are the evidence until they fail or the route changes. */
+    /** The clients are the evidence until they fail or the request path changes. */
     private void dropRequest(ProbeFailureStreak streak) {
         failure = null;
         requests.continueAs(ProbeTrigger.REST);

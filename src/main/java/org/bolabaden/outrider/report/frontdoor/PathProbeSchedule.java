@@ -11,7 +11,7 @@ import org.bolabaden.outrider.report.frontdoor.FrontDoorResult.Kind;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The requests of one route: which is due, which is under way, and why they are sent. Time is an argument. Not
+ * The probes of one request path: which is due, which is under way, and why they are sent. Time is an argument. Not
  * thread-safe.
  */
 final class PathProbeSchedule {
@@ -38,7 +38,7 @@ final class PathProbeSchedule {
         return answeredAt;
     }
 
-    /** Has the round begin by that time, unless a request is under way whose answer will count. */
+    /** Has the round begin by that time, unless a request is under way whose response will count. */
     void begin(ProbeTrigger next, Instant at) {
         round = next;
         due = underWay != null && !outdated ? due : Collections.min(List.of(due, at));
@@ -103,7 +103,7 @@ final class PathProbeSchedule {
         return Optional.ofNullable(underWay);
     }
 
-    /** Returns the request that is under way, unless the route has changed since it was sent. */
+    /** Returns the request that is under way, unless the request path has changed since it was sent. */
     Optional<FrontDoorProbe> underWay() {
         return Optional.ofNullable(underWay).filter(_ -> !outdated);
     }

@@ -5,7 +5,7 @@ import java.time.Instant;
 import org.bolabaden.outrider.apply.haproxy.HaproxyFrontends;
 
 /**
- * What a proxy's counters show of one route's clients, without this node's own requests. Time is an argument. Not
+ * What a proxy's counters show of one request path's clients, without this node's own requests. Time is an argument. Not
  * thread-safe.
  */
 final class PathTrafficTracker {
@@ -101,7 +101,7 @@ final class PathTrafficTracker {
         return run >= enough && failedWithin(MAX_GAP, now);
     }
 
-    /** Notes that the route serves no client. That holds until one is served, since silence is no recovery. */
+    /** Notes that the request path serves no client. That holds until one is served, since silence is no recovery. */
     void giveUp() {
         lost = true;
     }

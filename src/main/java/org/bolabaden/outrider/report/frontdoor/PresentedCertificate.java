@@ -21,7 +21,7 @@ public record PresentedCertificate(CertificateNames names, Instant notBefore, In
 
     /** Returns whether the certificate should have been renewed by now. */
     boolean endsSoon(Instant now) {
-        // Duration.dividedBy is avoided: it uses BigDecimal, and each verdict asks this of every name.
+        // Duration.dividedBy is avoided: it uses BigDecimal, and each overview asks this of every name.
         return isExpired(
                 now.plusSeconds(Math.min(MAX_WARNING.toSeconds(), lifetime().toSeconds() / WARNING_PART)));
     }

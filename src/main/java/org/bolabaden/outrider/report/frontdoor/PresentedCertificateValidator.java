@@ -17,7 +17,7 @@ import org.bolabaden.outrider.support.tls.BrowserStyleHostnameVerifier;
 import org.bolabaden.outrider.support.tls.PemFiles;
 import org.bolabaden.outrider.support.tls.SystemTrustManager;
 
-/** Judges the certificate that a proxy shows for a name as a browser does, and says how to mend a fault. */
+/** Judges the certificate that a proxy shows for a name as a browser does, and says how to fix a fault. */
 final class PresentedCertificateValidator {
 
     private static final int MAX_NAME = 120;
@@ -31,7 +31,7 @@ final class PresentedCertificateValidator {
      * Returns the first fault of the certificate chain.
      *
      * @param proxy the proxy's name, for messages
-     * @param trusted tells whether a known authority has signed the chain
+     * @param trusted tells whether a known CA has signed the chain
      */
     static Optional<RequestPathStepFault> of(
             String proxy,
@@ -102,7 +102,7 @@ final class PresentedCertificateValidator {
         return "'" + PrintableText.line(name, MAX_NAME) + "'";
     }
 
-    /** Returns true if an authority of those files, or else of the system, has signed the chain. Reads the files. */
+    /** Returns true if a CA of those files, or else of the system, has signed the chain. Reads the files. */
     static boolean isTrusted(PresentedCertificateChain presented, List<Path> files) {
         return files.stream().anyMatch(file -> accepts(Optional.of(file), presented))
                 || accepts(Optional.empty(), presented);

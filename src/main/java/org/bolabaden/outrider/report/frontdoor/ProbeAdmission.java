@@ -11,7 +11,7 @@ import java.time.Instant;
 final class ProbeAdmission {
     // A little less than a minute, so that each request of a monitor can bring on a probe.
     private static final Duration BETWEEN_PROBES = Duration.ofSeconds(50);
-    // A guard that has refused the probe and served clients must serve none for this long.
+    // Access control that has refused the probe and served clients must serve none for this long.
     private static final Duration WITHOUT_CLIENTS = Duration.ofMinutes(2);
 
     private PathAccessControl guards = PathAccessControl.NONE;
@@ -20,7 +20,7 @@ final class ProbeAdmission {
     private boolean contradicted;
     private Instant askedAt = Instant.MIN;
 
-    /** Takes the route's guards. What others have answered says nothing of them. */
+    /** Takes the request path's access control. What others have answered says nothing of it. */
     void follow(PathAccessControl next) {
         if (!next.equals(guards)) {
             guards = next;
@@ -31,8 +31,8 @@ final class ProbeAdmission {
     }
 
     /**
-     * Returns true if these clients call for a probe through the guards. The first one waits for a client who is
-     * served, since a guard may start a sleeping application.
+     * Returns true if these clients call for a probe through access control. The first one waits for a client who is
+     * served, since a middleware may start a sleeping application.
      */
     boolean callsForProbe(ClientRequestCounts grown, Instant now) {
         boolean desired = grown.served() > 0 ? !tried : passed && grown.forbidden() > 0;
@@ -48,7 +48,7 @@ final class ProbeAdmission {
         contradicted = true;
     }
 
-    /** Takes the response to a request through the guards, and returns it as it counts. */
+    /** Takes the response to a request through access control, and returns it as it counts. */
     FrontDoorResult weigh(FrontDoorResult result, Instant lastServed, Instant now) {
         if (guards.deciding().isEmpty() || result.kind() == FrontDoorResult.Kind.NOT_SENT) {
             return result;

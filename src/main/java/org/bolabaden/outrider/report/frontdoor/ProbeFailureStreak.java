@@ -7,7 +7,7 @@ import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.bolabaden.outrider.support.time.Backoff;
 
 /**
- * The requests of one way that have got a bad response in a row. Immutable and pure.
+ * The requests of one request path that have got a bad response in a row. Immutable and pure.
  *
  * @param probe the last of them
  * @param real false if the request may never have worked, so that its response says nothing of the site
@@ -57,7 +57,7 @@ record ProbeFailureStreak(
         return count == 1 ? SLOWLY : SELDOM.after(2 * count - 3);
     }
 
-    /** Returns the way's evidence with this failure in it. */
+    /** Returns the request path's observation with this failure in it. */
     PathObservation evidence(RequestPath path, PathObservation.Result result) {
         RequestPathStep step = probeResult.hadNoConnection() && !path.is(RequestPath.Trait.DIRECT)
                 ? RequestPathStep.ROUTER

@@ -8,12 +8,12 @@ import org.bolabaden.outrider.report.frontdoor.FrontDoorResult.Kind;
 import org.bolabaden.outrider.report.frontdoor.RequestPath.Trait;
 
 /**
- * Remembers which requests of one route have worked, through any update of its containers. A bad response is an outage
+ * Remembers which requests of one request path have worked, through any update of its containers. A bad response is an outage
  * only for such a request, or if it is the proxy's own. Many healthy applications have no front page. Not thread-safe.
  */
 final class ProbeSuccessHistory {
     private static final int NOT_FOUND = 404;
-    // A new login and a rate limit refuse the probe, and not the clients.
+    // New access control and a rate limit refuse the probe, and not the clients.
     private static final Set<Integer> NO_OUTAGE = Set.of(401, 429);
 
     private final Set<String> pages = new HashSet<>();
@@ -43,7 +43,7 @@ final class ProbeSuccessHistory {
         return (probe.isDirect() ? "container " : "proxy ") + probe.path();
     }
 
-    /** While the route was last known to be down, any server error continues that outage. */
+    /** While the request path was last known to be down, any server error continues that outage. */
     void down(boolean down) {
         wasDown = down;
     }
@@ -79,7 +79,7 @@ final class ProbeSuccessHistory {
                         .isPresent();
     }
 
-    /** Returns the response as it counts. A page that was there does not go, and a login does not answer 404. */
+    /** Returns the response as it counts. A page that was there does not go, and access control does not answer 404. */
     FrontDoorResult weigh(RequestPath path, FrontDoorProbe probe, FrontDoorResult result) {
         if (probe.isDirect() && result.hadNoConnection()) {
             // The checks of the container's port tell whether it is dead, sleeps, or is in a network of its own.
@@ -109,7 +109,7 @@ final class ProbeSuccessHistory {
                 && served.contains(page(probe));
     }
 
-    /** Returns true if the response is one that the route's clients get too. */
+    /** Returns true if the response is one that the request path's clients get too. */
     boolean isFailure(RequestPath path, FrontDoorProbe probe, FrontDoorResult result, ClientRequestCounts counted) {
         boolean worked = include(probe) || (wasDown && result.isServerError());
         return switch (result.kind()) {
@@ -126,7 +126,7 @@ final class ProbeSuccessHistory {
         };
     }
 
-    /** Returns how to ask the route's containers. What a login has answered says nothing of them. */
+    /** Returns how to probe the request path's containers. What access control has answered says nothing of them. */
     ContainerProbeResult.Question request(RequestPath path) {
         boolean open = !path.is(Trait.SHIELDED);
         List<FrontDoorProbe> containers = path.application().containers();

@@ -7,7 +7,7 @@ import org.bolabaden.outrider.report.frontdoor.RequestPath.Trait;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
- * The reasons to ask on a route, from the weakest to the strongest. Each has its requests, which are sent until one
+ * The reasons to probe a request path, from the weakest to the strongest. Each has its requests, which are sent until one
  * fails. Pure.
  */
 enum ProbeTrigger {
@@ -15,7 +15,7 @@ enum ProbeTrigger {
     REST,
     /** An operator wants to know. */
     EXPLAIN,
-    /** The route is new, or something on it has changed. */
+    /** The request path is new, or something on it has changed. */
     CHANGE,
     /** A bouncer or auth server refuses all clients, or is not known to let the probe pass. */
     GUARD,
@@ -31,7 +31,7 @@ enum ProbeTrigger {
     /**
      * Returns the requests in their order.
      *
-     * @param throughLogin whether a login may see a request that clients' failures have brought on
+     * @param throughLogin whether access control may see a request that clients' failures have brought on
      */
     List<FrontDoorProbe> requests(RequestPath path, Optional<FrontDoorProbe> atProxy, boolean throughLogin) {
         return Stream.of(

@@ -148,7 +148,7 @@ record ProbedService(Service service, List<Backend> serving, String path, Option
     }
 
     /**
-     * Returns the way with its request. Where no check asks for a page, a healthy application may refuse that request.
+     * Returns the request path with its request. Where no check asks for a page, a healthy application may refuse that request.
      */
     RequestPath asking(RequestPath requestPath, FrontDoorProbe visit) {
         if (serving.isEmpty()) {

@@ -190,7 +190,7 @@ public final class ProxyCertificateInventory {
     }
 
     /**
-     * Returns the certificate problems for {@code outrider status}. Expired certificates are left out, because
+     * Returns the certificate faults for {@code outrider status}. Expired certificates are left out, because
      * {@link PresentedCertificateValidator} reports them with the host names that they break.
      */
     List<Cause> causes(Instant now) {

@@ -16,7 +16,7 @@ import org.bolabaden.outrider.support.cause.RequestPathStepFault;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
- * The one watcher of the certificates that proxies show. A handshake with this node's proxy is made once, and its
+ * The one monitor of the certificates that proxies show. A handshake with this node's proxy is made once, and its
  * result serves three purposes: the faults that clients meet, the expiry dates and DNS records of
  * {@link ProxyCertificateInventory}, and the health checks of {@link HealthRecheckOnCertificateChange}. Only the thread
  * of {@link FrontDoorStage} may use it.
@@ -58,7 +58,7 @@ final class ProxyCertificateMonitor {
      * Makes the handshakes that are due, and returns the names whose certificates have a confirmed fault. Most calls
      * find nothing due, and return the last result. Blocks for some seconds at most.
      *
-     * @param authorities the files with the authorities that clients trust beside the system's
+     * @param authorities the files with the CAs that clients trust beside the system's
      */
     Map<ServedHostName, RequestPathStepFault> look(List<HttpsName> names, List<Path> authorities) {
         boolean changed = follow(names, edge.targets());

@@ -88,7 +88,7 @@ final class ProxyListenAddresses {
                 .map(port -> new Endpoint(Endpoint.of(edge).host(), port));
     }
 
-    /** The files with the authorities that the user has named for the nodes' certificates. */
+    /** The files with the CAs that the user has named for the nodes' certificates. */
     static List<Path> authorities(Configuration running) {
         return Stream.concat(
                         running.settings().caFilesOfSites().stream(),

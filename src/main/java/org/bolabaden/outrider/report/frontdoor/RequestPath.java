@@ -11,14 +11,14 @@ import org.bolabaden.outrider.report.overview.PathObservation.Result;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
 
 /**
- * The route to one host or port through one of this node's proxies, and how to verify it.
+ * The request path to one host or port through one of this node's proxies, and how to verify it.
  *
  * @param known the evidence without a request
  * @param visit empty if no request is to be sent
- * @param version all that lies on the route; when it changes, the last response no longer counts
+ * @param version all that lies on the request path; when it changes, the last response no longer counts
  * @param counters the names under which the proxy may count the clients, the most exact first
  * @param serving the backend that gets the requests, or one of them
- * @param router tells the routes of one host apart, where its paths are no services of their own
+ * @param router tells the request paths of one host apart, where its paths are no services of their own
  */
 record RequestPath(
         String proxy,
@@ -45,7 +45,7 @@ record RequestPath(
          */
         DIRECT,
         /**
-         * A login, an allowlist or the demand for a certificate answers in the application's place, so the container
+         * An auth server, an allowlist or the demand for a certificate answers in the application's place, so the container
          * itself is asked.
          */
         SHIELDED,
@@ -53,11 +53,11 @@ record RequestPath(
         NEVER_ASKED,
         /** The user has named the page, so it is probed even if it answers 401. */
         NAMED_PAGE,
-        /** The route ends at a container of this node that the peers use too, so they are told of a failure. */
+        /** The request path ends at a container of this node that the peers use too, so they are told of a failure. */
         OWN_CONTAINER
     }
 
-    /** Returns a route that gets no request. */
+    /** Returns a request path that gets no request. */
     static RequestPath of(String proxy, String name, String host, Result result, String seen, String next) {
         return new RequestPath(
                 proxy,
@@ -71,7 +71,7 @@ record RequestPath(
                 "");
     }
 
-    /** Returns a route that waits for its request. */
+    /** Returns a request path that waits for its request. */
     static RequestPath pending(String proxy, String name, String host) {
         return of(proxy, name, host, Result.PENDING, "no request has been answered yet", "");
     }
@@ -157,7 +157,7 @@ record RequestPath(
         return traits.contains(trait);
     }
 
-    /** Returns true if the route waits for a backend or for the proxy, so that earlier answers say nothing. */
+    /** Returns true if the request path waits for a backend or for the proxy, so that earlier responses say nothing. */
     boolean isIdle() {
         return visit.isEmpty() && known.result() == Result.PENDING;
     }

@@ -20,17 +20,17 @@ import org.bolabaden.outrider.report.overview.PathObservation.Result;
 import org.bolabaden.outrider.report.overview.ServiceHostNameIndex;
 import org.bolabaden.outrider.support.observe.KeyedMemoizer;
 
-/** Lists the routes of all wanted names through this node's proxies. Pure. */
+/** Lists the request paths of all requested names through this node's proxies. Pure. */
 final class RequestPathFinder {
 
     private RequestPathFinder() {}
 
     /**
-     * Returns at least one route for each service, and for each other host that a router of this node asks for.
+     * Returns at least one request path for each service, and for each other host that a router of this node asks for.
      *
      * @param traefik empty if Traefik's API does not answer
      * @param haproxy empty if HAProxy's socket does not answer, or takes no commands
-     * @param last the routes of the last call, which the services that have not changed keep
+     * @param last the request paths of the last call, which the services that have not changed keep
      */
     static List<RequestPath> of(
             PlanToApply update,

@@ -41,7 +41,7 @@ import org.bolabaden.outrider.support.observe.RequestCounts;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the evidence for every route through this node's proxies. Only the front door's thread may call {@link #look}.
+ * Keeps the evidence for every request path through this node's proxies. Only the front door's thread may call {@link #look}.
  */
 public final class RequestPathMonitor {
 
@@ -58,7 +58,7 @@ public final class RequestPathMonitor {
     private final Queue<Question> requests = new ConcurrentLinkedQueue<>();
     private final List<Question> open = new ArrayList<>();
     private final Runnable wake;
-    // The routes whose proxy is silent or whose container is away, the oldest first.
+    // The request paths whose proxy is silent or whose container is away, the oldest first.
     private final LinkedHashMap<String, PathProbeHistory> dormant = new LinkedHashMap<>();
     private PeriodicProbeSchedule turns = new PeriodicProbeSchedule(List.of());
     private @Nullable Set<String> inherited;
@@ -74,7 +74,7 @@ public final class RequestPathMonitor {
     private volatile List<SiteRequestPathFault> failedContainers = List.of();
 
     /**
-     * What the watch needs of the other stages.
+     * What the monitor needs of the other stages.
      *
      * @param counts learns of each request, which is no client's
      * @param down supplies the names that the history has as down, which at first are those of the previous process
@@ -156,7 +156,7 @@ public final class RequestPathMonitor {
                     .forEach(counter -> own.merge(List.of(path.proxy(), counter), counted, ClientRequestCounts::plus));
         }
         if (any) {
-            // Several routes may share one counter.
+            // Several request paths may share one counter.
             records.values()
                     .forEach(history -> counterOf(history.path())
                             .map(counter -> own.get(List.of(history.path().proxy(), counter)))
@@ -174,7 +174,7 @@ public final class RequestPathMonitor {
     }
 
     /**
-     * Has the routes of a service or host asked at once, and waits that long for the evidence. Any thread may call
+     * Has the request paths of a service or host probed at once, and waits that long for the evidence. Any thread may call
      * this.
      */
     void askNow(String name, Duration timeout) throws InterruptedException {
@@ -205,12 +205,12 @@ public final class RequestPathMonitor {
                 .filter(history -> history.path().known().name().equals(request.name()));
     }
 
-    /** Asks this node's containers of a service on the caller's thread. The response is no evidence for the verdict. */
+    /** Probes this node's containers of a service on the caller's thread. The response is no evidence for the overview. */
     ContainerProbeResult askOwnCopy(String service) {
         return ContainerProbeResult.ask(copies.getOrDefault(service, List.of()));
     }
 
-    /** Returns the names that have a route through HAProxy, while that does not answer. */
+    /** Returns the names that have a request path through HAProxy, while that does not answer. */
     Set<String> behindSilentHaproxy() {
         return haproxyAnswers
                 ? Set.of()
@@ -373,7 +373,7 @@ public final class RequestPathMonitor {
                 : seen;
     }
 
-    /** The caller says whether Traefik answers, because this watch's own thread may be waiting for it. */
+    /** The caller says whether Traefik answers, because this monitor's own thread may be waiting for it. */
     List<PathObservation> evidence(boolean traefikAnswers) {
         return traefikAnswers ? evidence : withoutTraefik;
     }

@@ -8,7 +8,7 @@ import org.bolabaden.outrider.fleet.traefik.model.Middleware;
 import org.bolabaden.outrider.support.observe.PrintableText;
 
 /**
- * Words what lies on a route. Of an address it shows only the scheme, the host and the port, since the rest may be
+ * Words what lies on a request path. Of an address it shows only the scheme, the host and the port, since the rest may be
  * secret. Pure.
  */
 final class RequestPathText {

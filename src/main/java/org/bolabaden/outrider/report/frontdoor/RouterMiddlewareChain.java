@@ -42,13 +42,13 @@ record RouterMiddlewareChain(
                 .collect(Collectors.joining("", "(" + own + ")", ""));
     }
 
-    /** A definition also lists the routers that use the middleware, which are not on this way. */
+    /** A definition also lists the routers that use the middleware, which are not on this request path. */
     static List<TraefikConfigTree> settingsOf(List<Middleware> middlewares) {
         return middlewares.stream().map(Middleware::settings).toList();
     }
 
     /**
-     * Adds the chain to a way. A plugin or a forwardAuth may start the container for a request.
+     * Adds the chain to a request path. A plugin or a forwardAuth may start the container for a request.
      *
      * @param page the page to ask for; empty if the container must get no request
      * @param checked whether a check of the user's asks through the proxy all the time

@@ -22,7 +22,7 @@ import org.bolabaden.outrider.support.time.Backoff;
  * <p>A new name gets a handshake at once. After that the names take turns, one every five seconds, and each certificate
  * has its turn before any has a second. If a name's certificate has changed, all names that had the same one are asked
  * again. The other names at that address follow if it was a renewal, since certificates are often renewed together.
- * After each handshake the next waits for its turn in the budget of this node's edge.
+ * After each handshake the next waits for its turn in the rate limit of this node's edge.
  */
 final class TlsHandshakeProber {
     private static final Duration PACE = Duration.ofSeconds(5);
@@ -59,7 +59,7 @@ final class TlsHandshakeProber {
      * @param at when the last handshake ended
      * @param since when the proxy first showed this chain
      * @param confirmed whether a later handshake has shown that the chain lasts
-     * @param attempts the number of handshakes in a row with this answer
+     * @param attempts the number of handshakes in a row with this response
      */
     record Result(
             Optional<PresentedCertificateChain> shown,
@@ -158,7 +158,7 @@ final class TlsHandshakeProber {
         }
     }
 
-    /** Asks for another handshake for a target whose answer should change, after a pause that grows while it stays. */
+    /** Asks for another handshake for a target whose response should change, after a pause that grows while it stays. */
     void retry(Target target) {
         Result known = results.get(target);
         if (known != null

@@ -33,7 +33,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.observe.PrintableText;
 
-/** Finds the routes through Traefik, from the routers that were read back from it. Pure. */
+/** Finds the request paths through Traefik, from the routers that were read back from it. Pure. */
 final class TraefikPathFinder {
 
     private static final int HTTP = 80;
@@ -161,12 +161,12 @@ final class TraefikPathFinder {
         }
         List<Middleware> middlewares =
                 RouterChainResolver.flatten(Protocol.HTTP, traefik.http().middlewares(), routed.middlewares());
-        // Only the container's node knows whether a guard starts the container, and that node reports its own request.
+        // Only the container's node knows whether a middleware starts the container, and that node reports its own request.
         boolean guarded = probed.service()
                 .route()
                 .filter(route -> route.guard() != AuthMiddlewarePresence.NONE)
                 .isPresent();
-        // A drained copy is off this route, but redeploy has it asked.
+        // A drained copy is off this request path, but redeploy has it probed.
         List<FrontDoorProbe> aside = own.map(
                         router -> through(path, router, probed).application().containers())
                 .orElse(path.application().containers());
@@ -214,7 +214,7 @@ final class TraefikPathFinder {
     }
 
     /**
-     * Returns the routes of the passthrough names, and of the hosts that this node's routers ask for without their
+     * Returns the request paths of the passthrough names, and of the hosts that this node's routers ask for without their
      * becoming a service.
      */
     Stream<RequestPath> ofOtherNames(PlannedRouting routing, Set<String> served) {
@@ -262,7 +262,7 @@ final class TraefikPathFinder {
     }
 
     /**
-     * Returns one route for each rule of the host's routers on this node. The rows are sorted by port, so HTTPS comes
+     * Returns one request path for each rule of the host's routers on this node. The rows are sorted by port, so HTTPS comes
      * before HTTP.
      */
     private Stream<RequestPath> ofRouters(String name, String host, List<RequestedName> rows) {

@@ -22,7 +22,7 @@ import org.bolabaden.outrider.apply.haproxy.traffic.Observation.Finding;
 @RegisterForReflection
 public record DryRunChangeSummary(
         String server, WithheldAction action, String change, String why, String gain, String risk) {
-    /** Sums up observations of one server that have the same action and finding, the newest first. */
+    /** Sums up observations of one server that have the same action and kind, the newest first. */
     static DryRunChangeSummary of(List<Observation> alike) {
         Observation newest = alike.getFirst();
         WithheldAction action = newest.action().orElseThrow();

@@ -131,14 +131,14 @@ public final class HistoryRecordingStage implements Stage {
                 bug -> log.emit(Event.warn("internal_fault").reason("history: " + bug)));
     }
 
-    // The history's worker has no heartbeat: a disk that hangs here is no reason to restart the process that steers the
+    // The history's worker has no heartbeat: a disk that hangs here is no reason to restart the process that manages the
     // proxies.
     @Override
     public void start() {
         worker.start();
     }
 
-    /** Takes a sample if one is due, and returns the pause until the next turn. */
+    /** Takes a sample if one is due, and returns the pause until the next iteration. */
     Duration turn() {
         if (!begun) {
             begun = true;

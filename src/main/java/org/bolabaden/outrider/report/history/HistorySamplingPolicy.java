@@ -4,7 +4,7 @@ import java.time.Duration;
 
 /** Decides how often the history samples the node, so that it stays cheap beside the health checks. Pure. */
 final class HistorySamplingPolicy {
-    /** The shortest pause between two turns. */
+    /** The shortest pause between two iterations. */
     static final Duration INTERVAL = Duration.ofSeconds(2);
 
     private static final int BACKENDS_PER_INTERVAL = 500;
@@ -15,7 +15,7 @@ final class HistorySamplingPolicy {
     private static final int BACKENDS_PER_RESTING_INTERVAL = 64;
     private static final int MAX_RESTING_INTERVALS = 3 * RESTING_INTERVALS;
 
-    /** What one turn does. */
+    /** What one iteration does. */
     enum Step {
         SAMPLE,
         /** Reads only the counters of requests, so that the last minute's traffic stays current. */
@@ -26,9 +26,9 @@ final class HistorySamplingPolicy {
     private HistorySamplingPolicy() {}
 
     /**
-     * Returns what a turn does if the last sample had no fault.
+     * Returns what an iteration does if the last sample had no fault.
      *
-     * @param quietTurns the turns since the last event, this one included
+     * @param quietTurns the iterations since the last event, this one included
      */
     static Step whileHealthy(int quietTurns, int backends) {
         int resting = Math.clamp(backends / BACKENDS_PER_RESTING_INTERVAL, RESTING_INTERVALS, MAX_RESTING_INTERVALS);

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.support.json.JsonRecord;
 /**
  * What an observing Outrider would have gained and risked in a period. Pure.
  *
- * @param observing false if Outrider steers now, and adds no observations
+ * @param observing false if Outrider manages HAProxy now, and adds no observations
  * @param backends what Outrider would have done to each backend; absent from the sidecar of an earlier release
  */
 @RegisterForReflection

@@ -15,11 +15,11 @@ import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.PrintableText;
 
 /**
- * One part of the verdict that a message reports at its beginning and at its end.
+ * One part of the overview that a message reports at its beginning and at its end.
  *
  * @param subject the node, the service, or the key of the cause
- * @param cause what the verdict says about it
- * @param reported the cause with which the receiver was told of it; the present one until then
+ * @param cause what the overview says about it
+ * @param reported the cause with which the receiver was notified of it; the present one until then
  * @param onlyHere whether it is a site that fails only for the clients of the cause's node
  */
 public record Alert(AlertType type, String subject, Cause cause, Cause reported, boolean onlyHere) {
@@ -105,7 +105,7 @@ public record Alert(AlertType type, String subject, Cause cause, Cause reported,
         };
     }
 
-    /** Returns how long the verdict must have had it before any receiver is told. */
+    /** Returns how long the overview must have had it before any receiver is told. */
     Duration timeout() {
         if (cause.subject().startsWith(RequestPathStepFault.AWAITED)) {
             return FOR_AN_ORDER;

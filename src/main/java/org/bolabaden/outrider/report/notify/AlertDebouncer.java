@@ -27,7 +27,7 @@ final class AlertDebouncer {
     private final Map<FaultDedupKey, Instant> endedAt = new HashMap<>();
 
     /**
-     * Records the alerts that are wanted, and returns those whose cause has lasted long enough.
+     * Records the alerts that are selected, and returns those whose cause has lasted long enough.
      *
      * @param told tells whether the receiver has got an alert's message
      */
@@ -66,7 +66,7 @@ final class AlertDebouncer {
     }
 
     /**
-     * Takes the ends that the verdict shows now, and returns those that have held, each with the time at which it
+     * Takes the ends that the overview shows now, and returns those that have held, each with the time at which it
      * began.
      */
     Map<FaultDedupKey, FaultNotificationState.End> lastingEnds(

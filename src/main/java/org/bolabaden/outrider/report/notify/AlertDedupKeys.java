@@ -9,7 +9,7 @@ import org.bolabaden.outrider.support.files.Sha256;
 import org.bolabaden.outrider.support.observe.Event;
 
 /**
- * Names a problem so that all nodes that see it use the same name. A fault in one node's own files or parts has that
+ * Names a fault so that all nodes that see it use the same name. A fault in one node's own files or parts has that
  * node in its name.
  */
 record AlertDedupKeys(String node) {
@@ -33,7 +33,7 @@ record AlertDedupKeys(String node) {
         return hash(FaultDedupKey.ofNodeOutage(node), "");
     }
 
-    /** The problems that one message reports of one cause are one incident. */
+    /** The faults that one message reports of one cause are one incident. */
     String ofIncident(FaultDedupKey key, FaultNotificationState notification, Instant sent) {
         return hash(
                 node, sent.toString(), notification.alert().map(Alert::root).orElseGet(() -> of(key, notification)));
@@ -46,7 +46,7 @@ record AlertDedupKeys(String node) {
                 || !cause.down().isEmpty()) {
             return "";
         }
-        // The nodes share services.yaml, so the same error in it is one problem.
+        // The nodes share services.yaml, so the same error in it is one fault.
         return cause.kind() == CauseKind.REGISTRY ? cause.why() : node;
     }
 

@@ -9,7 +9,7 @@ import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.observe.AlertType;
 import org.bolabaden.outrider.support.observe.DynamicLabelMeters;
 
-/** The verdict as gauges, with the levels that messages have. Nothing has a series while all is well. */
+/** The overview as gauges, with the levels that messages have. Nothing has a series while all is well. */
 public final class AlertGauges {
     private AlertGauges() {}
 

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.PrintableText;
 
 /**
- * Formats a message as Alertmanager alerts. A problem fires until it is over or no longer repeated. A one-off event
+ * Formats a message as Alertmanager alerts. A fault fires until it is over or no longer repeated. A one-off event
  * fires for five minutes.
  */
 public final class AlertmanagerBody {
@@ -27,7 +27,7 @@ public final class AlertmanagerBody {
     /**
      * Returns the request body for Alertmanager.
      *
-     * @param repeatAfter how often an open problem is sent again; zero for never
+     * @param repeatAfter how often an open fault is sent again; zero for never
      */
     public static String of(NotificationMessage message, Duration repeatAfter) {
         ArrayNode alerts = JsonNodeFactory.instance.arrayNode();
@@ -58,7 +58,7 @@ public final class AlertmanagerBody {
                             line.level(),
                             repeatAfter.isZero() ? FOR_GOOD : repeatAfter.multipliedBy(MISSED_REPEATS));
                 case NEWS -> add(alerts, message, line, line.level(), NEWS);
-                // Resolve the alert at every severity, because a problem that got worse has fired with each of them.
+                // Resolve the alert at every severity, because a fault that got worse has fired with each of them.
                 case OVER, FORGOTTEN ->
                     EnumSet.range(Event.Level.INFO, line.level())
                             .forEach(level -> add(alerts, message, line, level, Duration.ZERO));
@@ -70,7 +70,7 @@ public final class AlertmanagerBody {
 
     private static void add(
             ArrayNode alerts, NotificationMessage message, NotificationLine line, Event.Level level, Duration lasts) {
-        // Alertmanager identifies an alert by its labels, so they must stay the same while a problem's events change.
+        // Alertmanager identifies an alert by its labels, so they must stay the same while a fault's events change.
         FaultDedupKey key = FaultDedupKey.of(new Event(
                 level,
                 line.event(),

@@ -8,10 +8,10 @@ import org.bolabaden.outrider.report.overview.PathObservation;
 import org.bolabaden.outrider.support.cause.CauseKind;
 
 /**
- * One problem on its way to a receiver. It stays the same problem through a short recovery. Immutable and pure.
+ * One fault on its way to a receiver. It stays the same fault through a short recovery. Immutable and pure.
  *
  * @param firstCrash when its container was first seen to have crashed
- * @param awaySince empty while the verdict has it
+ * @param awaySince empty while the overview has it
  */
 record DebouncedAlert(Alert alert, Instant since, Optional<Instant> firstCrash, Optional<Instant> awaySince) {
     /** The time in which a failed probe or lookup was confirmed is a part of the delay. */
@@ -30,7 +30,7 @@ record DebouncedAlert(Alert alert, Instant since, Optional<Instant> firstCrash, 
         return new DebouncedAlert(alert, since, firstCrash, Optional.of(awaySince.orElse(now)));
     }
 
-    /** Returns true if the problem has stayed away, or the clock was put back. */
+    /** Returns true if the fault has stayed away, or the clock was put back. */
     boolean isOver(AlertDelay delay, Instant now) {
         return since.isAfter(now)
                 || awaySince

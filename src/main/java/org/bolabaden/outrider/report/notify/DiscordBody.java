@@ -9,8 +9,8 @@ import java.util.stream.Stream;
 
 /**
  * Formats a message for a Discord webhook. Discord takes at most 2,000 characters of content, and ten embeds with
- * titles of 256 and descriptions of 4,096 characters, 6,000 in all. Outrider sends at most three embeds: open problems,
- * resolved problems and remarks.
+ * titles of 256 and descriptions of 4,096 characters, 6,000 in all. Outrider sends at most three embeds: open faults,
+ * resolved faults and remarks.
  */
 public final class DiscordBody {
     private static final int MAX_CONTENT = 2_000;

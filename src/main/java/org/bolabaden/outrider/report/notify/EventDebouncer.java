@@ -11,7 +11,7 @@ import org.bolabaden.outrider.report.overview.RedeployAlertSuppression;
 import org.bolabaden.outrider.support.observe.Event;
 
 /**
- * Keeps from a receiver the events that open a problem, until that has outlasted the {@link AlertDelay}. One that ends
+ * Keeps from a receiver the events that open a fault, until that has outlasted the {@link AlertDelay}. One that ends
  * sooner leaves no trace. Without a delay only the events of containers wait: for the {@link RedeployAlertSuppression},
  * or else as long as an alert does. Not thread-safe.
  */
@@ -29,7 +29,7 @@ final class EventDebouncer {
     private final Map<FaultDedupKey, FaultNotificationState> waiting = new LinkedHashMap<>();
     private RedeployAlertSuppression grace = RedeployAlertSuppression.NONE;
 
-    /** Returns true if the event, which opens a problem, has to wait. */
+    /** Returns true if the event, which opens a fault, has to wait. */
     boolean holds(Event event, ReceiverEventFilter rules, Instant at) {
         boolean ofUpdate = rules.selection().events().isEmpty()
                 && OF_AN_UPDATE.contains(event.name())
@@ -63,7 +63,7 @@ final class EventDebouncer {
         waiting.keySet().removeIf(ended);
     }
 
-    /** Takes the present verdict's grace, and returns the problems that have lasted long enough. */
+    /** Takes the present overview's grace, and returns the faults that have lasted long enough. */
     List<FaultNotificationState> lasting(RedeployAlertSuppression present, AlertDelay delay, Instant now) {
         grace = present;
         List<FaultNotificationState> due = waiting.values().stream()

@@ -13,7 +13,7 @@ import org.bolabaden.outrider.support.observe.Event;
  * @param told when the receiver was last notified of it; empty if not yet
  * @param end how and when it ended; empty while it continues
  * @param worse whether it has got worse since the receiver was notified
- * @param alert the part of the verdict that it is; empty if events begin and end it
+ * @param alert the part of the overview that it is; empty if events begin and end it
  */
 record FaultNotificationState(
         Event event, Instant since, Optional<Instant> told, Optional<End> end, boolean worse, Optional<Alert> alert) {
@@ -24,7 +24,7 @@ record FaultNotificationState(
         return new FaultNotificationState(event, at, Optional.empty(), Optional.empty(), false, Optional.empty());
     }
 
-    /** Returns the fault as that part of the verdict. */
+    /** Returns the fault as that part of the overview. */
     FaultNotificationState of(Alert latest) {
         Alert next = alert.filter(_ -> told.isPresent()).map(latest::continuing).orElse(latest);
         return new FaultNotificationState(event, since, told, end, worse, Optional.of(next));

@@ -20,8 +20,8 @@ import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.observe.AlertType;
 
 /**
- * The verdict as receivers get it: one {@link Alert} for each service that is down, each node that is down, and each
- * other cause. An outage belongs to its service or node, so it stays one problem while its cause changes. Immutable and
+ * The overview as receivers get it: one {@link Alert} for each service that is down, each node that is down, and each
+ * other cause. An outage belongs to its service or node, so it stays one fault while its cause changes. Immutable and
  * pure.
  */
 public final class FiringAlerts {
@@ -41,7 +41,7 @@ public final class FiringAlerts {
     }
 
     /**
-     * Finds the alerts of a verdict.
+     * Finds the alerts of an overview.
      *
      * @param muted tells whether a drain, a maintenance window or a dependency mutes a service
      * @param crashed the services of which a container has crashed, and does not run now
@@ -136,7 +136,7 @@ public final class FiringAlerts {
         return overview.grace();
     }
 
-    /** Returns how long the verdict must have had the alert before a receiver without a delay is told. */
+    /** Returns how long the overview must have had the alert before a receiver without a delay is told. */
     Duration timeout(Alert alert) {
         return grace().covers(alert.cause()) ? RedeployAlertSuppression.MAX : alert.timeout();
     }

@@ -24,17 +24,17 @@ import org.bolabaden.outrider.support.observe.Event;
  * What the whole fleet has delivered to one receiver, as far as this node knows. Not thread-safe.
  *
  * <ul>
- *   <li>A problem that a peer has delivered counts as told here too. So any node can send its repetition or its
- *       all-clear.
- *   <li>The all-clear waits until no peer that answers still sees the problem, and for a while for the rest of its
+ *   <li>A fault that a peer has delivered counts as told here too. So any node can send its repetition or its
+ *       recovery.
+ *   <li>The recovery waits until no peer that answers still sees the fault, and for a while for the rest of its
  *       incident.
- *   <li>A problem that outlasts a peer's all-clear is told again.
+ *   <li>A fault that outlasts a peer's recovery is told again.
  * </ul>
  *
  * Nothing is stored, and no clocks are compared. Without a peer's word, this node sends.
  */
 final class FleetNotificationDeduplicator {
-    // Long enough for a peer that restarts to learn of the all-clear.
+    // Long enough for a peer that restarts to learn of the recovery.
     private static final Duration CLEARED_KEPT = Duration.ofMinutes(10);
     // The nodes see one event within this time. Later it is another one.
     private static final Duration SAME_EVENT = Duration.ofSeconds(30);
@@ -58,7 +58,7 @@ final class FleetNotificationDeduplicator {
                 .collect(Collectors.groupingBy(Delivered::problem));
     }
 
-    /** Returns the notice with what the peers have delivered of it, or empty if nothing of it is left to tell. */
+    /** Returns the notification with what the peers have delivered of it, or empty if nothing of it is left to tell. */
     Optional<FaultNotificationState> compared(FaultDedupKey key, FaultNotificationState notification, Instant now) {
         if (heard.isEmpty()) {
             return Optional.of(notification);
@@ -89,7 +89,7 @@ final class FleetNotificationDeduplicator {
                 : notification;
     }
 
-    /** Nodes that each sent in doubt agree on the smaller incident, so that one all-clear ends it. */
+    /** Nodes that each sent in doubt agree on the smaller incident, so that one recovery ends it. */
     private static Delivered merged(Delivered one, Delivered other) {
         return new Delivered(
                 one.problem(),
@@ -128,7 +128,7 @@ final class FleetNotificationDeduplicator {
                 : heard.containsKey(names.ofNews(key, notification));
     }
 
-    /** Returns the problems that are over here, and whose all-clear has to wait. */
+    /** Returns the faults that are over here, and whose recovery has to wait. */
     Set<FaultDedupKey> unfinished(Map<FaultDedupKey, FaultNotificationState> notices, AlertDelay delay, Instant now) {
         Set<String> incidents = Stream.concat(
                         report(notices, now).stream(), heard.keySet().stream().flatMap(this::uncleared))
@@ -152,7 +152,7 @@ final class FleetNotificationDeduplicator {
         return Duration.between(since, now).abs().compareTo(time) < 0;
     }
 
-    /** Records that this node has delivered the problem, its repetition or its end. */
+    /** Records that this node has delivered the fault, its repetition or its end. */
     void sent(FaultDedupKey key, FaultNotificationState notification, Instant now) {
         Delivered before = known.get(key);
         Event.Level level = notification.event().level();

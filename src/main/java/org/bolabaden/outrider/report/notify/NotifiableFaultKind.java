@@ -11,7 +11,7 @@ import org.bolabaden.outrider.support.observe.Event;
  * docs/reference/events.md shows it. An event that is in no row has no end, and is sent as a one-off event.
  *
  * <p>Receivers select these events by name, and webhooks and Alertmanager get them as details. What is down is decided
- * by the verdict alone ({@link FiringAlerts}), so a new cause needs no row here.
+ * by the overview alone ({@link FiringAlerts}), so a new cause needs no row here.
  *
  * @param name the kind's unique name
  * @param scope what tells two faults of the kind apart

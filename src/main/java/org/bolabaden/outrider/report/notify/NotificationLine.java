@@ -11,12 +11,12 @@ import org.bolabaden.outrider.support.observe.Event;
  *
  * @param kind what the line reports
  * @param level the severity that it has or had
- * @param event the name of the event that opened the problem, or of the one-off event
+ * @param event the name of the event that opened the fault, or of the one-off event
  * @param reason why, or why it is over; "" if no reason was given
  * @param since when it began
  * @param lasted how long it took; empty: it continues, or is a one-off event
  * @param times how often it came; 1 or more
- * @param alert the part of the verdict that it reports; empty for an event
+ * @param alert the part of the overview that it reports; empty for an event
  */
 public record NotificationLine(
         Kind kind,
@@ -50,17 +50,17 @@ public record NotificationLine(
 
     /** The kinds of line, in the order in which a message lists them. */
     public enum Kind {
-        /** A new problem, or one that got worse. */
+        /** A new fault, or one that got worse. */
         BAD("problem"),
         /** A one-off event, which has no end. */
         NEWS("news"),
-        /** A problem that was reported before and still continues. */
+        /** A fault that was reported before and still continues. */
         STILL("still"),
-        /** A problem that was reported before and is now over. */
+        /** A fault that was reported before and is now over. */
         OVER("over"),
-        /** A problem that was reported before, and whose service was removed or forgotten without having recovered. */
+        /** A fault that was reported before, and whose service was removed or forgotten without having recovered. */
         FORGOTTEN("forgotten"),
-        /** A problem that began and ended before it could be reported. */
+        /** A fault that began and ended before it could be reported. */
         BRIEF("brief");
 
         private final String word;

@@ -13,7 +13,7 @@ import org.bolabaden.outrider.support.observe.Event;
  * @param node the node whose sidecar sends it
  * @param at when it is sent
  * @param items the lines of the message, the worst first
- * @param open how many problems, reported earlier or in this message, are not over
+ * @param open how many faults, reported earlier or in this message, are not over
  * @param missed how many events were dropped because too many came at once
  * @param heldBack how long the message was delayed by the rate limit or an unreachable receiver; empty if it was not
  * @param test whether it is only a test
@@ -42,7 +42,7 @@ public record NotificationMessage(
         return new NotificationMessage(node, at, List.of(), 0, 0, Optional.empty(), true);
     }
 
-    /** Returns the notification's severity: the highest among its open problems and one-off events, or else info. */
+    /** Returns the notification's severity: the highest among its open faults and one-off events, or else info. */
     public Event.Level level() {
         return items.stream()
                 .filter(line -> isTrouble(line.kind()))

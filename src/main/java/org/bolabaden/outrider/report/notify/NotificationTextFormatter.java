@@ -101,7 +101,7 @@ final class NotificationTextFormatter {
     }
 
     /**
-     * Returns the items that get a line. An event gets none if it is a detail of what the verdict says about its
+     * Returns the items that get a line. An event gets none if it is a detail of what the overview says about its
      * service or backend.
      */
     static List<NotificationLine> shown(NotificationMessage message) {
@@ -139,7 +139,7 @@ final class NotificationTextFormatter {
         return (fitting(lines(message), max - remarks.length()) + remarks).stripLeading();
     }
 
-    /** Returns the additional remarks: other open problems, a delay, and dropped events. */
+    /** Returns the additional remarks: other open faults, a delay, and dropped events. */
     static List<String> remarks(NotificationMessage message) {
         List<String> remarks = new ArrayList<>();
         long said = message.items().stream()

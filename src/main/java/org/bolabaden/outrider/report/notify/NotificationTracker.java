@@ -18,14 +18,14 @@ import org.bolabaden.outrider.support.observe.AlertType;
 import org.bolabaden.outrider.support.observe.Event;
 
 /**
- * Tracks what one receiver has been told, and what is still to be sent. It depends only on verdicts, events and
+ * Tracks what one receiver has been told, and what is still to be sent. It depends only on overviews, events and
  * times, and is not thread-safe.
  *
  * <p>It stores no messages, only the state of each fault. A message is the difference between that state and what
  * the receiver was last told. So an undelivered message needs no queue: the next attempt reports the state by then.
  *
  * <ul>
- *   <li>A problem and its end first wait for the receiver's {@link AlertDelay}.
+ *   <li>A fault and its end first wait for the receiver's {@link AlertDelay}.
  *   <li>The first item starts a wait of {@code group_for}, and items that arrive meanwhile join the same message.
  *   <li>A fault is reported once, and its end only if the fault was. A fault that ends before it is reported gets
  *       no message, only a line in the next one within an hour. The third time, it does cause a message.
@@ -38,7 +38,7 @@ import org.bolabaden.outrider.support.observe.Event;
  * </ul>
  */
 public final class NotificationTracker {
-    // Problems beyond this limit are only counted. A mass failure of 1,000 backends fits, and gives one
+    // Faults beyond this limit are only counted. A mass failure of 1,000 backends fits, and gives one
     // message of counts and some names.
     private static final int MAX_PROBLEMS = 10_000;
     // What a node logs of itself while its owner reboots it.
@@ -93,9 +93,9 @@ public final class NotificationTracker {
     }
 
     /**
-     * Compares the faults with the verdict.
+     * Compares the faults with the overview.
      *
-     * @return when to do so again even if the verdict has not changed
+     * @return when to do so again even if the overview has not changed
      */
     public Optional<Instant> judged(FiringAlerts verdict, Instant now) {
         AlertDelay delay = rules.delay();
@@ -204,7 +204,7 @@ public final class NotificationTracker {
 
     /** Takes the causes that the previous process left open. Those that do not come again are reported as over. */
     public void resume(List<Cause> open, Instant now) {
-        // The receiver has not been told of a problem that is younger than its delay.
+        // The receiver has not been told of a fault that is younger than its delay.
         Instant told = now.minus(rules.delay().untilAlert());
         waiting.inherit(
                 open.stream()
@@ -275,7 +275,7 @@ public final class NotificationTracker {
     /**
      * Ends the faults of everything that is no longer configured.
      *
-     * @param listed tests whether a service, one of its backends, a rendered file or a receiver is still configured
+     * @param listed tests whether a service, one of its backends, an output or a receiver is still configured
      */
     public void retain(Predicate<Listed> listed, Instant at) {
         Predicate<FaultDedupKey> unlisted =
@@ -292,7 +292,7 @@ public final class NotificationTracker {
 
     /**
      * Identifies what a fault is about: a service, or one of its backends. Without a service, {@code backend} holds
-     * the name of a rendered file or a receiver, as in events.
+     * the name of an output or a receiver, as in events.
      */
     public record Listed(Optional<String> service, Optional<String> backend) {}
 

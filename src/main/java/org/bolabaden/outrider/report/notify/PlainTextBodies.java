@@ -60,7 +60,7 @@ public final class PlainTextBodies {
                 .toString();
     }
 
-    /** Returns the body for Matrix, as {@code m.text} because {@code m.notice} makes no phone ring. */
+    /** Returns the body for Matrix, as {@code m.text} because {@code m.notice} raises no notification. */
     public static String matrix(NotificationMessage message) {
         ObjectNode body = object().put("msgtype", "m.text").put("body", whole(message));
         body.putObject("m.mentions");

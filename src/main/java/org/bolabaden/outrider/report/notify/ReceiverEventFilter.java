@@ -15,7 +15,7 @@ import org.bolabaden.outrider.support.observe.Event;
  */
 public record ReceiverEventFilter(
         String receiver, Selection selection, NotificationReceiver.Pace pace, boolean readByPeople) {
-    // The verdict has a cause for each of these. Coming at times of their own, they would make more messages of one
+    // The overview has a cause for each of these. Coming at times of their own, they would make more messages of one
     // incident.
     private static final Set<String> IN_THE_VERDICT = Set.of(
             "backend_down",

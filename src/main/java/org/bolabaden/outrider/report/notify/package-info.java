@@ -1,5 +1,5 @@
 /**
- * Decides which receivers are notified when a problem begins and ends. From the verdict, the log's events and the
+ * Decides which receivers are notified when a fault begins and ends. From the overview, the log's events and the
  * receivers' rules, it makes {@link org.bolabaden.outrider.report.notify.NotificationMessage}s in each receiver's
  * format.
  *

@@ -77,7 +77,7 @@ public final class CrashLoops {
     }
 
     /**
-     * Returns the state after a verdict. Only an outage with a cause of the service's own counts, and not that of a
+     * Returns the state after an overview. Only an outage with a cause of the service's own counts, and not that of a
      * node or proxy.
      */
     public CrashLoops after(Overview overview, Instant now) {
@@ -105,7 +105,7 @@ public final class CrashLoops {
     }
 
     /**
-     * Returns the verdict with the loops. Unless something else is down, its headline is the same during a crash and
+     * Returns the overview with the loops. Unless something else is down, its headline is the same during a crash and
      * after it.
      */
     public Overview addedTo(Overview overview) {

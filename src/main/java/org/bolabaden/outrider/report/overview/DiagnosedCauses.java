@@ -6,13 +6,13 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.support.cause.Cause;
 
 /**
- * What the finders of causes have worked out. Findings explain a failure or warn of one, and never make a name well.
+ * What the finders of causes have worked out. They explain a failure or warn of one, and never make a name well.
  *
  * @param checks why checks fail, where that is no fault of the backend
  */
 public record DiagnosedCauses(
         List<Cause> causes, List<OverviewInput.OfName> names, Map<BackendId, NonBackendCheckFailure> checks) {
 
-    /** The findings with all finders switched off. */
+    /** The result with all finders switched off. */
     public static final DiagnosedCauses NONE = new DiagnosedCauses(List.of(), List.of(), Map.of());
 }

@@ -5,7 +5,7 @@ import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 
 /**
- * Words a dry run's verdict, in which no change of Outrider's is a fact. Incidents and alerts take their words from
+ * Words a dry run's overview, in which no change of Outrider's is a fact. Incidents and alerts take their words from
  * there. Pure.
  */
 public final class DryRunWording {
@@ -16,7 +16,7 @@ public final class DryRunWording {
         return causes.stream().anyMatch(cause -> cause.kind() == CauseKind.OBSERVING);
     }
 
-    /** Returns the verdict with a headline that names the dry run, if there is one. */
+    /** Returns the overview with a headline that names the dry run, if there is one. */
     public static Overview inHeadline(Overview overview) {
         return appliesTo(overview.causes())
                 ? overview.headed(overview.headline() + " (dry run: Outrider changes nothing in HAProxy)")

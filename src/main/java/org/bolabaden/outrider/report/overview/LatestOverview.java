@@ -10,20 +10,20 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the verdict that was published last, and tells its followers of each change. Safe for use by several threads.
+ * Holds the overview that was published last, and tells its followers of each change. Safe for use by several threads.
  */
 public final class LatestOverview {
 
     private final List<Consumer<Overview>> followers = new CopyOnWriteArrayList<>();
     private volatile @Nullable Overview latest;
 
-    /** Returns the last verdict, or empty before the first. Never blocks. */
+    /** Returns the last overview, or empty before the first. Never blocks. */
     public Optional<Overview> get() {
         return Optional.ofNullable(latest);
     }
 
     /**
-     * Passes each changed verdict from now on to a follower, one at a time and in order.
+     * Passes each changed overview from now on to a follower, one at a time and in order.
      *
      * @param follower is called on the publishing thread; it must be quick and must not throw
      */
@@ -32,7 +32,7 @@ public final class LatestOverview {
     }
 
     /**
-     * Publishes the verdict if it differs from the last one, and returns it. A cause that goes on keeps its earliest
+     * Publishes the overview if it differs from the last one, and returns it. A cause that goes on keeps its earliest
      * beginning.
      */
     public synchronized Overview publish(Overview judged) {

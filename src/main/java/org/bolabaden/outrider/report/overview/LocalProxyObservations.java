@@ -6,7 +6,7 @@ import java.util.Set;
 import org.bolabaden.outrider.fleet.discovery.hops.HopToPeerEntryPoint;
 
 /**
- * What this node has seen of its own proxies. A service for which it has no way is not verified.
+ * What this node has seen of its own proxies. A service for which it has no request path is not verified.
  *
  * @param faults what Traefik's routers, the handshakes and Docker's health checks hold against a name
  * @param ofOwners the requests that other nodes have sent to their own containers in vain
@@ -23,7 +23,7 @@ public record LocalProxyObservations(
         List<HopToPeerEntryPoint> hops,
         Set<String> labelled) {
 
-    /** Returns the evidence of a node that has seen these ways, and nothing else. */
+    /** Returns the evidence of a node that has seen these request paths, and nothing else. */
     public static LocalProxyObservations of(List<PathObservation> ways) {
         return new LocalProxyObservations(ways, List.of(), List.of(), Set.of(), Map.of(), List.of(), Set.of());
     }

@@ -17,9 +17,9 @@ import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
 
 /**
- * All that one node knows at one moment, and all that its verdict may read. Immutable.
+ * All that one node knows at one moment, and all that its overview may read. Immutable.
  *
- * @param plan the wanted services, with the table of all wanted names
+ * @param plan the desired services, with the table of all requested names
  * @param proxies the servers as they were read back from HAProxy
  * @param planned the registry, with its drains and maintenance windows
  * @param nodes all nodes, this one first
@@ -41,7 +41,7 @@ public record NodeState(
         LocalProxyObservations edge,
         DiagnosedCauses findings) {
 
-    /** Returns this state with other findings, such as {@link DiagnosedCauses#NONE}. */
+    /** Returns this state with other diagnosed causes, such as {@link DiagnosedCauses#NONE}. */
     public NodeState with(DiagnosedCauses others) {
         return new NodeState(now, plan, health, proxies, planned, nodes, isolation, downSince, failures, edge, others);
     }

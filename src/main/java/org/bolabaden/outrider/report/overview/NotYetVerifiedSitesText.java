@@ -20,7 +20,7 @@ record NotYetVerifiedSitesText(List<PathObservation> lacking, OverviewPhrases ph
         return lacking.stream().map(PathObservation::name).toList();
     }
 
-    /** Returns the names whose answer is awaited. */
+    /** Returns the names whose response is awaited. */
     Set<String> pending() {
         return lacking.stream()
                 .filter(way -> way.result() == Result.PENDING)

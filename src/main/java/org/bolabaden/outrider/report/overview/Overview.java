@@ -15,7 +15,7 @@ import org.bolabaden.outrider.support.cause.Condition;
  * @param headline the one sentence at the top
  * @param causes the worst first
  * @param unverified the names whose checks pass, and that the proxy was not seen to serve
- * @param pending those of them whose answer is awaited, so that an outage of theirs is not over yet
+ * @param pending those of them whose response is awaited, so that an outage of theirs is not over yet
  * @param servedElsewhere the services that are down only because this node's proxy is, and that other nodes serve
  */
 public record Overview(
@@ -48,20 +48,20 @@ public record Overview(
                 Set.of());
     }
 
-    /** Returns the verdict on every name that anything asks for, of which those are being updated. Pure. */
+    /** Returns the overview of every name that anything asks for, of which those are being updated. Pure. */
     public static Overview of(NodeState state, Set<String> updating) {
         OverviewInputBuilder facts = new OverviewInputBuilder(state);
         return new OverviewEvaluator(facts.input(), facts.names(updating)).overview();
     }
 
-    /** Returns the verdict by the checks and findings alone, in a time proportional to the number of backends. */
+    /** Returns the overview by the checks and diagnosed causes alone, in a time proportional to the number of backends. */
     public static Overview of(OverviewInput input) {
         return new OverviewEvaluator(input, SiteHealthEvidence.NONE).overview();
     }
 
     /**
      * Returns true if the status is {@code ok} and {@code outrider status} exits with 0: nothing is down, and no cause
-     * {@linkplain CauseKind#degrades degrades} it. Other trouble, such as one dead backend of two, leaves the status
+     * {@linkplain CauseKind#degrades degrades} it. Another fault, such as one dead backend of two, leaves the status
      * {@code ok}.
      */
     public boolean isOk() {

@@ -17,7 +17,7 @@ import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
 
 /**
- * Makes a node's verdict in three steps. The checks and the findings give the causes. Then each name is
+ * Makes a node's overview in three steps. The checks and the finders give the causes. Then each name is
  * {@linkplain SiteHealthVerdict judged} once, from its causes and its evidence. The headline is worded last. Pure.
  */
 final class OverviewEvaluator {
@@ -46,7 +46,7 @@ final class OverviewEvaluator {
         List<Cause> ofSteps = steps.causes(services);
         this.nodes = ofNodes.conditions();
         this.checked = new LinkedHashMap<>(services.conditions());
-        // A name that is wanted and has not even become a service is down too.
+        // A name that is requested and has not even become a service is down too.
         Stream.concat(
                         ofSteps.stream(),
                         input.noted().stream()
@@ -182,7 +182,7 @@ final class OverviewEvaluator {
         return one != null && one.excused();
     }
 
-    /** Adds what lies on the way to an outage that no finder explains. */
+    /** Adds what lies on the request path to an outage that no finder explains. */
     private Cause withItsWay(Cause cause) {
         PathObservation way =
                 cause.kind() == CauseKind.SERVICE ? names.evidence().get(cause.subject()) : null;

@@ -18,7 +18,7 @@ import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
  *
  * @param nodes all nodes, this one first
  * @param noted causes that need no reasoning, such as a refused file
- * @param names the steps that fail on the way to the names that anything asks for
+ * @param names the steps that fail on the request path to the names that anything asks for
  */
 public record OverviewInput(
         Instant now,
@@ -29,7 +29,7 @@ public record OverviewInput(
         List<Cause> noted,
         List<OfName> names) {
 
-    /** Creates facts in which no step to a name is known to fail. */
+    /** Creates an input in which no step to a name is known to fail. */
     public OverviewInput(
             Instant now,
             List<OfNode> nodes,
@@ -58,7 +58,7 @@ public record OverviewInput(
     }
 
     /**
-     * The facts about one node.
+     * The input for one node.
      *
      * @param since when its contact last changed
      * @param why why it does not answer
@@ -80,7 +80,7 @@ public record OverviewInput(
             boolean slow,
             String dns) {
 
-        /** Creates the overview's facts about a node, with no known break in the network path to it. */
+        /** Creates the overview's input for a node, with no known break in the network path to it. */
         public OfNode(
                 String name,
                 Contact contact,
@@ -101,7 +101,7 @@ public record OverviewInput(
     public record MissingLink(String via, boolean requests) {}
 
     /**
-     * The facts about one service.
+     * The input for one service.
      *
      * @param site whether it speaks HTTP
      * @param backends without those that are absent
@@ -116,7 +116,7 @@ public record OverviewInput(
             Optional<String> deadProxy) {}
 
     /**
-     * The facts about one backend.
+     * The input for one backend.
      *
      * @param status its status by Outrider's checks; also down if the proxy has taken it out
      * @param serving whether it gets new sessions
@@ -140,7 +140,7 @@ public record OverviewInput(
             Optional<String> server,
             OptionalInt response,
             boolean undecided) {
-        /** Creates the facts of a backend that is no server of a followed HAProxy. */
+        /** Creates the input for a backend that is no server of a followed HAProxy. */
         public OfBackend(
                 String name,
                 String node,
@@ -166,7 +166,7 @@ public record OverviewInput(
                     false);
         }
 
-        /** Creates the facts of a backend whose checks have no {@link NonBackendCheckFailure}. */
+        /** Creates the input for a backend whose checks have no {@link NonBackendCheckFailure}. */
         public OfBackend(
                 String name,
                 String node,

@@ -18,7 +18,7 @@ import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 
-/** Turns a node's state into the facts that the judge reads. Pure. */
+/** Turns a node's state into the input that the evaluator reads. Pure. */
 final class OverviewInputBuilder {
     private final NodeState state;
     private final List<OverviewInput.OfService> services;

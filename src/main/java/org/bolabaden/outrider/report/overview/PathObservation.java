@@ -6,14 +6,14 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
 
 /**
- * What was seen of the route to one host or port through one of this node's proxies.
+ * What was seen of the request path to one host or port through one of this node's proxies.
  *
  * @param name the service, or the host if it has become none
  * @param host empty for a port
  * @param step the step to which the result belongs
  * @param seen the request and its response, or why there is none
  * @param next what to do; empty if nothing
- * @param passes the middlewares and addresses on the route, as a sentence; empty if they are not known
+ * @param passes the middlewares and addresses on the request path, as a sentence; empty if they are not known
  * @param curl the command that shows the text of a bad response; empty without such a response
  * @param metByClients whether clients have failed too
  */
@@ -47,11 +47,11 @@ public record PathObservation(
         PARTLY_FAILED,
         /** Some requests fail while the site answers. */
         ERRORS,
-        /** This node cannot see whether the route works. */
+        /** This node cannot see whether the request path works. */
         UNVERIFIED,
         /** The request has not been answered yet. */
         PENDING,
-        /** The proxy has the route, and no request applies: it could wake an application, or would not match. */
+        /** The proxy has the request path, and no request applies: it could wake an application, or would not match. */
         SPARED,
         ANSWERED;
 
@@ -95,12 +95,12 @@ public record PathObservation(
         this(name, host, result, step, seen, next, passes, "", false);
     }
 
-    /** Returns evidence about the proxy's part of the route, which needs no remedy. */
+    /** Returns evidence about the proxy's part of the request path, which needs no remedy. */
     public static PathObservation of(String name, String host, Result result, String seen) {
         return new PathObservation(name, host, result, RequestPathStep.ROUTER, seen, "", "");
     }
 
-    /** Returns other evidence for the same route. */
+    /** Returns other evidence for the same request path. */
     public PathObservation with(Result other, RequestPathStep at, String words, String remedy) {
         return new PathObservation(name, host, other, at, words, remedy, passes, curl, metByClients);
     }
@@ -115,7 +115,7 @@ public record PathObservation(
         return new PathObservation(name, host, result, step, seen, next, passes, curl, true);
     }
 
-    /** Returns what was seen, and what lies on the route. */
+    /** Returns what was seen, and what lies on the request path. */
     public String account() {
         return passes.isEmpty() ? seen : seen + ". " + passes;
     }

@@ -10,7 +10,7 @@ final class PeerLinkDiagnostics {
     private PeerLinkDiagnostics() {}
 
     /**
-     * Returns the cause for a missing link. The given services are down because no other way leads to their backends.
+     * Returns the cause for a missing link. The given services are down because no other path leads to their backends.
      */
     static Cause of(
             OverviewPhrases phrases, OverviewInput.OfNode node, OverviewInput.MissingLink link, List<String> down) {

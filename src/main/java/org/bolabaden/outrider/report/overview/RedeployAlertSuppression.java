@@ -10,8 +10,8 @@ import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
 
 /**
- * The part of a verdict that the running {@link RedeployGraceTimers} explain. While one copy is replaced, it fails its
- * checks, and its labels may differ from its copy's. Such a fault is listed, but becomes no incident and reaches no
+ * The part of an overview that the running {@link RedeployGraceTimers} explain. While one copy is replaced, it fails its
+ * checks, and its labels may differ from the other copy's. Such a fault is listed, but becomes no incident and reaches no
  * webhook during the update. Immutable and pure.
  *
  * @param containers the services that come from containers' labels
@@ -32,7 +32,7 @@ public record RedeployAlertSuppression(Set<String> containers, Set<String> updat
 
     private static final Set<CauseKind> OF_ONE_COPY = Set.of(CauseKind.BACKEND, CauseKind.OUTLIER);
 
-    /** Finds what waits in a verdict on those facts. */
+    /** Finds what waits in an overview of that input. */
     public static RedeployAlertSuppression of(
             OverviewInput input, Overview overview, Set<String> containers, Set<String> announced) {
         Set<String> updating = announced.stream()

@@ -85,7 +85,7 @@ public record RedeployGraceTimers(Map<String, Update> running, Map<String, Insta
                 .collect(Collectors.toSet());
     }
 
-    /** Returns the state after a verdict. */
+    /** Returns the state after an overview. */
     public RedeployGraceTimers after(Overview overview, Instant now) {
         Map<String, Update> next = new HashMap<>(running);
         next.replaceAll((name, update) -> update.seen(

@@ -24,7 +24,7 @@ import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.bolabaden.outrider.support.cause.RequestPathStepFault;
 
 /**
- * Makes the causes for the names on whose way a step fails. A backend whose checks fail because of such a step is no
+ * Makes the causes for the names on whose request path a step fails. A backend whose checks fail because of such a step is no
  * cause of its own, so that the reader meets the first step that fails, and not its consequences.
  */
 final class RequestPathDiagnostics {
@@ -121,7 +121,7 @@ final class RequestPathDiagnostics {
         Map<RequestPathStepFault, Group> groups = new LinkedHashMap<>();
         for (OfName name : input.names()) {
             if (!inOtherCauses.contains(name)) {
-                // An authority cannot reach a name that is not in DNS, so the missing record is the cause.
+                // A CA cannot reach a name that is not in DNS, so the missing record is the cause.
                 OfName first = name.fault().step() == RequestPathStep.CERTIFICATE
                         ? notInDns.getOrDefault(name.name().host(), name)
                         : name;

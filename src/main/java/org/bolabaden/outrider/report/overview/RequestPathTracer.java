@@ -13,7 +13,7 @@ import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
 
 /**
- * Follows a client who comes to this node, step by step. It reads the state and its verdict, so the two cannot
+ * Follows a client who comes to this node, step by step. It reads the state and its overview, so the two cannot
  * disagree. Pure.
  */
 public final class RequestPathTracer {
@@ -54,7 +54,7 @@ public final class RequestPathTracer {
         }
         RequestPathDestination to = destination.get();
         boolean ofOwner = fault.fault().step().compareTo(RequestPathStep.HOP) >= 0;
-        // While a backend serves, the faults of its copies and of the host's other routers are not on the client's way.
+        // While a backend serves, the faults of its copies and of the host's other routers are not on the client's request path.
         return fault.services().contains(to.service().name().value())
                 && (!ofOwner
                         || !to.serving()
@@ -122,7 +122,7 @@ public final class RequestPathTracer {
                                 cause.next())));
     }
 
-    /** Returns the verdict's cause for the service being down, unless that is made of one of the faults. */
+    /** Returns the overview's cause for the service being down, unless that is made of one of the faults. */
     private Optional<Cause> causeOfOutage() {
         return destination.flatMap(destination -> overview.causes().stream()
                 .filter(cause -> cause.down()

@@ -21,7 +21,7 @@ import org.bolabaden.outrider.plan.BackendsReceivingTraffic;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
 
-/** Joins the plan, the checks and what HAProxy has into the facts of each service. Pure. */
+/** Joins the plan, the checks and what HAProxy has into the input for each service. Pure. */
 record ServiceStateAssembler(NodeState state) {
 
     private static final Set<FailureReason.Kind> NO_HOST =

@@ -48,12 +48,12 @@ final class SiteHealthEvaluator {
                         .ifPresent(found -> byName.putIfAbsent(row.host(), found)));
     }
 
-    /** Returns the deciding evidence for each service, and for each wanted host that has become none. */
+    /** Returns the deciding evidence for each service, and for each requested host that has become none. */
     Map<String, PathObservation> all() {
         return byName;
     }
 
-    /** A failure on any way counts. Otherwise each host needs one proxy that was seen to serve it. */
+    /** A failure on any request path counts. Otherwise each host needs one proxy that was seen to serve it. */
     private static PathObservation weigh(String name, List<PathObservation> ways) {
         if (ways.size() < 2) {
             return ways.isEmpty()
@@ -71,7 +71,7 @@ final class SiteHealthEvaluator {
         return Collections.min(best.values(), WORST_FIRST);
     }
 
-    /** The container's node sees more of the way than this one, so its words come first. */
+    /** The container's node sees more of the request path than this one, so its words come first. */
     private Optional<PathObservation> ofOwners(OverviewInput.OfService service, PathObservation own) {
         if (state.edge().ofOwners().isEmpty()) {
             return Optional.empty();

@@ -11,7 +11,7 @@ import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
 
 /**
- * Says in the verdict that a container is starting. That is a note while another copy serves, and else a part of the
+ * Says in the overview that a container is starting. That is a note while another copy serves, and else a part of the
  * outage. Pure.
  */
 public final class StartingContainerDiagnostics {

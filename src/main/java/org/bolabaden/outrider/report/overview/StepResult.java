@@ -6,7 +6,7 @@ import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 
 /**
- * The result of one step on a client's way to a name. This is public API: change it only on purpose.
+ * The result of one step on a client's request path to a name. This is public API: change it only on purpose.
  *
  * @param text what was found
  * @param next the remedy; absent unless the step fails

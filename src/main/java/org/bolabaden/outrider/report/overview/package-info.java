@@ -1,5 +1,5 @@
 /**
- * Makes the overview. In come the stages' facts; out go one sentence on the overall condition, and the causes, each
+ * Makes the overview. In come the stages' state; out go one sentence on the overall condition, and the causes, each
  * with its remedy. The package is pure, and no routing decision depends on it.
  */
 @NullMarked

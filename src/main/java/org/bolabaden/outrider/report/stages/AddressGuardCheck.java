@@ -39,7 +39,7 @@ public final class AddressGuardCheck implements Stage, DiagnosticsProvider {
         this.rules = configuration.resolve(FILE);
     }
 
-    /** While the rules are missing each call looks again, so that the warning ends with its fix. */
+    /** While the rules are missing each call probes again, so that the warning ends with its fix. */
     @Override
     public List<Cause> causes(Instant now) {
         if (!next.hasPassed()) {

@@ -77,7 +77,7 @@ record HoldConditions(Stages stages) {
     }
 
     /**
-     * Returns the way on which the requests of these services come back. {@link #unmetBy} must have found nothing
+     * Returns the listener at which the requests of these services come back. {@link #unmetBy} must have found nothing
      * against them.
      */
     HopConfig.Listener wayBack(List<Service> services) {

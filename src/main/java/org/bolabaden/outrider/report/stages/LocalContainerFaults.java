@@ -12,7 +12,7 @@ import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.bolabaden.outrider.support.cause.RequestPathStepFault;
 import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 
-/** Collects what this node holds against its own containers, for its verdict and for its peers. It asks nothing. */
+/** Collects what this node holds against its own containers, for its overview and for its peers. It asks nothing. */
 final class LocalContainerFaults {
 
     /** The kind of the fault of a container that gets clients although it fails its own health check. */

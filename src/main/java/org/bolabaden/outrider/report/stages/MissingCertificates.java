@@ -96,7 +96,7 @@ record MissingCertificates(
     }
 
     /**
-     * The authority refuses a name with a stale record only after the fleet's own test has run out of time, so that is
+     * The CA refuses a name with a stale record only after the fleet's own test has run out of time, so that is
      * told before.
      */
     private static RequestPathStepFault awaited(Order order, String strayAddresses) {

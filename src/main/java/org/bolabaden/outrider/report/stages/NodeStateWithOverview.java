@@ -18,7 +18,7 @@ import org.bolabaden.outrider.report.overview.NodeState;
 import org.bolabaden.outrider.report.overview.Overview;
 import org.bolabaden.outrider.support.observe.ResponseTimes;
 
-/** A state of the node, and the verdict that was published for it. */
+/** A state of the node, and the overview that was published for it. */
 public record NodeStateWithOverview(NodeState state, Overview overview) {
 
     /** Returns the sample for the history. Uptime goes by the checks where a service is not verified. */

@@ -43,7 +43,7 @@ public record OperatorCommandExecutor(Stages stages, Consumer<Boolean> taking) {
      * minute, and for the fetch, for at most 20 s.
      *
      * @param accepted the held-back changes to force through
-     * @param fetch look at the registry's repository first, if there is one
+     * @param fetch fetch the registry's repository first, if there is one
      */
     public void reload(ForceReloadOptions accepted, boolean fetch) {
         taking.accept(accepted.shrink());

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 
 /**
- * Says why a rendered file is not in force, or why Traefik's routers are not read, with the step that mends just that.
+ * Says why an output is not in force, or why Traefik's routers are not read, with the step that fixes just that.
  */
 final class OutputFaults {
     private OutputFaults() {}

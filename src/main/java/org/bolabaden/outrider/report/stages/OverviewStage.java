@@ -28,7 +28,7 @@ import org.bolabaden.outrider.support.time.Deadline;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges the node and publishes the verdict. It does so after each event, and for each reader, who thus sees the effect
+ * Judges the node and publishes the overview. It does so after each event, and for each reader, who thus sees the effect
  * of the command that he has just given. The history is such a reader every few seconds, so this stage's thread sleeps
  * while nothing happens.
  */
@@ -68,13 +68,13 @@ public final class OverviewStage implements Stage {
         events.witness(_ -> judgeSoon());
     }
 
-    // The worker has no heartbeat, since a verdict that hangs is no reason to restart the process that steers.
+    // The worker has no heartbeat, since an overview that hangs is no reason to restart the process that manages the proxies.
     @Override
     public void start() {
         worker.start();
     }
 
-    /** Returns the verdict that was published last, or empty before the first. Never blocks. */
+    /** Returns the overview that was published last, or empty before the first. Never blocks. */
     public Optional<Overview> latest() {
         return published.get();
     }
@@ -98,7 +98,7 @@ public final class OverviewStage implements Stage {
     }
 
     /**
-     * Returns the published verdict on a state that was read after this call began. Callers who wait together share
+     * Returns the published overview of a state that was read after this call began. Callers who wait together share
      * one.
      */
     public NodeStateWithOverview judge() {

@@ -43,7 +43,7 @@ public final class OwnAddressWatch implements Stage, DiagnosticsProvider {
      *
      * @param listensThere whether the API listens at the address, so that it is no router's
      * @param listed whether the last regular reading of the interfaces had it
-     * @param troubles the keys of the last verdict's faults
+     * @param troubles the keys of the last overview's faults
      */
     record Facts(String node, String address, boolean listensThere, boolean listed, Set<String> troubles) {}
 

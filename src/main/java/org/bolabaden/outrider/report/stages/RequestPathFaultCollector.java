@@ -38,7 +38,7 @@ import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the steps that fail on the way to the wanted names, from this node's stages and from its peers' reports. It
+ * Collects the steps that fail on the request paths to the requested names, from this node's stages and from its peers' reports. It
  * asks nothing.
  */
 final class RequestPathFaultCollector {

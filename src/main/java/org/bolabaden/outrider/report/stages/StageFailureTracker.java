@@ -21,14 +21,14 @@ import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
 
 /**
  * Makes a cause of every source, file and thread that keeps failing. A part needs no code for that: it fails from its
- * event {@code NAME_failed} until its event {@code NAME_recovered}, and a thread while its turns end with a bug. Safe
+ * event {@code NAME_failed} until its event {@code NAME_recovered}, and a thread while its iterations end with a bug. Safe
  * for use by several threads.
  */
 public final class StageFailureTracker implements Stage, DiagnosticsProvider {
 
     private static final String FAILED = "_failed";
     private static final String RECOVERED = "_recovered";
-    // These have causes that say more, or only carry the verdict to others.
+    // These have causes that say more, or only carry the overview to others.
     private static final Set<String> TOLD_ELSEWHERE =
             Set.of("front_door", "dns", "certificate_order", "traefik_api", "notification", "otlp");
     private static final Map<String, String> RELEASED_NAMES = Map.of(

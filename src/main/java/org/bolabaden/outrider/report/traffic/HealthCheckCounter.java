@@ -17,7 +17,7 @@ import org.bolabaden.outrider.health.probe.ProbeResult;
 /** Counts this node's checks: those that failed, and those that an owner's Traefik takes for clients. Never blocks. */
 public final class HealthCheckCounter {
     private static final int FIRST_ERROR = 500;
-    // A broken hop answers so. The owner has not counted that request, so a notice would cancel one of its clients.
+    // A broken hop answers so. The owner has not counted that request, so a report of it would cancel one of its clients.
     private static final Set<Integer> OF_A_GATEWAY = Set.of(502, 503, 504);
 
     private final Supplier<Registry> registry;

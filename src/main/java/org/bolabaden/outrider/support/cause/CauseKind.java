@@ -134,7 +134,7 @@ public enum CauseKind implements LowerCaseEnum {
     REGISTRY_HELD(Trait.DEGRADES),
     /** The registry cannot be fetched. */
     DISTRIBUTION(Trait.DEGRADES),
-    /** The nodes have different editions of the registry. */
+    /** The nodes have different versions of the registry. */
     EDITION,
     /** Two changes of the registry are in conflict. */
     CONFLICT,
@@ -150,7 +150,7 @@ public enum CauseKind implements LowerCaseEnum {
     SHARED,
     /** The installer's firewall rules against forged client addresses are not loaded. */
     FIREWALL,
-    /** A rendered file is not in force. */
+    /** An output is not in force. */
     OUTPUT(Trait.DEGRADES),
     /** A reload command fails. */
     RELOAD,

@@ -4,7 +4,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.support.observe.PrintableText;
 
 /**
- * A fault on the way to one name.
+ * A fault on the request path to one name.
  *
  * @param host the host name; the name of the router or container that asks, if no host can be read from it
  * @param service the one service that the fault concerns; empty if it concerns whatever serves the host

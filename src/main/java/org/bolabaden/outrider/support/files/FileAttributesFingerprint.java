@@ -10,7 +10,7 @@ import java.util.Map;
 
 /**
  * What the file system tells of a file without reading it. It changes when the file is written or replaced, and with
- * its mode, owner or access list. So a cache that compares it tries an unreadable file again once that is mended.
+ * its mode, owner or access list. So a cache that compares it tries an unreadable file again once that is fixed.
  *
  * @param attributes empty if the file is missing, or its directory is closed to this user
  */

@@ -24,7 +24,7 @@ import org.bolabaden.outrider.support.time.Deadline;
 /**
  * Waits for the kernel's word (inotify) that one of some paths has changed. That word is a hint: it does not come for a
  * link further up that is swapped, for a single file that is mounted into a container, or on a network's file system.
- * So the caller also looks for itself. One thread waits, and any may close.
+ * So the caller also polls. One thread waits, and any may close.
  */
 public final class FileChangeWaiter implements AutoCloseable {
     private final WatchService service;

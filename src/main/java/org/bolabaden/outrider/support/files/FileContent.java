@@ -22,7 +22,7 @@ public final class FileContent {
     // This is twice the size of the largest file that a template may render.
     private static final int MAX_MIB = 32;
 
-    // Up to this size the text is kept, since rendered files are compared every few seconds.
+    // Up to this size the text is kept, since outputs are compared every few seconds.
     private static final int MAX_KEPT_TEXT = 256 << 10;
 
     private final byte[] bytes;

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the copies of the user's files readable by their owner only, since copies of a registry and of rendered files
+ * Makes the copies of the user's files readable by their owner only, since copies of a registry and of outputs
  * may hold logins. Symbolic links and their targets are left alone.
  */
 public final class OwnerOnlyPermissions {

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Finds unknown JSON keys in a route that a peer offers, as a newer Outrider release may write them. Such a key may
+ * Finds unknown JSON keys in a route that a peer reports, as a newer Outrider release may write them. Such a key may
  * restrict who is served, so the route is not served here. Newer releases put the keys that are safe to ignore below
  * {@code notes}.
  */

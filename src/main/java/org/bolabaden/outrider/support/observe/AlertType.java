@@ -8,7 +8,7 @@ public enum AlertType implements LowerCaseEnum {
     NODE_DOWN,
     /** A site or another service is down. */
     SITE_DOWN,
-    /** Any other cause that the verdict has. */
+    /** Any other cause that the overview has. */
     FAULT,
     /** The previous process ended without being stopped. It has no end. */
     UNCLEAN_STOP

@@ -170,7 +170,7 @@ public final class EventLog implements EventSink, AutoCloseable {
 
     /**
      * Passes every event from now on to a listener, including those that the rate limit suppresses. It is for listeners
-     * that track problems and must not miss their end.
+     * that track faults and must not miss their end.
      *
      * @param witness called like a follower; a suppressed event has the id 0
      * @return an action that ends the subscription

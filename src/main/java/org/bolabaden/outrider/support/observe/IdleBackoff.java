@@ -9,7 +9,7 @@ import java.time.Duration;
  * change, so each of them ends at most a tenth late, and those under 20 s end on time. No stage has to list them.
  */
 final class IdleBackoff {
-    // The turn after this rest finds the changes that nothing publishes, such as an edit of a proxy's file.
+    // The iteration after this rest finds the changes that nothing publishes, such as an edit of a proxy's file.
     static final Duration MAX = Duration.ofSeconds(4);
     private static final int SHARE = 10;
 

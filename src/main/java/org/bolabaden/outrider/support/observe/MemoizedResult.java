@@ -5,7 +5,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The last result of a computation that is wanted every second, and whose inputs seldom change. Safe for use by several
+ * The last result of a computation that is needed every second, and whose inputs seldom change. Safe for use by several
  * threads.
  */
 public final class MemoizedResult<T> {

@@ -26,7 +26,7 @@ public interface MetricsWriter {
         }
     }
 
-    /** A component that has series to write. */
+    /** A stage that has series to write. */
     @FunctionalInterface
     interface Source {
         /**

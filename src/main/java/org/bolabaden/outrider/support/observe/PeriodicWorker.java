@@ -11,19 +11,19 @@ import java.util.function.UnaryOperator;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**
- * A thread that repeats a task, with pauses, until it is closed. One run of the task is a turn. Its heartbeat shows if
- * it is stuck. It survives a bug in a turn, and reports the bug once until a turn succeeds. Other threads can wake it
+ * A thread that repeats a task, with pauses, until it is closed. One run of the task is an iteration. Its heartbeat shows if
+ * it is stuck. It survives a bug in an iteration, and reports the bug once until an iteration succeeds. Other threads can wake it
  * before its pause is over.
  *
- * <p>A turn that has nothing under way calls {@link #mayRest}. The pause is then followed by an {@link IdleBackoff},
+ * <p>An iteration that has nothing under way calls {@link #mayRest}. The pause is then followed by an {@link IdleBackoff},
  * which ends when a {@link ObservableValue} input changes. A change never shortens the pause itself, so a stream of
- * changes causes no further turns.
+ * changes causes no further iterations.
  */
 public final class PeriodicWorker implements AutoCloseable {
-    /** One turn of a worker's loop. */
+    /** One iteration of a worker's loop. */
     @FunctionalInterface
     public interface Turn {
-        /** Does one turn of work, and returns how long to pause unless {@linkplain PeriodicWorker#wake() woken}. */
+        /** Does one iteration of work, and returns how long to pause unless {@linkplain PeriodicWorker#wake() woken}. */
         Duration run() throws InterruptedException;
     }
 
@@ -48,10 +48,10 @@ public final class PeriodicWorker implements AutoCloseable {
     /**
      * Creates a worker that runs once it is {@linkplain #start() started}.
      *
-     * @param maxTurn the longest that a turn may take: its own deadlines plus a wide margin
-     * @param afterFault the pause after a turn that threw
-     * @param timeout how long closing waits for the current turn before interrupting it; zero interrupts at once
-     * @param fault receives a bug, once until a turn succeeds
+     * @param maxTurn the longest that an iteration may take: its own deadlines plus a wide margin
+     * @param afterFault the pause after an iteration that threw
+     * @param timeout how long closing waits for the current iteration before interrupting it; zero interrupts at once
+     * @param fault receives a bug, once until an iteration succeeds
      */
     public PeriodicWorker(
             String name,
@@ -87,7 +87,7 @@ public final class PeriodicWorker implements AutoCloseable {
     }
 
     /**
-     * Makes the next turn begin at once, or right after the current one. It never blocks, and any thread may call it.
+     * Makes the next iteration begin at once, or right after the current one. It never blocks, and any thread may call it.
      */
     public void wake() {
         woken.set(true);
@@ -95,7 +95,7 @@ public final class PeriodicWorker implements AutoCloseable {
     }
 
     /**
-     * Tells the worker that something has changed, so that it turns at its usual pace for a while. Any thread may call
+     * Tells the worker that something has changed, so that it runs at its usual pace for a while. Any thread may call
      * it.
      */
     public void endRest() {
@@ -104,12 +104,12 @@ public final class PeriodicWorker implements AutoCloseable {
         }
     }
 
-    /** Lets the worker rest after this turn's pause. Only a turn may call it. */
+    /** Lets the worker rest after this iteration's pause. Only an iteration may call it. */
     public void mayRest() {
         mayRest(ChronoUnit.FOREVER.getDuration());
     }
 
-    /** Lets the worker rest after this turn's pause, until some work is due in that time. Only a turn may call it. */
+    /** Lets the worker rest after this iteration's pause, until some work is due in that time. Only an iteration may call it. */
     public void mayRest(Duration untilDue) {
         restUntil = Deadline.after(untilDue);
     }
@@ -145,7 +145,7 @@ public final class PeriodicWorker implements AutoCloseable {
             heartbeat.ended(false);
             return pause;
         } catch (RuntimeException | Error bug) {
-            // Closing interrupts a turn, and takes away what it uses.
+            // Closing interrupts an iteration, and takes away what it uses.
             if (!faultTold && !closed) {
                 faultTold = true;
                 fault.accept(bug);
@@ -176,7 +176,7 @@ public final class PeriodicWorker implements AutoCloseable {
     }
 
     /**
-     * Asks the worker to stop after its current turn, and waits at most the given time.
+     * Asks the worker to stop after its current iteration, and waits at most the given time.
      *
      * @return whether the thread has ended or was never started
      */
@@ -191,7 +191,7 @@ public final class PeriodicWorker implements AutoCloseable {
         }
     }
 
-    /** Stops the worker after its current turn, and interrupts a turn that takes longer than the patience. */
+    /** Stops the worker after its current iteration, and interrupts an iteration that takes longer than the timeout. */
     @Override
     public void close() {
         if (!stop(timeout)) {

@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Shows whether a long-running thread is still working. The thread beats in each turn of its loop. If it has ended, or
- * has not beaten for longer than any turn may take, the process cannot recover by itself, and so reports that it is not
+ * Shows whether a long-running thread is still working. The thread beats in each iteration of its loop. If it has ended, or
+ * has not beaten for longer than any iteration may take, the process cannot recover by itself, and so reports that it is not
  * live.
  */
 public final class ThreadHeartbeat {
@@ -20,7 +20,7 @@ public final class ThreadHeartbeat {
     /**
      * Creates the heartbeat of a thread, counting from now.
      *
-     * @param max the longest that a turn may take: its own deadlines plus a wide margin
+     * @param max the longest that an iteration may take: its own deadlines plus a wide margin
      */
     public ThreadHeartbeat(Thread thread, Duration max) {
         this.thread = thread;
@@ -28,7 +28,7 @@ public final class ThreadHeartbeat {
         this.last = System.nanoTime();
     }
 
-    /** Records that the thread has begun another turn. */
+    /** Records that the thread has begun another iteration. */
     public void beat() {
         last = System.nanoTime();
     }
@@ -58,12 +58,12 @@ public final class ThreadHeartbeat {
         };
     }
 
-    /** Records how a turn has ended. */
+    /** Records how an iteration has ended. */
     void ended(boolean failed) {
         failedTurns.set(failed ? failedTurns.get() + 1 : 0);
     }
 
-    /** Returns true if the thread's last turns have all ended with a bug. */
+    /** Returns true if the thread's last iterations have all ended with a bug. */
     public boolean keepsFailing() {
         return failedTurns.get() >= FAILURES_THAT_LAST;
     }

@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Tells published messages from answers on a connection that has subscribed. The Vert.x client (4.5) does not: it waits
- * for no response to SUBSCRIBE, so that a refusal goes unnoticed, and it takes a message for the response to a PING
+ * Tells published messages from replies on a connection that has subscribed. The Vert.x client (4.5) does not: it waits
+ * for no reply to SUBSCRIBE, so that a refusal goes unnoticed, and it takes a message for the reply to a PING
  * that is under way.
  */
 final class PubSubDemultiplexer {
@@ -32,7 +32,7 @@ final class PubSubDemultiplexer {
         this.listener = listener;
     }
 
-    /** Returns a future for the server's response to the command that the caller sends next. */
+    /** Returns a future for the server's reply to the command that the caller sends next. */
     Future<Reply> nextAnswer() {
         Promise<Reply> response = Promise.promise();
         waiting.add(response);
@@ -54,7 +54,7 @@ final class PubSubDemultiplexer {
         return response != null && response.tryComplete(reply);
     }
 
-    /** Fails every response that is still waited for. */
+    /** Fails every reply that is still waited for. */
     void fail(Throwable why) {
         for (Promise<Reply> response = waiting.poll(); response != null; response = waiting.poll()) {
             response.fail(why);

@@ -43,11 +43,11 @@ public final class RedisConnection {
     }
 
     /**
-     * Connects, and waits for the response to the client's PING. The connect timeout of the options limits both
+     * Connects, and waits for the reply to the client's PING. The connect timeout of the options limits both
      * together.
      *
      * @param to an IP address and a port
-     * @param max bytes that a response may have
+     * @param max bytes that a reply may have
      */
     public static Future<RedisConnection> open(Vertx vertx, SocketAddress to, NetClientOptions options, int max) {
         RedisConnection connection = new RedisConnection(vertx, to, options, max);
@@ -103,7 +103,7 @@ public final class RedisConnection {
                         closedBy == null ? VertxResponseConverter.outcome(done) : Future.failedFuture(closedBy));
         Future<Reply> response = subscription == null ? sent : subscription.nextAnswer();
         if (subscription != null) {
-            // On a subscribed connection, the client may take a published message for the reply, so Subscription tells
+            // On a subscribed connection, the client may take a published message for the reply, so PubSubDemultiplexer tells
             // them apart. For SUBSCRIBE itself, success only means that the command was written.
             sent.onFailure(this::ended).onSuccess(subscribes ? written -> {} : this::heard);
         }

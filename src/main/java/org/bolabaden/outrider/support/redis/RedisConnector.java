@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Confined to one event loop.
  *
  * @param files reads password files, which may block
- * @param max the most bytes that a response may have
+ * @param max the most bytes that a reply may have
  * @param open is told of each server that needs no login although one is configured
  */
 public record RedisConnector(

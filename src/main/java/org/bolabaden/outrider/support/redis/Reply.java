@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
 
-/** One answer of a Redis or a Sentinel. */
+/** One reply of a Redis or a Sentinel. */
 public sealed interface Reply {
     /** A word such as {@code PONG}, a text, or a number's digits; a missing value is empty. */
     record Text(String value) implements Reply {}

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Stands in front of the parser of the Vert.x Redis client, and passes on only whole responses that keep to
+ * Stands in front of the parser of the Vert.x Redis client, and passes on only whole replies that keep to
  * {@link RespFrameScanner}. That parser believes the sizes that a server announces: {@code *2147483647} makes it
  * reserve gigabytes.
  */
@@ -21,9 +21,9 @@ final class ReplySizeLimitFilter extends ByteToMessageDecoder {
     private boolean broken;
 
     /**
-     * Creates the guard for one connection.
+     * Creates the filter for one connection.
      *
-     * @param max the most bytes that a response may have
+     * @param max the most bytes that a reply may have
      * @param end is told why the connection is unusable, perhaps more than once, and must close it
      */
     ReplySizeLimitFilter(int max, Consumer<Throwable> end) {

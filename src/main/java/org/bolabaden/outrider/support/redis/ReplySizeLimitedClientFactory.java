@@ -12,10 +12,10 @@ import org.bolabaden.outrider.support.internals.TcpReadFilteringVertx;
  * client's parser.
  *
  * <p>The client (4.5) has no option for a filter, but it asks Vert.x for its TCP client. It is therefore given a Vert.x
- * whose TCP client adds the guard, behind TLS.
+ * whose TCP client adds the filter, behind TLS.
  */
 final class ReplySizeLimitedClientFactory {
-    // The most commands that may await a response on one connection; the Vert.x client reserves a slot for each. A
+    // The most commands that may await a reply on one connection; the Vert.x client reserves a slot for each. A
     // Sentinel gets a few commands for each of its masters at once.
     private static final int MAX_OPEN_REQUESTS = 4096;
     private static final int NEVER = -1;

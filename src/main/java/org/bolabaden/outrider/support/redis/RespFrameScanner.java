@@ -4,8 +4,8 @@ import io.netty.buffer.ByteBuf;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Finds where a response (RESP2) ends, and refuses one that is malformed, too large or nested too deeply. It only
- * counts and builds no values. It goes on where it stopped, so a response that arrives in many pieces is read once.
+ * Finds where a reply (RESP2) ends, and refuses one that is malformed, too large or nested too deeply. It only
+ * counts and builds no values. It goes on where it stopped, so a reply that arrives in many pieces is read once.
  */
 final class RespFrameScanner {
     private static final int MAX_LINE = 64 * 1024;
@@ -33,7 +33,7 @@ final class RespFrameScanner {
         this.max = max;
     }
 
-    /** Returns the length of the response that the heap buffer begins with, or 0 while it is incomplete. */
+    /** Returns the length of the reply that the heap buffer begins with, or 0 while it is incomplete. */
     int wholeAnswer(ByteBuf received) throws RedisProtocolException {
         Bytes bytes =
                 new Bytes(received.array(), received.arrayOffset() + received.readerIndex(), received.readableBytes());
@@ -49,7 +49,7 @@ final class RespFrameScanner {
     }
 
     /**
-     * Checks the syntax and size of the next value or list header in a Redis answer. Returns false if its bytes have
+     * Checks the syntax and size of the next value or list header in a Redis reply. Returns false if its bytes have
      * not all arrived yet.
      */
     private boolean checkValue(Bytes bytes) throws RedisProtocolException {
@@ -91,7 +91,7 @@ final class RespFrameScanner {
     }
 
     private long number(Bytes bytes, int next, long min) throws RedisProtocolException {
-        // A Sentinel's response has dozens of short lengths, which are read without a string.
+        // A Sentinel's reply has dozens of short lengths, which are read without a string.
         int width = next - checked - 3;
         int first = bytes.get(checked + 1) - '0';
         int last = bytes.get(next - 3) - '0';

@@ -14,7 +14,7 @@ import org.bolabaden.outrider.support.observe.TextFileDecoder;
 
 /**
  * Reads a secret from a file that only its owner can write. A file that others can write is refused, because they could
- * replace the token with their own. Who can read it is a separate request; see {@link #isExposed}. Links are followed,
+ * replace the token with their own. Who can read it is a separate question; see {@link #isExposed}. Links are followed,
  * because container platforms use them.
  *
  * <p>A file that others can read is used and reported, because such files are common: secrets of Swarm and Kubernetes

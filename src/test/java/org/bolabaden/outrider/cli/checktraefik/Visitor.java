@@ -7,7 +7,7 @@ import java.util.Set;
  *
  * @param request the request; returns the response as one line, and throws if there is none
  * @param responses the responses expected without Outrider
- * @param faithful true if the client always gets the same one of these answers; false if it gets all in turn
+ * @param faithful true if the client always gets the same one of these responses; false if it gets all in turn
  */
 record Visitor(Question request, Set<String> responses, boolean faithful) {
     Visitor {

@@ -12,7 +12,7 @@ record EdgePorts(int plain, int secure) {
         return new EdgePorts(FreePorts.next(), FreePorts.next());
     }
 
-    /** Sends the request to the port of its scheme. Its Host header has no port, unless the visit sets one. */
+    /** Sends the request to the port of its scheme. Its Host header has no port, unless the request sets one. */
     Answer ask(Visitor client, Visit visit) {
         return askAt(visit.tls() ? secure : plain, client, visit);
     }

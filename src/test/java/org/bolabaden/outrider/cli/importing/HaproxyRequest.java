@@ -65,7 +65,7 @@ record HaproxyRequest(String from, Visit visit, boolean tcp) {
     }
 
     /**
-     * Our edges refuse a guarded path in other letters, whatever the original did. The manual says so, and no comment
+     * Our edges refuse a protected path in other letters, whatever the original did. The manual says so, and no comment
      * does.
      */
     boolean respellsAPath() {

@@ -42,7 +42,7 @@ class FailuresOfThreeHosts {
                 .noneMatch(other -> other.verdict(node + ":8080").equals("up"));
     }
 
-    /** What happens to the site's container on that node, and is mended there. */
+    /** What happens to the site's container on that node, and is fixed there. */
     private Outcome happens(DockerHost node, String title, String fault, String repair) throws Exception {
         return new Scenario(nodes, title)
                 .happens(() -> node.sh(fault))

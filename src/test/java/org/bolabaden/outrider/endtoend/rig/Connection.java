@@ -88,7 +88,7 @@ public final class Connection implements AutoCloseable {
         return socket;
     }
 
-    /** Throws unless the connection is plain, or those authorities have signed a certificate that is valid now. */
+    /** Throws unless the connection is plain, or those CAs have signed a certificate that is valid now. */
     void verify(X509TrustManager trust) throws IOException {
         if (socket instanceof SSLSocket tls) {
             try {

@@ -7,7 +7,7 @@ import java.util.concurrent.locks.LockSupport;
 import javax.net.ssl.X509TrustManager;
 
 /**
- * Strangers who arrive at a steady pace, whatever became of those before them. They trust the fleet's authority alone.
+ * Strangers who arrive at a steady pace, whatever became of those before them. They trust the fleet's CA alone.
  */
 public final class Crowd implements AutoCloseable {
     public static final Duration TIMEOUT = Duration.ofSeconds(2);

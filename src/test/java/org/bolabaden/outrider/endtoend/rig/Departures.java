@@ -24,7 +24,7 @@ final class Departures {
 
     private Departures() {}
 
-    /** A fleet without an authority orders nothing. Its owner has put a certificate into Traefik's directory. */
+    /** A fleet without a CA orders nothing. Its owner has put a certificate into Traefik's directory. */
     static void orderNothing(YamlFile watcher) {
         watcher.edit(text -> text.replaceFirst("(?m)^certificates:.*\n", ""));
     }

@@ -9,7 +9,7 @@ import java.util.function.UnaryOperator;
 import org.bolabaden.outrider.acceptance.PublicDns;
 import org.bolabaden.outrider.blackbox.Pki;
 
-/** Errors in public DNS, and those that keep the authority from issuing a certificate. */
+/** Errors in public DNS, and those that keep the CA from issuing a certificate. */
 public final class DnsMistakes {
     private static final String PORT_80 = " INPUT -p tcp --dport 80 -s " + Fleet.PUBLIC + "0/24 -j DROP";
     private static final String KEY_FILE = InstalledNode.ETC + "/secrets/dns_key";

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** One fault from its beginning to its end, with clients at every node and a log of every node's verdict. */
+/** One fault from its beginning to its end, with clients at every node and a log of every node's overview. */
 public final class FaultTrial implements AutoCloseable {
     private static final Duration AT_THE_SITE = Duration.ofMillis(200);
     private static final Duration AT_ALL_SITES = Duration.ofMillis(500);

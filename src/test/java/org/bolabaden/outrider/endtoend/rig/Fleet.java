@@ -214,7 +214,7 @@ public final class Fleet implements AutoCloseable {
         return new Visitor(clientSockets, source.address(), this::certified);
     }
 
-    /** TLS with a certificate of the fleet's authority, for clients and for containers. */
+    /** TLS with a certificate of the fleet's CA, for clients and for containers. */
     synchronized SSLSocketFactory certified() {
         if (certified == null) {
             certified = TlsContexts.presenting(pki.issue("visitor", "DNS:*.example.org"));
@@ -238,7 +238,7 @@ public final class Fleet implements AutoCloseable {
         return certificate;
     }
 
-    /** Trusts the fleet's authority alone. */
+    /** Trusts the fleet's CA alone. */
     public X509TrustManager trust() {
         return (X509TrustManager) PemFiles.authorities(pki.authority())[0];
     }

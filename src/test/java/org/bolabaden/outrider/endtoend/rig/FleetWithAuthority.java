@@ -69,7 +69,7 @@ public final class FleetWithAuthority implements AutoCloseable {
     }
 
     /**
-     * Requests the shop from that node with curl, trusting only the test authority. Returns the status or curl's error.
+     * Requests the shop from that node with curl, trusting only the test CA. Returns the status or curl's error.
      */
     public String visit(FleetNode node) {
         return Commands.on(

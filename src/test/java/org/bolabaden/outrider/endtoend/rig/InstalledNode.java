@@ -22,7 +22,7 @@ public final class InstalledNode {
     public static final String ETC = "/etc/bolabaden";
     public static final String STATE = "/var/lib/bolabaden";
 
-    /** The authorities that the images trust. */
+    /** The CAs that the images trust. */
     public static final String TRUSTED = "/etc/ssl/certs/ca-certificates.crt";
 
     private final FleetNode node;

@@ -14,7 +14,7 @@ import org.bolabaden.outrider.deployment.Bootstrapped;
  * default.
  */
 public final class Installer {
-    /** An address in the fleet's own network, so that no test can ask a public authority. */
+    /** An address in the fleet's own network, so that no test can ask a public CA. */
     private static final String AUTHORITY = "https://10.99.0.53:14000/dir";
 
     private final Map<String, String> secrets = Map.of(

@@ -58,7 +58,7 @@ public final class MistakeFleet implements AutoCloseable {
 
     private void start() throws IOException {
         for (FleetNode node : fleet.nodes()) {
-            // As with a private authority, only the installer's ca_file has the certificate of Pebble's own endpoint.
+            // As with a private CA, only the installer's ca_file has the certificate of Pebble's own endpoint.
             Files.writeString(node.installed().path(InstalledNode.TRUSTED), Files.readString(authority.root()));
         }
         fleet.node(1).docker().run("home", "traefik.http.routers.home.rule=Host(`" + SITE + "`)");
@@ -78,7 +78,7 @@ public final class MistakeFleet implements AutoCloseable {
         return dns.key();
     }
 
-    /** The file with the certificate of the authority's own endpoint. */
+    /** The file with the certificate of the CA's own endpoint. */
     Path authorityCertificate() {
         return authority.own();
     }

@@ -17,7 +17,7 @@ import org.awaitility.core.ThrowingRunnable;
 /**
  * Makes an error, waits for its cause, follows the remedy, and waits until all is well.
  *
- * @param trust the authorities of the fleet's clients
+ * @param trust the CAs of the fleet's clients
  * @param timeout how long each wait may take
  */
 public record MistakeTrial(Fleet fleet, X509TrustManager trust, Duration timeout) {

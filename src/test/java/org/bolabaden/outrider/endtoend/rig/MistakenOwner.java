@@ -16,7 +16,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * The owner of a fleet while he makes one {@link Mistake} on its second node and mends it. Closing takes back what he
+ * The owner of a fleet while he makes one {@link Mistake} on its second node and fixes it. Closing takes back what he
  * has left.
  */
 public final class MistakenOwner implements AutoCloseable {
@@ -32,7 +32,7 @@ public final class MistakenOwner implements AutoCloseable {
     /**
      * Begins with no container.
      *
-     * @param whole empty for a fleet without public DNS, authority and Redis
+     * @param whole empty for a fleet without public DNS, CA and Redis
      */
     public MistakenOwner(Fleet fleet, Optional<MistakeFleet> whole, String name) {
         this.fleet = fleet;
@@ -151,7 +151,7 @@ public final class MistakenOwner implements AutoCloseable {
                 .matches("(?s)(OK|\\d+)\\s*");
     }
 
-    /** Takes a change back when the error is over, whether it was mended or not. The latest change comes first. */
+    /** Takes a change back when the error is over, whether it was fixed or not. The latest change comes first. */
     void afterwards(Runnable undo) {
         leftovers.push(undo);
     }

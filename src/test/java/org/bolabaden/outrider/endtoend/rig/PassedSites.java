@@ -12,7 +12,7 @@ import java.net.URI;
 public final class PassedSites {
     private PassedSites() {}
 
-    /** The file with the TLS options {@code visitors}, which insist on a certificate of the fleet's authority. */
+    /** The file with the TLS options {@code visitors}, which insist on a certificate of the fleet's CA. */
     public static String tlsOptions(Fleet fleet) {
         return "tls: {options: {visitors: {clientAuth: {caFiles: [%s], clientAuthType: RequireAndVerifyClientCert}}}}"
                 .formatted(fleet.pki().authority());

@@ -25,7 +25,7 @@ public final class Reports {
                 .untilAsserted(assertions);
     }
 
-    /** The verdict and its causes; a missing node while Outrider does not answer. */
+    /** The overview and its causes; a missing node while Outrider does not answer. */
     public static JsonNode overview(FleetNode node) {
         return node.outrider().json("/api/v1/status").path("overview");
     }

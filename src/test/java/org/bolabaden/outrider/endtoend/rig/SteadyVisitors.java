@@ -59,14 +59,14 @@ public final class SteadyVisitors implements AutoCloseable {
                         goals.entrySet().stream().allMatch(goal -> goal.getKey().get() >= goal.getValue()));
     }
 
-    /** Ends the visits, and returns all answers. The last line of a body names the request. */
+    /** Ends the requests, and returns all responses. The last line of a body names the request. */
     public List<Answer> stop() {
         close();
         assertThat(answers).isNotEmpty();
         return List.copyOf(answers);
     }
 
-    /** Ends the visits, and returns the responses that were not 200. */
+    /** Ends the requests, and returns the responses that were not 200. */
     public List<Answer> failures() {
         return stop().stream().filter(response -> response.status() != 200).toList();
     }

@@ -8,7 +8,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Reads one node's verdict twice a second, and finds the clients that the node failed while it said that all is well.
+ * Reads one node's overview twice a second, and finds the clients that the node failed while it said that all is well.
  */
 public final class VerdictLog implements AutoCloseable {
     private static final Duration PACE = Duration.ofMillis(500);
@@ -36,7 +36,7 @@ public final class VerdictLog implements AutoCloseable {
     }
 
     /**
-     * All verdicts whose condition is not well, by the nano clock. A mere notice, such as of a new pool, is no alert.
+     * All overviews whose condition is not well, by the nano clock. A mere notice, such as of a new pool, is no alert.
      */
     public Map<Long, JsonNode> alerts() {
         Map<Long, JsonNode> alerts = new TreeMap<>(verdicts);

@@ -31,7 +31,7 @@ public record Visit(String method, boolean tls, String host, int port, String pa
     }
 
     /**
-     * On a connection that presents the clients' client certificate. A header says so, and so a report of the visit
+     * On a connection that presents the clients' client certificate. A header says so, and so a report of the request
      * does.
      */
     public Visit withCertificate() {

@@ -56,7 +56,7 @@ public final class Visitor implements AutoCloseable {
     }
 
     /**
-     * Asks on a new connection, as a browser that trusts those authorities and leaves after that time. Any thread may
+     * Asks on a new connection, as a browser that trusts those CAs and leaves after that time. Any thread may
      * call this.
      */
     public Answer askOnce(String target, Visit visit, Duration timeout, X509TrustManager trust) {
@@ -75,7 +75,7 @@ public final class Visitor implements AutoCloseable {
         return new Connection(sockets, address, target, visit);
     }
 
-    /** SHA-256 of the certificate that a first visit is shown. */
+    /** SHA-256 of the certificate that a first request is shown. */
     String fingerprintAt(String target, Visit visit) throws IOException {
         try (Connection first = new Connection(sockets, address, target, visit, TlsContexts.fresh())) {
             return first.fingerprint();

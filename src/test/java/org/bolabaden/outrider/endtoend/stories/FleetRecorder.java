@@ -94,7 +94,7 @@ class FleetRecorder {
         TestAuthority vendor = new TestAuthority(root.resolve("vendor"));
         Files.copy(vendor.root(), root.resolve("nodes-ca.pem"));
         Path resolver = Files.writeString(root.resolve("resolv.conf"), "nameserver " + PublicDns.ADDRESS + "\n");
-        // The nodes take lost.example.net for theirs, and the authority refuses it.
+        // The nodes take lost.example.net for theirs, and the CA refuses it.
         Path hosts = Files.writeString(root.resolve("hosts"), "127.0.0.1 localhost\n10.99.0.11 lost.example.net\n");
         Path placeholder = Files.writeString(
                 root.resolve("default.pem"), vendor.issue("default.invalid").withKey());

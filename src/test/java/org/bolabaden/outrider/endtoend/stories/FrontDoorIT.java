@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A node whose backends are healthy while its own edge turns clients away. The node has a written service at both
- * edges. Each test compares the verdict with what a client really gets.
+ * edges. Each test compares the overview with what a client really gets.
  */
 @Tag("long")
 class FrontDoorIT {

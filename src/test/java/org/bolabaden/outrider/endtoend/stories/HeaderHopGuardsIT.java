@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** On the hop by headers the owner sees the other node's private address. No stranger gets past a guard by that. */
+/** On the hop by headers the owner sees the other node's private address. No stranger gets past access control by that. */
 @GuardsOrWrites
 class HeaderHopGuardsIT {
     @TempDir

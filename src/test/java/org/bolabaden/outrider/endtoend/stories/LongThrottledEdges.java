@@ -44,7 +44,7 @@ class LongThrottledEdges {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path directory;
 
-    /** How long a client needed to get every name from one node, and how many of the visits failed. */
+    /** How long a client needed to get every name from one node, and how many of the requests failed. */
     private record Round(Duration took, int failed) {
         @Override
         public String toString() {

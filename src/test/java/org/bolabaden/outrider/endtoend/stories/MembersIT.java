@@ -100,7 +100,7 @@ class MembersIT {
                         "traefik.tcp.services.%s.loadbalancer.server.port=%d".formatted(site, EchoApplication.PORT));
     }
 
-    /** The sites of the other node, which strangers may visit. */
+    /** The sites of the other node, which strangers may request. */
     private static String[] foreignAt(FleetNode node) {
         return (node.equals(alder)
                         ? Stream.of("birch-office", "birch-ledger", "pad")

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * birch gets another address and then another name, while clients ask both nodes for its open site and its guarded one.
+ * birch gets another address and then another name, while clients ask both nodes for its open site and its protected one.
  */
 @Tag("long")
 class MovedNodeIT {

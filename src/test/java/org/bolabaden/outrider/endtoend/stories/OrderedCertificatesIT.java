@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The nodes order from a real authority. {@code -Doutrider.renewals=10} renews more often under load. */
+/** The nodes order from a real CA. {@code -Doutrider.renewals=10} renews more often under load. */
 class OrderedCertificatesIT {
     @TempDir
     Path directory;
@@ -183,7 +183,7 @@ class OrderedCertificatesIT {
 
             assertThat(responses).containsOnly("200");
             assertThat(site.authority.issued()).isEqualTo(2);
-            // upgrade.sh drains a node for this step. The new Traefik needs neither the authority nor Outrider.
+            // upgrade.sh drains a node for this step. The new Traefik needs neither the CA nor Outrider.
             site.authority.stop();
             node.outrider().stop();
             node.traefik().settings("api: {}").restart();

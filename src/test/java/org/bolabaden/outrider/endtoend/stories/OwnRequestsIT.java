@@ -56,7 +56,7 @@ class OwnRequestsIT {
         fleet = Fleet.installed(directory, 2);
         alder = fleet.node(1);
         birch = fleet.node(2);
-        // An installed Traefik cannot read the test's files, so it gets the authority as text.
+        // An installed Traefik cannot read the test's files, so it gets the CA as text.
         String options = PassedSites.tlsOptions(fleet)
                 .replace(
                         fleet.pki().authority().toString(),

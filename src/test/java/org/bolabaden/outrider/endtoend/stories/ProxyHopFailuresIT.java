@@ -34,7 +34,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * When the PROXY hop cannot be used, birch says why, serves what is safe by headers, and lets no stranger past a guard.
+ * When the PROXY hop cannot be used, birch says why, serves what is safe by headers, and lets no stranger past access control.
  */
 @GuardsOrWrites
 @Tag("long")

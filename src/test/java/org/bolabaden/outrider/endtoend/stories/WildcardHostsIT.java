@@ -188,7 +188,7 @@ class WildcardHostsIT {
                 .contains("*.apps.example.org");
     }
 
-    /** Returns the status, or curl's error if the certificate is not the authority's for that name. */
+    /** Returns the status, or curl's error if the certificate is not the CA's for that name. */
     private static String statusForABrowser(FleetNode node, String url) {
         String curl = "curl -sS -m 20 --noproxy * -o /dev/null -w %%{http_code} --cacert %s --connect-to ::%s: %s"
                 .formatted(authority.root(), node.publicAddress(), url);

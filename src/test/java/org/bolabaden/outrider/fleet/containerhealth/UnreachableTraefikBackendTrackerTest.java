@@ -16,7 +16,7 @@ import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.ratelimit.TraefikProbeRateLimiter;
 import org.junit.jupiter.api.Test;
 
-/** What the greetings of an edge mean for the containers behind it. */
+/** What the hello probes of an edge mean for the containers behind it. */
 class UnreachableTraefikBackendTrackerTest {
     private static final ConsecutiveProbeFailures PASSED =
             ConsecutiveProbeFailures.NONE.after(result(Optional.empty()));

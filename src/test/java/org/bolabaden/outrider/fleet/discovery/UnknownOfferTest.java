@@ -24,14 +24,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * A route that another node offers with something unknown is refused and named, and that node's other routes are
+ * A route that another node shares with something unknown is refused and named, and that node's other routes are
  * served.
  */
 class UnknownOfferTest {
     @TempDir
     Path directory;
 
-    /** What node1 makes of node2's offer of the blog and the shop, with that key planted in the blog's route. */
+    /** What node1 makes of node2's routes for the blog and the shop, with that key planted in the blog's route. */
     private DiscoveredServicesMergeResult heard(String place, String key) throws Exception {
         ObjectNode told = JsonNodeFactory.instance.objectNode();
         NodeRoutesJson.write(at("10.8.0.2", route("blog.example.org"), route("shop.example.org")), told);

@@ -17,7 +17,7 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** node1 has a name behind a login, and a container without one on node2 has lost to it. */
+/** node1 has a name behind an auth middleware, and a container without one on node2 has lost to it. */
 class InheritedAgeTest {
 
     private static final String RULE = "Host(`shop.example.org`)";

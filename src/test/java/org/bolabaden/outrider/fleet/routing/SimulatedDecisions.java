@@ -32,7 +32,7 @@ public final class SimulatedDecisions {
         return new RoutingStateStore(stateDirectory, fails).last();
     }
 
-    /** Returns the containers that a node offers after one more list of Docker's. */
+    /** Returns the containers that a node publishes after one more list of Docker's. */
     public static List<PublishedPortService> offered(
             List<PublishedPortService> last, LocalPublishedServices listed, Instant now) {
         return LocalRouteClaims.containersAfter(
@@ -44,7 +44,7 @@ public final class SimulatedDecisions {
         return decided.discovered().orElseThrow().state().shared();
     }
 
-    /** Returns the causes that the decision adds to the verdict. */
+    /** Returns the causes that the decision adds to the overview. */
     public static List<Cause> findings(RoutingDecision decided, Instant now) {
         return decided.discovered().orElseThrow().causes(now);
     }

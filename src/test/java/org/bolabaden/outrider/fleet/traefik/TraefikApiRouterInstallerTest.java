@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Outrider's own way to the API of a real Traefik, through its entry points for clients. */
+/** Outrider's own router to the API of a real Traefik, through its entry points for clients. */
 @Tag("slow")
 class TraefikApiRouterInstallerTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

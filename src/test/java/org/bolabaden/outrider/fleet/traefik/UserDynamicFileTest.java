@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the verdict says of the user's files while Traefik has the router for www.example.org alone. */
+/** What the overview says of the user's files while Traefik has the router for www.example.org alone. */
 class UserDynamicFileTest {
 
     private static final TraefikConfig RUNNING =

@@ -9,7 +9,7 @@ import org.bolabaden.outrider.health.ratelimit.TraefikProbeRateLimiter.Cost;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.Test;
 
-/** The budget of an edge, on a clock that the test moves. */
+/** The rate limiter of an edge, on a clock that the test moves. */
 class TraefikProbeRateLimiterTest {
     private long now;
     private final TraefikProbeRateLimiter rateLimiter = new TraefikProbeRateLimiter(() -> now);

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Backend;
 
-/** A world in which every backend is on this machine, so that nothing is guarded. */
+/** A world in which every backend is on this machine, so that the isolation guard never acts. */
 public record NobodyElsewhere() implements ReachabilityCheck {
     @Override
     public boolean isRemote(Backend backend, Optional<InetAddress> address) {

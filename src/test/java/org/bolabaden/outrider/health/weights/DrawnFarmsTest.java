@@ -73,7 +73,7 @@ class DrawnFarmsTest {
     }
 
     /**
-     * Returns how much more of its requests the farm loses when steered. A small rise can hide in a large background of
+     * Returns how much more of its requests the farm loses when its weights are adjusted. A small rise can hide in a large background of
      * 404.
      */
     private static double addedLoss(Farm farm, long seed) {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The oracle of certificates on 200 situations. */
 class LongCertificateOracle {
-    // A round stays below the fleet's budget of 100 new certificates a week.
+    // A round stays below the fleet's rate limit of 100 new certificates a week.
     private static final int SITUATIONS = 25;
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)

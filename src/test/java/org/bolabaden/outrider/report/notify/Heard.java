@@ -10,7 +10,7 @@ import org.bolabaden.outrider.config.registry.settings.NotificationReceiver.Sele
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.support.observe.Event;
 
-/** A digest, and a time that passes when it is told to. */
+/** A tracker, and a time that passes when it is told to. */
 final class Heard {
     static final Instant START = Instant.parse("2026-11-28T10:00:00Z");
 

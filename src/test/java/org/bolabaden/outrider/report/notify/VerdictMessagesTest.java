@@ -21,7 +21,7 @@ import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.observe.Event;
 import org.junit.jupiter.api.Test;
 
-/** From a sequence of verdicts to what a receiver gets. */
+/** From a sequence of overviews to what a receiver gets. */
 class VerdictMessagesTest {
     private final List<NotificationMessage> sent = new ArrayList<>();
     private Heard heard = new Heard(Heard.rules(Event.Level.ERROR, Set.of(), Set.of()));

@@ -74,7 +74,7 @@ final class OutriderProcess {
         return steps;
     }
 
-    /** Makes the work due that the product repeats without any news. */
+    /** Makes the work due that the product repeats without any event. */
     void tick() {
         sources.readAgain();
         due = true;

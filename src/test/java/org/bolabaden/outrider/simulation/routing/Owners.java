@@ -9,7 +9,7 @@ import java.util.stream.Stream;
  */
 record Owners(Target target, List<Instance> containers) {
 
-    /** Returns true while no other node may send a stranger to a rival without a guard. */
+    /** Returns true while no other node may send a stranger to a rival without access control. */
     boolean areShielded(History since) {
         if (!containers.stream().allMatch(one -> one.image().guarded) || mayHaveLostTheirAge(since)) {
             return false;
@@ -60,7 +60,7 @@ record Owners(Target target, List<Instance> containers) {
                 || (((since.isLong && !inheritTheAge()) || !since.lostState.isEmpty()) && areYoungerThanARival(since));
     }
 
-    /** A guarded copy or replacement "counts as older than the containers that had lost". */
+    /** A protected copy or replacement "counts as older than the containers that had lost". */
     private boolean inheritTheAge() {
         return label() == Image.Label.HTTP_ROUTER && image().guarded;
     }

@@ -29,12 +29,12 @@ record Request(
         Map<String, String> headers,
         List<NodeName> trail) {
 
-    /** Returns the request of a client whom every guard refuses. */
+    /** Returns the request of a client whom all access control refuses. */
     static Request ofStranger(String path) {
         return new Request(path, "203.0.113.9", false, false, Map.of(), List.of());
     }
 
-    /** Returns the request of a client whom every guard lets in. */
+    /** Returns the request of a client whom all access control lets in. */
     static Request ofStaff(String path) {
         return new Request(path, "198.51.100.7", true, true, Map.of(), List.of());
     }

@@ -202,7 +202,7 @@ final class RoutingRules {
     private void requireGuardsHold(Target target, Visits.Arrival arrival) {
         Instance container = arrival.container();
         boolean broken = container.image().guarded
-                // On the hop by headers, a node's address reaches a guard that Outrider has not seen
+                // On the hop by headers, a node's address reaches access control that Outrider has not seen
                 // yet.
                 ? fleet.at(container.node().value()).hasRoutersFor(container)
                 : isByWayOfAnotherNode(target, arrival)

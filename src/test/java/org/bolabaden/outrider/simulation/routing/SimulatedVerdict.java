@@ -32,7 +32,7 @@ import org.bolabaden.outrider.report.overview.OverviewInput;
 import org.bolabaden.outrider.report.overview.PathObservation;
 import org.bolabaden.outrider.support.cause.Condition;
 
-/** Makes a node's verdict without any finder of causes, and compares it with what the node's clients get. */
+/** Makes a node's overview without any finder of causes, and compares it with what the node's clients get. */
 final class SimulatedVerdict {
     private final Machine machine;
     private final SimulatedFleet fleet;

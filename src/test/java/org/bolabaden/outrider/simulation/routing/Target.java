@@ -8,12 +8,12 @@ enum Target {
     ADMIN_PAGE,
     DATABASE;
 
-    /** Returns the containers that a client whom every guard lets in may reach from that node. */
+    /** Returns the containers that a client whom all access control lets in may reach from that node. */
     List<Visits.Arrival> ofStaff(Visits visits, Machine entry) {
         return this == DATABASE ? visits.ofPort(entry) : visits.of(entry, Request.ofStaff(path()));
     }
 
-    /** Returns the containers that a client whom every guard refuses may reach from that node. */
+    /** Returns the containers that a client whom all access control refuses may reach from that node. */
     List<Visits.Arrival> ofStranger(Visits visits, Machine entry) {
         return this == DATABASE ? visits.ofPort(entry) : visits.of(entry, Request.ofStranger(path()));
     }

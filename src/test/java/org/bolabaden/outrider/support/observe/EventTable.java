@@ -17,7 +17,7 @@ public final class EventTable {
      *
      * @param events what it is about
      * @param levels of each of them, or of all
-     * @param overWith the events that end the problem
+     * @param overWith the events that end the fault
      */
     public record Row(List<String> events, List<String> levels, List<String> overWith) {
         /** The level that it gives an event of its own. */

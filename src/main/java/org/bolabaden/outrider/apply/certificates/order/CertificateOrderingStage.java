@@ -144,7 +144,7 @@ public final class CertificateOrderingStage implements Stage, CertificateOrderSe
     }
 
     /**
-     * Orders the certificates that are due, and returns the pause until the next round. Only this thread replaces the
+     * Orders the certificates that are due, and returns the pause until the next iteration. Only this thread replaces the
      * {@link OrderCoordinator} when the settings change, so that this never happens while a certificate is issued.
      */
     private Duration order() throws InterruptedException {

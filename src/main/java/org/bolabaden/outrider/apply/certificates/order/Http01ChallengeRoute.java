@@ -23,7 +23,7 @@ import org.bolabaden.outrider.support.observe.EventSink;
 
 /**
  * Maintains the route from this node's proxy to the {@link Http01ChallengeServer}. HAProxy's part of the route is in
- * its rendered file. Only one thread may use it.
+ * its output. Only one thread may use it.
  */
 final class Http01ChallengeRoute implements AutoCloseable {
     private final Http01ChallengeServer listener;

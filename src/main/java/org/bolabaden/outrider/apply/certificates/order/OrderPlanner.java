@@ -23,7 +23,7 @@ import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
 import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 
 /**
- * One node's state and decisions in ordering certificates. It does no I/O: the time and all facts come in as arguments.
+ * One node's state and decisions in ordering certificates. It does no I/O: the time and all inputs come in as arguments.
  * The class is thread-safe.
  *
  * <p>A node first {@linkplain #claim announces} the certificates that it will order, and waits until its peers can have
@@ -37,7 +37,7 @@ final class OrderPlanner {
     private static final int MAX_CLAIMED = 50;
     // After this many certificates a node announces the rest anew, so that its peers hear the results before it spends
     // more
-    // of a budget.
+    // of a rate limit.
     private static final int MAX_ASKED = 5;
     // An order must start within this time after it was announced to the peers, so that it ends before they stop
     // waiting.
@@ -74,7 +74,7 @@ final class OrderPlanner {
                         .forEach(set -> memory.failed(set.names(), false, OrderException.interrupted(), last.since())));
     }
 
-    /** Updates which certificates are needed and due, from those held, the wanted names and the peers' reports. */
+    /** Updates which certificates are needed and due, from those held, the required names and the peers' reports. */
     synchronized void see(OrderPlannerInput latest, Instant now) {
         Map<CertificateNames, CertificateMetadata> before = input.held();
         input = latest;
@@ -292,7 +292,7 @@ final class OrderPlanner {
 
     /**
      * Adds to the announcement what the self-tests have found, and whether a validation needs port 80. Returns true if
-     * that is news.
+     * that is a change.
      */
     synchronized boolean found(Map<CertificateNames, String> findings, boolean needsPort) {
         Optional<OrderInProgressAnnouncement> before = claim;

@@ -33,7 +33,7 @@ public record OrderPlannerInput(
     }
 
     /**
-     * Returns the wanted certificates, except those whose names are covered by another valid certificate or by a
+     * Returns the required certificates, except those whose names are covered by another valid certificate or by a
      * wildcard that this node or a peer will order.
      *
      * @param failing tells whether DNS-01 has failed for a wildcard, so that its names need certificates of their own

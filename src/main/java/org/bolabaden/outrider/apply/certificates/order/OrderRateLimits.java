@@ -62,7 +62,7 @@ final class OrderRateLimits {
             Optional<CertificateMetadata> held,
             Occasion occasion) {
         boolean forced = occasion == Occasion.FORCED;
-        // A wildcard may go beyond the budgets for new certificates, because it is what ends the waiting of the other
+        // A wildcard may go beyond the rate limits for new certificates, because it is what ends the waiting of the other
         // names.
         int beyond = RequiredCertificate.hasWildcard(names) ? MORE_FOR_WILDCARDS : 0;
         IssuanceHistory history = own.historyOf(names);

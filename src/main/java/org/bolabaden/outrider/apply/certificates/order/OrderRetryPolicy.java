@@ -13,7 +13,7 @@ import org.bolabaden.outrider.support.time.Backoff;
  * Decides when the fleet asks the CA again after a refusal. Pure.
  *
  * <p>Let's Encrypt allows five failed validations of a name at once, and forgives one every twelve minutes. The fleet's
- * own retries use four of them. The fifth is kept for the moment at which the user has mended something. A name that
+ * own retries use four of them. The fifth is kept for the moment at which the user has fixed something. A name that
  * fails about a thousand times in a row is blocked, so every schedule ends at a few attempts a day.
  */
 final class OrderRetryPolicy {
@@ -27,7 +27,7 @@ final class OrderRetryPolicy {
     // A challenge that may pass by luck is tried as often as the limit allows up to this count, and then hourly up to
     // twice this count.
     private static final int EAGER_FAILURES = 16;
-    // The addresses of a name behind a CDN may change at every look.
+    // The addresses of a name behind a CDN may change at every lookup.
     private static final Duration BETWEEN_LATE_CHANGES = Duration.ofHours(4);
 
     private OrderRetryPolicy() {}

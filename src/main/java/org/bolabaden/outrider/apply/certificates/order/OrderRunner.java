@@ -23,7 +23,7 @@ import org.bolabaden.outrider.support.time.Deadline;
 
 /**
  * Does the slow work of ordering certificates: queries the CA, announces to the peers which certificates
- * this node will order, has them tested, and orders them. A round places or finishes one order at most. The self-tests
+ * this node will order, has them tested, and orders them. An iteration places or finishes one order at most. The self-tests
  * and the validations run side by side meanwhile, so that no name waits for those of another. It blocks the single
  * thread that uses it.
  */
@@ -55,7 +55,7 @@ final class OrderRunner {
     /**
      * Starts no work yet.
      *
-     * @param wake makes the next round begin at once
+     * @param wake makes the next iteration begin at once
      */
     OrderRunner(
             FleetCertificateRepository fleet,
@@ -73,7 +73,7 @@ final class OrderRunner {
     }
 
     /**
-     * Does the ordering work that is due, and returns the pause before the next round.
+     * Does the ordering work that is due, and returns the pause before the next iteration.
      *
      * @param path how a challenge gets through this node's Traefik
      */
@@ -125,7 +125,7 @@ final class OrderRunner {
         });
     }
 
-    /** Returns the names that are still wanted, and that no attempt works on. */
+    /** Returns the names that are still required, and that no attempt works on. */
     private static Set<CertificateNames> collectable(OrderCoordinator coordinator) {
         if (coordinator.unfinished().isEmpty()) {
             return Set.of();
@@ -216,7 +216,7 @@ final class OrderRunner {
         return claimed;
     }
 
-    /** Returns the time in which news of this node reaches every peer. */
+    /** Returns the time in which this node's announcement reaches every peer. */
     private Duration hearing(NodeSettings settings) {
         return fleet.peers().isEmpty()
                 ? Duration.ZERO

@@ -15,7 +15,7 @@ import org.bolabaden.outrider.config.registry.settings.DnsSettings.RecordType;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 
 /**
- * The current facts from which this node's desired records follow.
+ * The current input from which this node's desired records follow.
  *
  * @param drained whether this node is drained
  * @param edge why this node's proxies count as dead; empty if they do not

@@ -50,7 +50,7 @@ final class DnsEvents {
     }
 
     /**
-     * Reports the problems of the record sets after a pass over the zone. An unchanged problem is not reported again.
+     * Reports the faults of the record sets after a pass over the zone. An unchanged fault is not reported again.
      */
     void stand(List<DnsStatus.OfSet> sets) {
         List<Event> now = new ArrayList<>();

@@ -45,7 +45,7 @@ final class DnsMessageCodec {
      *
      * @param rcode the response code; 0 means success
      * @param authoritative whether the server has the zone of the name; false for a referral
-     * @param answers the records of the response section
+     * @param answers the records of the answer section
      * @param tsig the signature; empty if there is none
      * @param unsigned the message without its signature, as it was signed
      */

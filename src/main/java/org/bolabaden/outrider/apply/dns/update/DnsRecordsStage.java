@@ -45,7 +45,7 @@ public final class DnsRecordsStage implements Stage {
     private volatile @Nullable DnsUpdateWorker updater;
 
     /**
-     * The facts that this stage gets from other stages.
+     * The inputs that this stage gets from other stages.
      *
      * @param node this node's name
      * @param drained whether this node is drained now

@@ -35,7 +35,7 @@ final class DnsUpdateWorker implements ZoneReconciler.Witness, AutoCloseable {
     private static final Duration UNTIL_OTHERS_DECIDE = Duration.ofSeconds(2);
     private static final Duration UNTIL_CERTIFICATES_ARE_KNOWN = Duration.ofMillis(100);
     private static final Duration AFTER_A_BUG = Duration.ofMinutes(1);
-    // The thread counts as stuck if one round takes longer. A round reads the zone up to ten times, each time with
+    // The thread counts as stuck if one iteration takes longer. An iteration reads the zone up to ten times, each time with
     // several calls of up to ten seconds.
     private static final Duration MAX_TURN = Duration.ofMinutes(15);
     // Echo services belong to other people, so they are asked only every fifth interval, or sooner while they disagree.
@@ -54,8 +54,8 @@ final class DnsUpdateWorker implements ZoneReconciler.Witness, AutoCloseable {
     private Map<RecordType, DesiredRecord> addresses = Map.of();
     private Deadline addressesUntil = Deadline.now();
     private int failures;
-    // When the DNS zone is updated next, and the facts behind the last update, such as whether this node was drained.
-    // If they change, the update runs early, unless "known" was cleared because the provider asked for a pause.
+    // When the DNS zone is updated next, and the inputs behind the last update, such as whether this node was drained.
+    // If they change, the update runs early, unless "lastInput" was cleared because the provider asked for a pause.
     private Deadline nextPass = Deadline.now();
     private Optional<DesiredRecordsInput> known = Optional.empty();
 
@@ -71,7 +71,7 @@ final class DnsUpdateWorker implements ZoneReconciler.Witness, AutoCloseable {
             InstantSource clock,
             DnsMetrics counts) {}
 
-    /** Creates the updater and starts its thread. */
+    /** Creates the worker and starts its thread. */
     DnsUpdateWorker(DnsSettings settings, DnsRecordsStage.Seams seams, Tools tools) {
         this.settings = settings;
         this.seams = seams;
@@ -117,7 +117,7 @@ final class DnsUpdateWorker implements ZoneReconciler.Witness, AutoCloseable {
                 : tools.unserved().among(settings.names()).orElse(Map.of());
     }
 
-    /** Updates the zone when the interval is over, or sooner if the facts have changed. */
+    /** Updates the zone when the interval is over, or sooner if the inputs have changed. */
     private Duration turn() throws InterruptedException {
         if (tools.unserved().among(settings.names()).isEmpty()
                 || tools.belonging().get() == DnsRecordsStage.Belonging.UNKNOWN) {
@@ -133,7 +133,7 @@ final class DnsUpdateWorker implements ZoneReconciler.Witness, AutoCloseable {
     }
 
     /**
-     * Returns the least pause between passes. The provider's rate limit is shared by all nodes: the peers, or the
+     * Returns the minimum pause between passes. The provider's rate limit is shared by all nodes: the peers, or the
      * owners of the records if those are more.
      */
     private Duration leastPause() {
@@ -206,7 +206,7 @@ final class DnsUpdateWorker implements ZoneReconciler.Witness, AutoCloseable {
         Instant since = status.trouble().map(DnsStatus.Fault::since).orElseGet(tools.clock()::instant);
         show(status.sets(), Optional.of(new DnsStatus.Fault(since, why)));
         if (failure.retryAfter().isPresent()) {
-            // A provider that asked for a pause is not called earlier, even if the facts change.
+            // A provider that asked for a pause is not called earlier, even if the inputs change.
             known = Optional.empty();
         }
         return ProviderBackoff.after(

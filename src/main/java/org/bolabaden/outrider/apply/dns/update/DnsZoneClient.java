@@ -40,7 +40,7 @@ public interface DnsZoneClient {
         return Set.of();
     }
 
-    /** Returns the least time between two readings of this many names, if this many nodes read them too. */
+    /** Returns the minimum time between two readings of this many names, if this many nodes read them too. */
     default Duration leastPause(int names, int nodes) {
         return Duration.ZERO;
     }

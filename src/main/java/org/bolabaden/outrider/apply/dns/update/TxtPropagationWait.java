@@ -11,10 +11,10 @@ import org.bolabaden.outrider.support.time.Deadline;
 
 /**
  * Waits until the public name servers of a zone have new TXT records. They are queried directly, so that no resolver
- * caches that a record was missing. What they answer is advice only, since this node may be shown an inner view of the
+ * caches that a record was missing. What they answer is only a hint, since this node may be shown an inner view of the
  * zone.
  *
- * <p>One address may stand for many servers, and the authority asks from other places than this node. No query shows
+ * <p>One address may stand for many servers, and the CA asks from other places than this node. No query shows
  * whether those servers lag, so they get a margin of time.
  *
  * @param port the port at which they answer

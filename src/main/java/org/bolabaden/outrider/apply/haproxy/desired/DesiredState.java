@@ -397,7 +397,7 @@ public record DesiredState(List<Pool> pools) {
                     ref,
                     backend.id(),
                     plan.admin(),
-                    // Give weight 0 to a standby server that is not marked "backup" in HAProxy, or it would share the
+                    // Give weight 0 to a fallback server that is not marked "backup" in HAProxy, or it would share the
                     // traffic with the active servers.
                     waits ? Weight.ZERO : plan.weight(),
                     plan.address().or(() -> ServiceToHaproxyMatcher.literal(backend)),

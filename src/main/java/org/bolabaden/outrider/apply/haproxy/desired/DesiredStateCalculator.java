@@ -19,7 +19,7 @@ import org.bolabaden.outrider.support.observe.MemoizedResult;
 
 /**
  * Translates plans into HAProxy's terms. HAProxy is read every two seconds, and mostly only its counters have moved, so
- * the last translation is used again while all that it rests on is the same. Confined to the applier's thread.
+ * the last translation is used again while all that it rests on is the same. Confined to the reconcile loop's thread.
  */
 public final class DesiredStateCalculator {
     private final HealthCheckTypeDetector checks;

@@ -48,7 +48,7 @@ final class HandWrittenBackendWeightPolicy {
     record Found(ServerPlan plan, ServerState state, boolean backup, boolean foreign) {}
 
     /**
-     * Takes the facts of one backend.
+     * Takes the inputs of one backend.
      *
      * @param servers the plan's servers that exist in HAProxy
      * @param shared true if the plan prefers no local server

@@ -45,7 +45,7 @@ public final class HaproxyConfigLocator {
     }
 
     /**
-     * Creates the finder of HAProxy's files.
+     * Creates the locator of HAProxy's files.
      *
      * @param configured the file or directory that the operator names
      * @param outputs the files that we write for HAProxy

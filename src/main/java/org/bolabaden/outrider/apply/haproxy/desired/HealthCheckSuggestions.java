@@ -26,7 +26,7 @@ public final class HealthCheckSuggestions {
     private HealthCheckSuggestions() {}
 
     /**
-     * Returns one line of advice for each service with a server that HAProxy holds down for a reason our check misses.
+     * Returns one remedy for each service with a server that HAProxy holds down for a reason our check misses.
      */
     public static List<String> of(ActualState actual, Collection<Service> services) {
         ServiceToHaproxyMapping mapping = ServiceToHaproxyMatcher.bind(
@@ -57,7 +57,7 @@ public final class HealthCheckSuggestions {
         return lines;
     }
 
-    /** Returns the advice that lets our check see why HAProxy holds the server down; empty if no advice applies. */
+    /** Returns the remedy that lets our check see why HAProxy holds the server down; empty if no remedy applies. */
     public static Optional<String> toSee(
             Service service, HealthCheckDefinition ours, ServerState server, Optional<ProxyStats> row) {
         boolean asks = !server.checkedWhereItServes()

@@ -9,7 +9,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 /**
  * Learns from their results what HAProxy's own checks ask. {@code L4OK} means a plain connect; {@code L7STS} means a
  * request, which may be whether the server is the primary. Earlier results are remembered, since a paused check shows
- * none. Confined to the applier's thread.
+ * none. Confined to the reconcile loop's thread.
  */
 public final class HealthCheckTypeDetector {
     private final Set<String> connecting = new HashSet<>();

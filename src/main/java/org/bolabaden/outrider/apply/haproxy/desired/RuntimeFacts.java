@@ -5,7 +5,7 @@ import java.util.Set;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 
 /**
- * What the applier knows of HAProxy beside its last reading.
+ * What the reconcile loop knows of HAProxy beside its last reading.
  *
  * @param foreignWeights the servers whose weights an operator, an agent or a resolver has set
  * @param overruled what an operator has done to each server that Outrider must now leave alone, such as "has set

@@ -19,7 +19,7 @@ import org.bolabaden.outrider.plan.ServicePlan;
  * Pure.
  */
 public final class UnresolvedAddressFallback {
-    // The placeholder in a rendered file for a host name that has no address yet (RFC 5737).
+    // The placeholder in an output for a host name that has no address yet (RFC 5737).
     private static final String NOWHERE = "192.0.2.1";
 
     private UnresolvedAddressFallback() {}

@@ -17,7 +17,7 @@ import org.bolabaden.outrider.apply.render.check.OutputCheck;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 
 /**
- * Finds the faults that {@code haproxy -c} cannot: an address that is not this machine's, a port that another program
+ * Finds the errors that {@code haproxy -c} cannot: an address that is not this machine's, a port that another program
  * holds, and a port that is bound twice. HAProxy would try for 2 s and then go on with its old file.
  *
  * <p>Each address that the files on disk do not bind yet is tried by {@link TrialPortBinder}, unless HAProxy runs in

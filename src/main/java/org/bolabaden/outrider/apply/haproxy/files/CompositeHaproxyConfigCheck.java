@@ -13,7 +13,7 @@ import org.bolabaden.outrider.support.cause.DiagnosticsProvider;
  * Combines the checks of HAProxy's files, and completes the template model with the user's earlier settings and this
  * machine's usable ports.
  *
- * @param judges the checks, in order. The first that finds a problem ends the run, since an invalid file is not worth a
+ * @param judges the checks, in order. The first that finds an error ends the run, since an invalid file is not worth a
  *     trial bind.
  * @param surroundings supplies what our templates take from the machine and from the previous file
  */

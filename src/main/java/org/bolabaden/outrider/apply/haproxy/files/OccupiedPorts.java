@@ -21,7 +21,7 @@ import org.bolabaden.outrider.support.process.SocketOwners;
 /**
  * Leaves out the ports of tcp services that another program on this machine holds, so that one blocked service does not
  * keep the others from being served. A port at which a program has listened stays out until a forced
- * rendering, since that program may only be restarting. The note in the rendered file remembers it. Not thread-safe.
+ * rendering, since that program may only be restarting. The note in the output remembers it. Not thread-safe.
  */
 final class OccupiedPorts {
     private static final String TEMPLATE = "builtin:haproxy-tcp";

@@ -27,7 +27,7 @@ final class PreservedUserSettings {
     // character.
     private static final Pattern BLOCK = Pattern.compile(Pattern.quote(BEGIN) + "(?<![^\\n]" + Pattern.quote(BEGIN)
             + ")\\n((?s:.*?))(?<=\\n)" + Pattern.quote(END) + "(?=\\n|$)");
-    // The haproxy.cfg sections that serve clients. They are not copied into the rendered file as user settings;
+    // The haproxy.cfg sections that serve clients. They are not copied into the output as user settings;
     // instead, a file with such sections of the user's is not overwritten.
     private static final Set<String> SERVING = Set.of("frontend", "backend", "listen");
     private static final Pattern OURS = Pattern.compile("(defaults|cache|userlist)\\s+[\"']?outrider[:-].*");

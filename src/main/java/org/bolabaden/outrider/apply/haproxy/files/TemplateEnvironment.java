@@ -37,7 +37,7 @@ public final class TemplateEnvironment {
     private final OccupiedPorts held;
 
     /**
-     * Creates the context without reading anything.
+     * Creates the environment without reading anything.
      *
      * @param worker the process id of HAProxy's worker; empty while it is not known
      * @param events is told of ports that cannot be bound
@@ -47,7 +47,7 @@ public final class TemplateEnvironment {
         this.held = new OccupiedPorts(network, events);
     }
 
-    /** Adds the user's settings and the IPv6 facts to the model, and leaves out the ports that other programs hold. */
+    /** Adds the user's settings and the IPv6 state to the model, and leaves out the ports that other programs hold. */
     public TemplateModel complete(TemplateModel model, PreviousOutput earlier) {
         TemplateModel found = TemplateModel.complete(
                 model,

@@ -1,6 +1,6 @@
 /**
- * Checks HAProxy's rendered files, and supplies what their templates take from this machine. In come a rendering and
- * the user's haproxy.cfg; out go the faults that HAProxy would meet, and the user's settings that must be kept. It
+ * Checks HAProxy's outputs, and supplies what their templates take from this machine. In come a rendering and
+ * the user's haproxy.cfg; out go the errors that HAProxy would meet, and the user's settings that must be kept. It
  * sends HAProxy no command.
  */
 @NullMarked

@@ -53,7 +53,7 @@ public final class HaproxyBackendDiscovery implements DiagnosticsProvider {
         try {
             return Optional.of(ActualState.read(new RuntimeSocket(socket).followed(true)));
         } catch (IOException notThere) {
-            // The applier says why, and keeps trying.
+            // The reconcile loop says why, and keeps trying.
             return Optional.empty();
         }
     }

@@ -24,7 +24,7 @@ import org.bolabaden.outrider.support.observe.TimerCoalescer;
 /**
  * Hands each reading of a hand-written HAProxy to the {@link HaproxyBackendDiscovery}, and its
  * {@linkplain HaproxyServerReport reports} to the checks. It has its own thread, because a new configuration must not
- * delay the applier's next command.
+ * delay the reconcile loop's next command.
  */
 public final class HaproxyDiscoveryStage implements Stage, DiagnosticsProvider {
     private static final Duration PACE = Duration.ofMillis(250);

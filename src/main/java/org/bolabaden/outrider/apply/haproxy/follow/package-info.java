@@ -1,5 +1,5 @@
 /**
- * Makes services of a running HAProxy's backends. In come the applier's last reading, haproxy.cfg and the entries of
+ * Makes services of a running HAProxy's backends. In come the reconcile loop's last reading, haproxy.cfg and the entries of
  * services.yaml; out go the services, and what HAProxy's own checks say. It sends HAProxy no command, and guesses no
  * host name, path or protocol.
  */

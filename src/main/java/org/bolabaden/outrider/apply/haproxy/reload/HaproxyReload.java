@@ -34,7 +34,7 @@ public final class HaproxyReload implements ReloadStrategy {
     // The wait for a new worker after a failed command, which may still have reloaded. HAProxy retries a bind for 2 s.
     private static final Duration AFTER_COMPLAINT = Duration.ofMillis(2_500);
     // The shorter wait for a new worker if the reload command started none last time. The full wait would delay all
-    // rendered files at each attempt.
+    // outputs at each attempt.
     private static final Duration AFTER_NO_WORKER = Duration.ofSeconds(5);
     // HAProxy is asked several times, because the old worker may still answer a connection that was already waiting.
     private static final int LOOKS = 5;
@@ -210,7 +210,7 @@ public final class HaproxyReload implements ReloadStrategy {
     }
 
     /**
-     * Returns the proxies that the text defines. The result is cached, since nearly every round passes the same text.
+     * Returns the proxies that the text defines. The result is cached, since nearly every iteration passes the same text.
      */
     private synchronized SortedSet<String> defined(String text) {
         if (!text.equals(lastText)) {

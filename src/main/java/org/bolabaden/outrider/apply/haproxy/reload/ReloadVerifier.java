@@ -13,12 +13,12 @@ import org.bolabaden.outrider.apply.haproxy.sync.HaproxyReconcileLoop;
 
 /**
  * Waits for the new worker of a reload. An answering socket proves nothing: the old worker answers too, and commands
- * sent to it during the reload are lost. So the verifier compares process ids, and waits until the applier has read the
+ * sent to it during the reload are lost. So the verifier compares process ids, and waits until the reconcile loop has read the
  * new worker.
  */
 final class ReloadVerifier {
     private static final long POLL_NANOS = 2_000_000;
-    // The applier is woken this often in case it found the old worker again; reading 1,000 servers takes some 10 ms.
+    // The reconcile loop is woken this often in case it found the old worker again; reading 1,000 servers takes some 10 ms.
     private static final long LOOK_NANOS = 25_000_000;
 
     private static final long MASTER_NANOS = 3_000_000_000L;
@@ -93,7 +93,7 @@ final class ReloadVerifier {
     }
 
     /**
-     * Waits until the new worker answers and the applier has proven a plan on it.
+     * Waits until the new worker answers and the reconcile loop has proven a plan on it.
      *
      * @param pid the new worker
      * @param applier makes the worker match the plan, if present

@@ -29,14 +29,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Cuts the sessions to all servers of a single-primary pool but the offered one, in the current worker and in old
- * workers. It runs on its own thread, and looks often after a switch or a reload, then every few seconds. Without such
+ * workers. It runs on its own thread, and searches often after a switch or a reload, then every few seconds. Without such
  * a pool its thread only runs the {@link OldWorkerSessionLimitEnforcer}.
  *
- * <p>The applier shuts a server's sessions in the same line that takes the server out; this class handles the sessions
- * that the applier cannot reach or that end late. Stopping it changes nothing in HAProxy.
+ * <p>The reconcile loop shuts a server's sessions in the same line that takes the server out; this class handles the sessions
+ * that the reconcile loop cannot reach or that end late. Stopping it changes nothing in HAProxy.
  */
 public final class NonPrimarySessionCloser implements PrimaryFailoverListener, Stage {
-    // The thread counts as stuck if one round takes longer. A round waits a second for each old HAProxy worker that
+    // The thread counts as stuck if one iteration takes longer. An iteration waits a second for each old HAProxy worker that
     // does not answer.
     private static final Duration MAX_TURN = Duration.ofMinutes(2);
     private static final long MAX_REST = Duration.ofSeconds(30).toNanos();
@@ -60,12 +60,12 @@ public final class NonPrimarySessionCloser implements PrimaryFailoverListener, S
     private record Untold(PrimarySwitchDetector.Switch move, long since) {}
 
     /**
-     * Creates the session cutter; {@link #start()} begins the work.
+     * Creates the session closer; {@link #start()} begins the work.
      *
      * @param socket the current worker's runtime API
      * @param master the master socket; without it old workers cannot be reached, which is reported when it matters
      * @param sweep empty if the life of old workers is up to a file of the user's
-     * @param listener is called on the cutter's thread
+     * @param listener is called on the closer's thread
      */
     public NonPrimarySessionCloser(
             RuntimeSocket socket,
@@ -161,7 +161,7 @@ public final class NonPrimarySessionCloser implements PrimaryFailoverListener, S
         }
     }
 
-    /** Cuts stale sessions if a pass is due, and returns the nanoseconds to wait before the next turn. */
+    /** Cuts stale sessions if a pass is due, and returns the nanoseconds to wait before the next iteration. */
     public long turn() {
         SinglePrimaryBackends pools;
         long wait;

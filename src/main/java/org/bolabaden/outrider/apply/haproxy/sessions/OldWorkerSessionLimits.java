@@ -22,7 +22,7 @@ import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
  *   <li>those of the oldest workers, while more than {@link #MAX_WORKERS} have sessions. HAProxy's
  *       {@code mworker-max-reloads} cannot do that: it counts the reloads that a worker has seen, even if that is the
  *       only old one.
- *   <li>those to a server that has been removed or down for {@code RemovedServerDrainTracker.LONGEST_DRAIN}. An old
+ *   <li>those to a server that has been removed or down for {@code RemovedServerDrainTracker.MAX_DRAIN}. An old
  *       worker learns of neither.
  * </ul>
  *
@@ -30,7 +30,7 @@ import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
  */
 final class OldWorkerSessionLimits {
     /**
-     * Each worker holds its own copy of the configuration and the authorities. docs/limits.md states the memory of so
+     * Each worker holds its own copy of the configuration and the CAs. docs/limits.md states the memory of so
      * many.
      */
     static final int MAX_WORKERS = 16;

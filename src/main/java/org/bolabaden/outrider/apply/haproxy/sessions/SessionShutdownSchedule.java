@@ -16,13 +16,13 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when to look next for sessions to servers that must have none, and what to report about those that were cut.
+ * Decides when to search next for sessions to servers that must have none, and what to report about those that were cut.
  * Pure: the time is an argument. Confined to one thread.
  *
  * <p>Established sessions end at once. A session that is still connecting ends late in some HAProxy versions, and
- * retries in an old worker. So after each switch or reload the looks follow each other closely, then ever more
- * sparsely, for as long as a session can retry. After that there is a look every two seconds, for sessions that were
- * missed. A server's cut is reported once a look that began after the longest connect has found no session in any
+ * retries in an old worker. So after each switch or reload the searches follow each other closely, then ever more
+ * sparsely, for as long as a session can retry. After that there is a search every two seconds, for sessions that were
+ * missed. A server's cut is reported once a search that began after the longest connect has found no session in any
  * worker.
  */
 final class SessionShutdownSchedule {
@@ -34,7 +34,7 @@ final class SessionShutdownSchedule {
     static final Duration SWEEP = Duration.ofSeconds(2);
     /** The operator is warned if sessions are still there after this time. */
     static final Duration TIMEOUT = Duration.ofSeconds(10);
-    /** The least time between reports of stray sessions to one non-primary server, unless the primary changes. */
+    /** The minimum time between reports of stray sessions to one non-primary server, unless the primary changes. */
     static final Duration QUIET = Duration.ofMinutes(1);
 
     private static final long MIN_GAP = Duration.ofMillis(5).toNanos();
@@ -153,7 +153,7 @@ final class SessionShutdownSchedule {
     }
 
     /**
-     * Takes another thread's reading of the current worker. Returns true if it shows stray sessions, which makes a look
+     * Takes another thread's reading of the current worker. Returns true if it shows stray sessions, which makes a search
      * due.
      */
     boolean read(ActualState actual, long now) {
@@ -177,7 +177,7 @@ final class SessionShutdownSchedule {
         return isAtRest() && now - readAt <= SWEEP.toNanos() ? cleanWorker : OptionalLong.empty();
     }
 
-    /** Returns true if no switch or reload is recent, and the last look found no session to cut. */
+    /** Returns true if no switch or reload is recent, and the last search found no session to cut. */
     boolean isAtRest() {
         return !lively && episodes.isEmpty();
     }
@@ -188,7 +188,7 @@ final class SessionShutdownSchedule {
     }
 
     /**
-     * Returns the nanoseconds until the next look for stale sessions; 0 or less if it is due. Meaningless while
+     * Returns the nanoseconds until the next search for stale sessions; 0 or less if it is due. Meaningless while
      * {@link #idle}.
      */
     long dueIn(long now) {

@@ -44,7 +44,7 @@ public record ActualState(
         return of(ask(socket));
     }
 
-    /** Returns the unparsed answers of a full reading: the worker, the servers' states, and the statistics. */
+    /** Returns the unparsed responses of a full reading: the worker, the servers' states, and the statistics. */
     public static List<List<String>> ask(RuntimeSocket socket) throws IOException {
         return socket.stateTables().all();
     }

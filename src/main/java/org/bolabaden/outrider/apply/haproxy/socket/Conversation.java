@@ -37,7 +37,7 @@ final class Conversation {
         this.out = ByteBuffer.wrap((line + "\n").getBytes(StandardCharsets.US_ASCII));
     }
 
-    /** Takes over a connection whose answer has not ended. */
+    /** Takes over a connection whose response has not ended. */
     @FunctionalInterface
     interface Heir {
         void finish(SocketChannel channel, ByteBuffer unsent);

@@ -9,7 +9,7 @@ import java.util.Optional;
  * in the heap.
  */
 public final class FollowingLimit {
-    /** The most servers, and also the most backends. That many fit the JVM's heap of 256 MB, with room for a reload. */
+    /** The maximum number of servers, and also of backends. That many fit the JVM's heap of 256 MB, with room for a reload. */
     public static final int MAX = 10_000;
 
     private FollowingLimit() {}

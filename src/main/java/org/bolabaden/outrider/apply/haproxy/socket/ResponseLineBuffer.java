@@ -11,7 +11,7 @@ import java.util.List;
  * thread-safe.
  */
 final class ResponseLineBuffer {
-    // The buffer begins small, because most answers are short and there are several a second.
+    // The buffer begins small, because most responses are short and there are several a second.
     private static final int FIRST_BUFFER = 4 << 10;
     private static final int USUAL_BUFFER = 32 << 10;
 

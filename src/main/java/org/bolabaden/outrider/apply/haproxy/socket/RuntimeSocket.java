@@ -65,9 +65,9 @@ public final class RuntimeSocket {
     }
 
     /**
-     * Asks several requests of one worker on one connection.
+     * Sends several requests to one worker on one connection.
      *
-     * @param requests {@code show …} commands whose answers have no blank line inside
+     * @param requests {@code show …} commands whose responses have no blank line inside
      * @return the responses, one for each request
      * @throws IOException if HAProxy does not answer every request completely and in time
      */
@@ -240,7 +240,7 @@ public final class RuntimeSocket {
             return ResponseLineBuffer.split(say(line));
         }
 
-        /** Sends a line whose answer may be long, when no other such line is under way. */
+        /** Sends a line whose response may be long, when no other such line is under way. */
         default List<String> longLines(String line) throws IOException {
             return lines(line);
         }

@@ -9,7 +9,7 @@ import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.jspecify.annotations.Nullable;
 
-/** Knows whether the runtime socket lets Outrider steer. The applier's thread tells it, and any thread may ask. */
+/** Knows whether the runtime socket lets Outrider manage HAProxy. The reconcile loop's thread tells it, and any thread may ask. */
 public final class SocketAdminAccessStatus {
 
     private static final Set<String> BELOW_ADMIN = Set.of("user", "operator");

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.apply.haproxy.socket;
 import java.io.IOException;
 
 /**
- * An error in the set-up of HAProxy or of its socket. It keeps Outrider from steering, and does not tell whether
+ * An error in the set-up of HAProxy or of its socket. It keeps Outrider from managing HAProxy, and does not tell whether
  * HAProxy serves.
  *
  * @param why what was found

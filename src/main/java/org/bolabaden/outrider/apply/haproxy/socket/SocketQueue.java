@@ -11,16 +11,16 @@ import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * Decides when a line may go to one socket of HAProxy. Long tables go one at a time. While a response is late, no line
- * goes at all, so a stalled HAProxy collects no connections. The exception is one short request, the knock: HAProxy may
- * never answer a line that met a reload, and a response to the knock shows that it works again. Safe for use by several
+ * goes at all, so a stalled HAProxy collects no connections. The exception is one short request, the probe: HAProxy may
+ * never answer a line that met a reload, and a response to the probe shows that it works again. Safe for use by several
  * threads.
  */
 final class SocketQueue {
     // Several parts of the process have their own client of one socket.
     private static final Map<List<Object>, SocketQueue> ALL = new ConcurrentHashMap<>();
-    // A knock can be lost too.
+    // A probe can be lost too.
     private static final Duration BETWEEN_KNOCKS = Duration.ofSeconds(10);
-    // An overtaken answer that pauses this long is no longer under way.
+    // An overtaken response that pauses this long is no longer under way.
     private static final Duration PAUSE = Duration.ofMillis(100);
     // The master takes ten connections, and 3.0 keeps each one open that asks for a worker that has ended.
     private static final int MAX_LOST = 2;
@@ -45,7 +45,7 @@ final class SocketQueue {
         return longTable;
     }
 
-    /** Tells a caller what to do. One that is told to knock calls {@link #knocked} afterwards. */
+    /** Tells a caller what to do. One that is told to probe calls {@link #knocked} afterwards. */
     synchronized Turn turn(boolean isLong) {
         if (knocks.removeIf(LateResponse::hasEnded)) {
             late.forEach(LateResponse::overtake);
@@ -62,7 +62,7 @@ final class SocketQueue {
         if (knocking || !knocks.stream().allMatch(knock -> knock.isSilentFor(BETWEEN_KNOCKS))) {
             return Turn.WAIT;
         }
-        // The response to a knock is one piece, so a hang-up on it does no harm.
+        // The response to a probe is one piece, so a hang-up on it does no harm.
         knocks.forEach(LateResponse::giveUp);
         knocks.clear();
         knocking = true;

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Gives a server that is added at run time the options of its neighbours, using {@link NewServerOptionsResolver}. If
- * the options are uncertain, the server is not added, and the operator is told what to write. Confined to the applier's
+ * the options are uncertain, the server is not added, and the operator is told what to write. Confined to the reconcile loop's
  * thread.
  */
 final class AddServerCommandBuilder {
@@ -68,7 +68,7 @@ final class AddServerCommandBuilder {
      * Returns the commands with the options of each new server filled in, and without the commands for servers that
      * cannot be added.
      *
-     * @param delivered the number of the last plan whose rendered files were loaded or have failed; a reload may still
+     * @param delivered the number of the last plan whose outputs were loaded or have failed; a reload may still
      *     add the servers of a later plan
      */
     List<RuntimeApiCommand> completed(
@@ -122,7 +122,7 @@ final class AddServerCommandBuilder {
 
     /**
      * Keeps a server with a cookie from being added at run time on HAProxy 2, which would refuse it. The reload with
-     * the rendered file adds it instead.
+     * the output adds it instead.
      */
     private static ServerConnectionOptions unlessByReload(ServerConnectionOptions reach, WorkerInfo worker) {
         return reach.options().has("cookie") && worker.version().startsWith("2.")
@@ -132,7 +132,7 @@ final class AddServerCommandBuilder {
     }
 
     /**
-     * Drops the commands that would stop the traffic to a standby server when the server that should take over could
+     * Drops the commands that would stop the traffic to a fallback server when the server that should take over could
      * not be added to HAProxy.
      */
     List<RuntimeApiCommand> sparing(Set<ServerRef> absent, List<RuntimeApiCommand> todo) {

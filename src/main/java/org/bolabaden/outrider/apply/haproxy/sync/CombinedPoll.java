@@ -6,8 +6,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets one exchange with HAProxy serve both the {@code PassiveChecks} and the applier's periodic pass. The applier
- * leaves an order at the end of a turn, and withdraws it at the start of the next. So it never gets a reading that
+ * Lets one exchange with HAProxy serve both the {@code PassiveChecks} and the reconcile loop's periodic pass. The reconcile loop
+ * leaves an order at the end of an iteration, and withdraws it at the start of the next. So it never gets a reading that
  * began before its own last command.
  */
 public final class CombinedPoll {
@@ -29,7 +29,7 @@ public final class CombinedPoll {
      */
     public record Answers(List<List<String>> tables, long askedAt) {}
 
-    /** The applier's wish for a full reading. */
+    /** The reconcile loop's request for a full reading. */
     public final class Order {
         private final long dueAt;
         private volatile Optional<Answers> responses = Optional.empty();

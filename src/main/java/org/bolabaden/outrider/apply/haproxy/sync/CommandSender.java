@@ -20,7 +20,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.UnreadableReplyException;
 
 /**
  * Sends commands, and keeps what HAProxy's replies tell and no reading shows, such as a static algorithm. Confined to
- * the applier's thread.
+ * the reconcile loop's thread.
  */
 final class CommandSender {
     private final RuntimeSocket socket;

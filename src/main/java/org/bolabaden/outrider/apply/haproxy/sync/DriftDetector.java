@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tells which commands undo a change from outside, because HAProxy had matched the same plan before. Confined to the
- * applier's thread.
+ * reconcile loop's thread.
  */
 final class DriftDetector {
     private final RejectedCommands rejected;

@@ -21,7 +21,7 @@ import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 
 /**
- * Says what an observing Outrider would have sent to HAProxy. The applier's thread tells it, and any thread may ask.
+ * Says what an observing Outrider would have sent to HAProxy. The reconcile loop's thread tells it, and any thread may ask.
  */
 public final class DryRunCommandReporter {
 

@@ -34,7 +34,7 @@ import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
  *
  * <p>No check ends such a drain, a weight of 0, or the hold of a server without a check. {@link #handBack()} has the
  * commands for these, which an orderly stop sends, and the {@link UndoOnExitCommands} after a kill. Confined to the
- * applier's thread.
+ * reconcile loop's thread.
  */
 final class ForcedDownServers {
     private static final long MIN_GAP = Duration.ofMillis(100).toNanos();
@@ -104,7 +104,7 @@ final class ForcedDownServers {
             // No check will end this hold when the operator's drain ends, so it stays on record.
             changes.setDown(ref, !exclusive);
         } else if (server.ready()) {
-            // A dead last server is left to HAProxy's check. In a rendered file, ours may still bring it back.
+            // A dead last server is left to HAProxy's check. In an output, ours may still bring it back.
             changes.setDown(
                     ref, !exclusive && changes.isRendered(ref) && server.is(Order.SERVE_AS_IF_UP) && now.checkedDown());
         } else if (out && exclusive && change.admin() == Admin.DRAIN) {

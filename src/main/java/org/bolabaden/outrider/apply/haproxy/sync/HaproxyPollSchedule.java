@@ -2,7 +2,7 @@ package org.bolabaden.outrider.apply.haproxy.sync;
 
 import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
 
-/** Says when HAProxy is next asked for its worker, and when it is read in full. Confined to the applier's thread. */
+/** Says when HAProxy is next asked for its worker, and when it is read in full. Confined to the reconcile loop's thread. */
 final class HaproxyPollSchedule {
     private static final long MILLI = 1_000_000;
     private static final long PID_CHECK = 250 * MILLI;
@@ -38,7 +38,7 @@ final class HaproxyPollSchedule {
         return fullPassAt - ticker.nanos();
     }
 
-    /** Returns the time after which the applier no longer waits for a {@link CombinedPoll}. */
+    /** Returns the time after which the reconcile loop no longer waits for a {@link CombinedPoll}. */
     long nanosToOwnReading() {
         return nanosToFullPass() + MAX_DEFERRAL;
     }

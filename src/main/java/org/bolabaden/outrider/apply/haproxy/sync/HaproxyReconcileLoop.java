@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HaproxyReconcileLoop implements Stage {
     private static final long NO_WORKER = 0;
-    // The thread counts as stuck if one round takes longer. A round can have dozens of exchanges with HAProxy, each of
+    // The thread counts as stuck if one iteration takes longer. An iteration can have dozens of exchanges with HAProxy, each of
     // up to a second.
     private static final Duration MAX_TURN = Duration.ofMinutes(2);
     private static final Duration LAST_EXCHANGE = Duration.ofSeconds(3);
@@ -61,7 +61,7 @@ public final class HaproxyReconcileLoop implements Stage {
     private volatile boolean up;
     private volatile Optional<DryRunCommandReporter> withheld = Optional.empty();
 
-    // Only the applier's thread uses the fields from here on.
+    // Only the reconcile loop's thread uses the fields from here on.
     private final HaproxyPollSchedule schedule;
     private final StartupTrafficGate startWait;
     private @Nullable PendingDesiredState current;
@@ -86,7 +86,7 @@ public final class HaproxyReconcileLoop implements Stage {
     }
 
     /**
-     * Creates the applier; {@link #start()} begins the work.
+     * Creates the reconcile loop; {@link #start()} begins the work.
      *
      * @param configuration tells which options an added server needs
      * @param primaryListener is told of changes in the pools in which only one server may have sessions
@@ -129,7 +129,7 @@ public final class HaproxyReconcileLoop implements Stage {
         return reading.exists() ? stateSync.comparison() : Optional.empty();
     }
 
-    /** Returns what each service's hand-written backend allows. The last response stays while HAProxy is silent. */
+    /** Returns what each service's hand-written backend allows. The last result stays while HAProxy is silent. */
     public Map<ServiceName, AllowedActions> actions() {
         return stateSync.comparison().map(ReconcileSnapshot::actions).orElse(Map.of());
     }
@@ -176,12 +176,12 @@ public final class HaproxyReconcileLoop implements Stage {
                 .filter(fault -> withheld.isEmpty() || fault.type() != SocketMisconfiguration.Type.BELOW_ADMIN);
     }
 
-    /** Makes the applier send no command, and say what it would have sent. Call it before the start. */
+    /** Makes the reconcile loop send no command, and say what it would have sent. Call it before the start. */
     public void onlyObserve() {
         withheld = Optional.of(new DryRunCommandReporter(events));
     }
 
-    /** Returns what was not sent; empty unless the applier only observes. */
+    /** Returns what was not sent; empty unless the reconcile loop only observes. */
     public Optional<DryRunCommandReporter> withheld() {
         return withheld;
     }
@@ -199,13 +199,13 @@ public final class HaproxyReconcileLoop implements Stage {
         delivered = sequence;
     }
 
-    /** Makes the applier read HAProxy at once, as is needed after a reload. Never blocks. */
+    /** Makes the reconcile loop read HAProxy at once, as is needed after a reload. Never blocks. */
     public void look() {
         lookFor(NO_WORKER);
     }
 
     /**
-     * Makes the applier read HAProxy at once, unless a reading under way proves that this worker follows the plan.
+     * Makes the reconcile loop read HAProxy at once, unless a reading under way proves that this worker follows the plan.
      * Never blocks.
      */
     public void lookFor(long pid) {
@@ -214,14 +214,14 @@ public final class HaproxyReconcileLoop implements Stage {
         wake();
     }
 
-    /** Wakes the applier's thread, unless HAProxy is silent: then it is not asked before the next retry. */
+    /** Wakes the reconcile loop's thread, unless HAProxy is silent: then it is not asked before the next retry. */
     private void wake() {
         if (reading.exists()) {
             worker.wake();
         }
     }
 
-    /** Runs one turn of the applier: the work that is due, or was requested since the last turn. */
+    /** Runs one iteration of the reconcile loop: the work that is due, or was requested since the last iteration. */
     void turn() {
         Optional<CombinedPoll.Answers> shared = sharedReading.collect();
         try {
@@ -254,7 +254,7 @@ public final class HaproxyReconcileLoop implements Stage {
                 }
                 stoodBack = true;
             } catch (IOException silent) {
-                // The next turn tries again.
+                // The next iteration tries again.
             }
         }
         lost(tooLarge);

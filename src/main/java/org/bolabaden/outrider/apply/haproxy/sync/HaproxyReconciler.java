@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Makes one HAProxy match a plan: it computes the difference, sends it and reads back, for at most three rounds.
- * Confined to the applier's thread.
+ * Confined to the reconcile loop's thread.
  */
 final class HaproxyReconciler {
     private static final int ROUNDS = 3;
@@ -178,7 +178,7 @@ final class HaproxyReconciler {
         atOurEnd.unanswered();
     }
 
-    /** Records that the rendered files of all plans up to this number have been loaded, or have failed. */
+    /** Records that the outputs of all plans up to this number have been loaded, or have failed. */
     void delivered(long sequence) {
         delivered = sequence;
     }
@@ -209,7 +209,7 @@ final class HaproxyReconciler {
         ActualState found = withPresentWeights(plan, actual != null ? actual : refresh());
         DesiredState desired = desired(plan, found);
         SinglePrimaryBackends exclusive = SinglePrimaryBackends.of(desired, changed.userFiles());
-        // The session cutter is told before HAProxy, so that it does not cut the server that is about to be offered.
+        // The session closer is told before HAProxy, so that it does not cut the server that is about to be offered.
         primaryListener.wanted(exclusive.and(OneAtATimeBackends.of(plan)));
         sender.beginCount();
         Outcome outcome = converge(plan, desired, found);

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Which of HAProxy's workers has answered the {@code PassiveChecks}. While they find the same one at least twice a
- * second, the applier does not ask for it. One thread reports, and the applier's thread asks.
+ * second, the reconcile loop does not ask for it. One thread reports, and the reconcile loop's thread asks.
  */
 public final class HaproxyWorkerPidTracker {
     private final Runnable wakeApplier;
@@ -29,7 +29,7 @@ public final class HaproxyWorkerPidTracker {
         }
     }
 
-    /** Takes a failed reading. A timeout is passed on, so that the applier need not wait for one of its own. */
+    /** Takes a failed reading. A timeout is passed on, so that the reconcile loop need not wait for one of its own. */
     public void failed(IOException why) {
         if (why instanceof SocketTimeoutException && pid.isPresent()) {
             timeout.set(why);
@@ -37,7 +37,7 @@ public final class HaproxyWorkerPidTracker {
         saw(Optional.empty());
     }
 
-    /** Returns true if the applier is woken when that worker no longer answers. */
+    /** Returns true if the reconcile loop is woken when that worker no longer answers. */
     boolean covers(long worker) {
         return pid.equals(Optional.of(worker));
     }

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 final class HealthCheckDisagreements {
     static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    // Either check may notice a death first. Ours has had its turn after two of its intervals and this time.
+    // Either check may notice a death first. Ours has had its chance after two of its intervals and this time.
     private static final Duration CONFIRMATION = Duration.ofSeconds(3);
 
     private final EventSink events;

@@ -10,7 +10,7 @@ import org.bolabaden.outrider.plan.BackendsReceivingTraffic;
 import org.bolabaden.outrider.support.observe.ObservableValue;
 import org.jspecify.annotations.Nullable;
 
-/** What was last read of HAProxy. The applier's thread writes it, and any thread may ask without delaying that one. */
+/** What was last read of HAProxy. The reconcile loop's thread writes it, and any thread may ask without delaying that one. */
 public final class LatestHaproxyState {
     /** The last reading of HAProxy; empty if there was none, or HAProxy is gone. */
     private final ObservableValue<Optional<HaproxyStats>> read = new ObservableValue<>(
@@ -25,7 +25,7 @@ public final class LatestHaproxyState {
     private volatile @Nullable ServiceToHaproxyMapping lost;
     // False until the first plan has mapped HAProxy's servers to the registry's backends.
     private volatile boolean compared;
-    // Only the applier's thread uses the next two fields.
+    // Only the reconcile loop's thread uses the next two fields.
     private ServiceToHaproxyMapping mapping = ServiceToHaproxyMapping.NONE;
     private boolean everRead;
 

@@ -17,7 +17,7 @@ import org.bolabaden.outrider.plan.ServerPlan.Admin;
 /**
  * Recognises Outrider's changes in a worker that it has not watched: those of a killed process, and those that a
  * {@code server-state-file} has brought back. The record may be lost, or newer than they are. It also lacks
- * the commands that a busy HAProxy carried out after our timeout. Confined to the applier's thread.
+ * the commands that a busy HAProxy carried out after our timeout. Confined to the reconcile loop's thread.
  *
  * <p>In a pool that has the mark of the {@link RecognizableWeightScaler}, every weight is ours, unless it is round, was
  * the operator's before, or belongs to a server to which we have given nothing but the mark.

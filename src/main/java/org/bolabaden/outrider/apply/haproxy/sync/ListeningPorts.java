@@ -11,7 +11,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 
 /**
  * Finds the ports of HAProxy's frontends, once for each worker. Only {@code show fd} has them, unless the file says
- * {@code option socket-stats}. Confined to the applier's thread.
+ * {@code option socket-stats}. Confined to the reconcile loop's thread.
  */
 final class ListeningPorts {
     private static final Pattern LISTENER = Pattern.compile(" l\\.st=\\S+ fe=(\\S+) .*lport=([0-9]{1,5})");

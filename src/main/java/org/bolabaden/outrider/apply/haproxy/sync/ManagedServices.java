@@ -18,9 +18,9 @@ import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 
 /**
- * Says which services Outrider steers in a haproxy.cfg that the user wrote, and which it cannot steer. Pure.
+ * Says which services Outrider manages in a haproxy.cfg that the user wrote, and which it cannot manage. Pure.
  *
- * @param backends HAProxy's backend of each steered service, by the service's name
+ * @param backends HAProxy's backend of each managed service, by the service's name
  * @param unsteered the services that have no backend in HAProxy, and that no template gives to a proxy
  */
 public record ManagedServices(Map<String, String> backends, List<Service> unsteered) {
@@ -28,7 +28,7 @@ public record ManagedServices(Map<String, String> backends, List<Service> unstee
     public static final ManagedServices NONE = new ManagedServices(Map.of(), List.of());
 
     /**
-     * Finds the steered services.
+     * Finds the managed services.
      *
      * @param unrendered the sections whose services reach no proxy by a template
      */

@@ -21,7 +21,7 @@ final class NoLongerManagedServerRestorer {
     private NoLongerManagedServerRestorer() {}
 
     /**
-     * Returns the changed servers that Outrider no longer steers. A backend that is listed but not matched keeps its
+     * Returns the changed servers that Outrider no longer manages. A backend that is listed but not matched keeps its
      * changes, because its name may not have been looked up yet.
      */
     static Map<ServerRef, OutriderServerOverride> find(

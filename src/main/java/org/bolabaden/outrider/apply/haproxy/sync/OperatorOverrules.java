@@ -22,7 +22,7 @@ import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
 
 /**
  * Notices the commands of an operator that leave no flag in HAProxy, by what changes between two readings of one
- * worker. Confined to the applier's thread.
+ * worker. Confined to the reconcile loop's thread.
  *
  * <ul>
  *   <li>{@code state ready} for a server that our checks still have down. A deploy script sends it as soon as the

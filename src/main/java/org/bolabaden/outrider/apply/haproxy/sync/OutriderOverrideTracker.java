@@ -22,7 +22,7 @@ import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
 
 /**
  * Records our changes to servers that a user wrote by hand, because we undo only our own changes. A drain, maintenance
- * or weight that an operator set is left to the operator. Confined to the applier's thread.
+ * or weight that an operator set is left to the operator. Confined to the reconcile loop's thread.
  */
 final class OutriderOverrideTracker {
     private final boolean rendersFiles;

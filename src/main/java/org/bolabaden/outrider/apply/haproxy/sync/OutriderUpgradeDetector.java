@@ -35,7 +35,7 @@ public final class OutriderUpgradeDetector {
                 }
             }
         } catch (IOException refused) {
-            // Go on without the release's marker file. At worst, the next start errors maintenance that an operator
+            // Go on without the release's marker file. At worst, the next start takes maintenance that an operator
             // set on a server for Outrider's own.
         }
     }

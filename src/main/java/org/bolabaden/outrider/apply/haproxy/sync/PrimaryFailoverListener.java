@@ -5,7 +5,7 @@ import org.bolabaden.outrider.apply.haproxy.desired.SinglePrimaryBackends;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 
-/** Receives the changes in single-primary pools, on the applier's thread. Must not block. */
+/** Receives the changes in single-primary pools, on the reconcile loop's thread. Must not block. */
 public interface PrimaryFailoverListener {
     /** A listener that ignores everything. */
     PrimaryFailoverListener NONE = new PrimaryFailoverListener() {};

@@ -16,7 +16,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 
-/** Detects in readings of HAProxy that a single-primary pool has switched. Confined to the applier's thread; no I/O. */
+/** Detects in readings of HAProxy that a single-primary pool has switched. Confined to the reconcile loop's thread; no I/O. */
 public final class PrimarySwitchDetector {
     private final Map<String, Set<String>> readyBefore = new HashMap<>();
 

@@ -13,7 +13,7 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.plan.Plan;
 
 /**
- * A plan, and HAProxy's state after it was applied. Other threads read it, so that no report delays the applier.
+ * A plan, and HAProxy's state after it was applied. Other threads read it, so that no report delays the reconcile loop.
  *
  * @param lostAtAKill the commands that give servers back at an orderly stop, and that HAProxy would not run by itself
  * @param ports the ports of each frontend; empty if they are unknown

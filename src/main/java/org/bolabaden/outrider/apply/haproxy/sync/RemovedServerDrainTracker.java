@@ -16,7 +16,7 @@ import org.bolabaden.outrider.support.observe.EventSink;
 /**
  * Decides when a server that the registry no longer lists may be deleted: when a reading of HAProxy shows it drained
  * and without sessions, or after {@link #MAX_DRAIN}. Maintenance, which {@code del server} needs, would cut its
- * sessions. Services with one primary are not waited for. Confined to the applier's thread; no I/O.
+ * sessions. Services with one primary are not waited for. Confined to the reconcile loop's thread; no I/O.
  */
 public final class RemovedServerDrainTracker {
     /**

@@ -6,7 +6,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 
 /**
- * The facts that limit which commands may be sent to HAProxy, and that its state does not show. Outrider knows them
+ * The conditions that limit which commands may be sent to HAProxy, and that its state does not show. Outrider knows them
  * from elapsed time, refused commands and its own earlier commands.
  *
  * @param fixedWeights the backends with a static algorithm, whose servers take their whole weight or none

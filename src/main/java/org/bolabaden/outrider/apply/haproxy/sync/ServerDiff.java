@@ -178,7 +178,7 @@ final class ServerDiff {
 
     /**
      * Returns true if a hand-written server may get the registry's address. A server at another port takes its own
-     * route, such as a tunnel. An address that passes HAProxy's check stays, and none gives way to one that fails ours.
+     * path, such as a tunnel. An address that passes HAProxy's check stays, and none gives way to one that fails ours.
      */
     private boolean mayMove(DesiredState.Server server, ServerState now) {
         if (now.port() != server.port()) {

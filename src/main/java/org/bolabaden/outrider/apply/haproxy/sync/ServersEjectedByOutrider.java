@@ -25,7 +25,7 @@ import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
  * would leave a whole pool waiting for its rise.
  *
  * <p>HAProxy counts no failures of a server that is marked down, so the outage's length stands in for that count. In
- * doubt the server waits, unless its pool has no other, not even a backup. Confined to the applier's thread.
+ * doubt the server waits, unless its pool has no other, not even a backup. Confined to the reconcile loop's thread.
  */
 final class ServersEjectedByOutrider {
     // Outrider's own checks see the end of an outage up to this much later.

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param actual HAProxy's state as last read; empty if it does not answer
  * @param mapping the last known mapping of the registry's backends to HAProxy's servers
- * @param alone whether HAProxy is the only proxy with rendered files, so that a tcp service which it lacks is not
+ * @param alone whether HAProxy is the only proxy with outputs, so that a tcp service which it lacks is not
  *     served at all
  * @param usersByPort the servers that are up, and not named {@code host:port} as Outrider's are
  */

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 
-/** Asks HAProxy whether it has stick tables, once for each worker. Confined to the applier's thread. */
+/** Asks HAProxy whether it has stick tables, once for each worker. Confined to the reconcile loop's thread. */
 final class StickTables {
     private final RuntimeSocket socket;
     private Optional<Boolean> any = Optional.empty();

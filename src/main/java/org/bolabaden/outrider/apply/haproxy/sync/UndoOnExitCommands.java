@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * later end the wait and run the rest. {@code shutdown session} on another connection withdraws the line without
  * running it. HAProxy 3.0 goes on waiting, and 2.6 has no {@code wait}. A TCP socket is not used, because a firewall
  * that ends an idle connection would let replicas in under a running Outrider. Nor is a socket whose {@code maxconn}
- * leaves no connection to spare. Confined to the applier's thread.
+ * leaves no connection to spare. Confined to the reconcile loop's thread.
  */
 final class UndoOnExitCommands implements AutoCloseable {
     // HAProxy's timers end at 24 days.
@@ -113,7 +113,7 @@ final class UndoOnExitCommands implements AutoCloseable {
                     + commands.stream().map(RuntimeApiCommand::line).collect(Collectors.joining(";")));
             armed = new Armed(connection, session, commands, now);
         } catch (IOException failed) {
-            // Steering goes on. Until the next attempt, the status names the servers that would stay out.
+            // Outrider goes on managing HAProxy. Until the next attempt, the status names the servers that would stay out.
             connection.close();
             retryAt = now + TIMEOUT;
         }

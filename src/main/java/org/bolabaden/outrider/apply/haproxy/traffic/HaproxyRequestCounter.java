@@ -21,7 +21,7 @@ import org.bolabaden.outrider.support.observe.RequestCounts;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**
- * Counts the requests that HAProxy takes from clients, by service and across its workers. It works from the applier's
+ * Counts the requests that HAProxy takes from clients, by service and across its workers. It works from the reconcile loop's
  * readings, when it is asked.
  *
  * <p>Two kinds of backend are left out, because another node or another proxy counts their requests: those of the hop,
@@ -80,7 +80,7 @@ public final class HaproxyRequestCounter {
             long now = System.nanoTime();
             see(WorkerInfo.parse(String.join("\n", responses.getFirst())), ProxyStats.parse(responses.getLast()), now);
         } catch (IOException silent) {
-            // The applier's last reading stands, and the applier reports a HAProxy that does not answer.
+            // The reconcile loop's last reading stands, and the reconcile loop reports a HAProxy that does not answer.
         }
     }
 

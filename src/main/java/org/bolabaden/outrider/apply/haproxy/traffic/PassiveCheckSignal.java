@@ -3,7 +3,7 @@ package org.bolabaden.outrider.apply.haproxy.traffic;
 import java.util.Optional;
 import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 
-/** A sign in HAProxy's counters that a server has a problem. It triggers a check, and is not a verdict. */
+/** A sign in HAProxy's counters that a server has a fault. It triggers a check, and is not a verdict. */
 public enum PassiveCheckSignal implements LowerCaseEnum {
     /** HAProxy's attempts to connect to the server failed. */
     CONNECT_ERRORS,

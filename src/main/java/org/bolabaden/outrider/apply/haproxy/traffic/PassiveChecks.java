@@ -22,14 +22,14 @@ import org.bolabaden.outrider.support.observe.TimerCoalescer;
 
 /**
  * Reads HAProxy's counters several times a second on its own thread, because clients' requests meet a fault before a
- * check does. A sign of trouble only has the backend checked at once.
+ * check does. A sign of a fault only has the backend checked at once.
  *
  * <p>A reading costs HAProxy and us time that grows with the number of servers, so the pause is a hundred times as long
  * as the quicker of the last two readings took, and at least 100 ms. Once no counter has moved for ten readings, it is
  * at least half a second.
  *
  * <p>Each reading also tells which worker answers, which spares the {@link HaproxyReconcileLoop} its own request. The
- * reading that is nearest to the applier's periodic pass is a {@link CombinedPoll}.
+ * reading that is nearest to the reconcile loop's periodic pass is a {@link CombinedPoll}.
  */
 public final class PassiveChecks implements Stage {
     private static final long MIN_PAUSE = Duration.ofMillis(100).toNanos();
@@ -54,7 +54,7 @@ public final class PassiveChecks implements Stage {
     private long tookBefore = Long.MAX_VALUE;
 
     /**
-     * Creates the watcher of HAProxy's counters; {@link #start()} begins the work.
+     * Creates the passive checks of HAProxy's counters; {@link #start()} begins the work.
      *
      * @param applier knows whether HAProxy answers, and which backend each server stands for
      */
@@ -82,7 +82,7 @@ public final class PassiveChecks implements Stage {
             answering = look(began);
         } catch (IOException gone) {
             applier.workerWatch().failed(gone);
-            // The applier reports the outage. The old counters are dropped, since the next worker starts its own.
+            // The reconcile loop reports the outage. The old counters are dropped, since the next worker starts its own.
             before = Map.of();
         }
         long took = System.nanoTime() - began;
@@ -94,7 +94,7 @@ public final class PassiveChecks implements Stage {
                 Instant.now().minusNanos(took));
         withheld.ifPresent(changes -> observer.read(changes, earlier, before, reader.threadGroups(), Instant.now()));
         unmoved = before.equals(earlier) ? Math.min(unmoved + 1, IDLE_READINGS) : 0;
-        // One reading that meets a garbage collection would otherwise make the applier ask for the worker itself.
+        // One reading that meets a garbage collection would otherwise make the reconcile loop ask for the worker itself.
         long quicker = Math.min(took, tookBefore);
         tookBefore = took;
         int share = observer.awaitsConfirmation() ? SHARE_WHILE_TIMING : SHARE;

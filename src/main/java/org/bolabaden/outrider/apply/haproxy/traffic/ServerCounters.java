@@ -18,7 +18,7 @@ import org.bolabaden.outrider.support.observe.ResponseCounts;
  * @param bytesOut received from it for clients
  * @param connectErrors connection attempts that failed, those that were repeated included
  * @param responseErrors responses that broke off or did not come within HAProxy's own timeout. For the PROXY hop
- *     answers of 5xx count too: the owner's Traefik answers 502 where a plain backend would refuse the connection
+ *     responses of 5xx count too: the owner's Traefik answers 502 where a plain backend would refuse the connection
  * @param weight 0 also if the server is drained or in maintenance
  * @param responses what became of its HTTP requests; none in mode tcp
  * @param faults what an observing Outrider reports

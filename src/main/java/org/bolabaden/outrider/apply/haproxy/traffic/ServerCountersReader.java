@@ -64,7 +64,7 @@ final class ServerCountersReader {
         return last;
     }
 
-    /** Returns the counters of a full reading, which also fills the applier's order. */
+    /** Returns the counters of a full reading, which also fills the reconcile loop's order. */
     Map<String, ServerCounters> readFor(CombinedPoll.Order order) throws IOException {
         backends = Map.of();
         long askedAt = System.nanoTime();

@@ -5,7 +5,7 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 
 /** Hears what HAProxy's counters show. It is called on the thread that reads them, and must not block. */
 public interface TrafficCountersListener {
-    /** Called when clients' requests to the backend give a sign of trouble. */
+    /** Called when clients' requests to the backend give a sign of a fault. */
     void suspected(BackendId backend, PassiveCheckSignal signal);
 
     /** Called when the backend has answered a client at some time after the given one. */

@@ -20,17 +20,17 @@ import org.bolabaden.outrider.support.observe.PrometheusLabelSet;
  * {@code outrider_upstream_errors_total{kind}}, {@code outrider_upstream_sessions},
  * {@code outrider_upstream_connect_seconds} and {@code outrider_upstream_response_seconds} of a backend.
  *
- * <p>Written at a scrape from what the applier read last, which it does every two seconds anyway: a scrape neither asks
+ * <p>Written at a scrape from what the reconcile loop read last, which it does every two seconds anyway: a scrape neither asks
  * HAProxy nor waits. Counters are HAProxy's own and begin at 0 with each worker. A server that is not in the plan has
  * no series, and there are no series while HAProxy does not answer.
  *
- * @param statistics what the applier read last
+ * @param statistics what the reconcile loop read last
  * @param plan the present plan, whose services are written
  * @param nanoTime the clock that tells the reading's age
  */
 public record TrafficMetrics(Supplier<Optional<HaproxyStats>> statistics, Supplier<Plan> plan, LongSupplier nanoTime)
         implements MetricsWriter.Source {
-    // A reading this old is dropped: five readings were missed, so the applier is stuck.
+    // A reading this old is dropped: five readings were missed, so the reconcile loop is stuck.
     private static final long OLDEST = Duration.ofSeconds(10).toNanos();
     private static final double MILLIS = 1e3;
 

@@ -22,7 +22,7 @@ final class TriggeredHealthCheckRateLimiter {
     private record History(long admittedAt, long seenAt, int admitted) {}
 
     /**
-     * Compares two readings of a backend's counters in HAProxy, and returns the sign of trouble if it should trigger a
+     * Compares two readings of a backend's counters in HAProxy, and returns the sign of a fault if it should trigger a
      * health check now.
      */
     Optional<PassiveCheckSignal> worthACheck(BackendId backend, ServerCounters before, ServerCounters after, long now) {
@@ -37,7 +37,7 @@ final class TriggeredHealthCheckRateLimiter {
     }
 
     /**
-     * Records a sign of trouble in the backend's counters. Returns true if enough time has passed for it to trigger
+     * Records a sign of a fault in the backend's counters. Returns true if enough time has passed for it to trigger
      * another health check.
      */
     boolean admits(BackendId backend, long now) {

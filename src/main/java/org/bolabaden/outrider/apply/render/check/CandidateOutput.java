@@ -18,7 +18,7 @@ public record CandidateOutput(Template template, Path file, String text) {
     }
 
     /**
-     * Replaces the candidates' temporary paths in the problems by the outputs' paths, which are stable and known to the
+     * Replaces the candidates' temporary paths in the errors by the outputs' paths, which are stable and known to the
      * operator.
      */
     public static List<String> settledPlaces(List<String> problems, List<CandidateOutput> candidates) {

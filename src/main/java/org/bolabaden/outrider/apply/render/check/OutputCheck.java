@@ -12,7 +12,7 @@ public interface OutputCheck {
     /**
      * Judges all candidates of one proxy together, because one may refer to another.
      *
-     * @return one line for the user for each problem, with its place in the output if that is known; empty if all pass
+     * @return one line for the user for each error, with its place in the output if that is known; empty if all pass
      */
     List<String> problems(List<CandidateOutput> candidates);
 

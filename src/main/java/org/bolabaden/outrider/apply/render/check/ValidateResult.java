@@ -10,7 +10,7 @@ public sealed interface ValidateResult {
     /**
      * The command refused the candidate.
      *
-     * @param problems one line for each problem
+     * @param problems one line for each error
      */
     record Refused(List<String> problems) implements ValidateResult {}
 

@@ -17,7 +17,7 @@ import org.bolabaden.outrider.support.time.Deadline;
  *
  * <p>Qute cannot be stopped from outside. It evaluates on the caller's thread, where its timeout does not apply. It
  * also keeps a node for every piece of text until all is evaluated, so a counting consumer comes too late. Therefore
- * the sections that can multiply work (loops, includes, evaluated texts) call the budget at every step, and turn their
+ * the sections that can multiply work (loops, includes, evaluated texts) call this tracker at every step, and turn their
  * nodes into text at once.
  */
 final class RenderLimitTracker {

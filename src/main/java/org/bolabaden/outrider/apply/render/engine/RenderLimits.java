@@ -7,7 +7,7 @@ import java.time.Duration;
  * native executable has a heap of 350 MiB, and holds a text about twice.
  *
  * @param bytes the largest size of the rendered text in UTF-8
- * @param time the most processor time, from the first expression to the last
+ * @param time the maximum processor time, from the first expression to the last
  */
 public record RenderLimits(long bytes, Duration time) {
     /**

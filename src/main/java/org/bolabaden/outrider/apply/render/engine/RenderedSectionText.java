@@ -35,7 +35,7 @@ final class RenderedSectionText extends ResultNode {
 
     void add(ResultNode node) {
         node.process(this::append);
-        // Update the rendering's size budget: the text of inner template sections now counts as part of this text.
+        // Update the rendering's size count: the text of inner template sections now counts as part of this text.
         limits.hold(origin, before + bytes);
     }
 

@@ -18,7 +18,7 @@ import org.bolabaden.outrider.support.secret.SecretFile;
  * The logins in a {@code basic_auth} file. A file that cannot be read has none, so that no client gets in.
  *
  * @param hashes the password hashes, by user
- * @param faults the file's problems, which quote nothing of its content
+ * @param faults the file's faults, which quote nothing of its content
  */
 public record BasicAuthFile(Map<String, String> hashes, List<String> faults) {
     static final BasicAuthFile NOBODY = new BasicAuthFile(Map.of(), List.of());
@@ -42,7 +42,7 @@ public record BasicAuthFile(Map<String, String> hashes, List<String> faults) {
         return all;
     }
 
-    /** Returns the problems that the services' login files have for the proxies of this node. */
+    /** Returns the faults that the services' login files have for the proxies of this node. */
     public static List<String> faultsOf(Collection<Service> services, NodeSettings settings) {
         return settings.templates().stream()
                 .filter(template -> template.kind().matches("builtin:.*-http"))

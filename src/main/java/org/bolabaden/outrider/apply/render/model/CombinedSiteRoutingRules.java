@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Gives templates what depends on the site settings (hosts, paths, logins and so on) of all services together, such as
+ * Gives templates what depends on the site settings (hosts, paths, access control and so on) of all services together, such as
  * the order of HAProxy's routing rules.
  */
 @RegisterForReflection
 public record CombinedSiteRoutingRules(List<ServiceModel> http, List<ServiceModel> tcp) {
     /**
      * HAProxy's routing rules for exact host names, of the HTTP services that have site settings such as paths or
-     * logins. HAProxy tries them before the services without such settings.
+     * access control. HAProxy tries them before the services without such settings.
      */
     public List<HaproxyRoute> namedRoutes() {
         return HaproxyRoute.of(http).filter(route -> !route.claim().wild()).toList();
@@ -33,7 +33,7 @@ public record CombinedSiteRoutingRules(List<ServiceModel> http, List<ServiceMode
                 .toList();
     }
 
-    /** The ACL conditions for requests that would bypass a path's login by spelling the path in another case. */
+    /** The ACL conditions for requests that would bypass a path's access control by spelling the path in another case. */
     public List<String> disguisedPaths() {
         return HaproxyRoute.of(http)
                 .map(HaproxyRoute::disguised)

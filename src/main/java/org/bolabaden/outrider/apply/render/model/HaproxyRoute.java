@@ -38,7 +38,7 @@ public record HaproxyRoute(ServiceModel service, SiteModel.Claim claim) {
 
     /**
      * The ACL condition for requests that spell this route's path in another case, which many backends read as the same
-     * path; empty if the path has no guard.
+     * path; empty if the path has no access control.
      */
     public String disguised() {
         return claim.guarded() && !claim.path().isEmpty()

@@ -21,7 +21,7 @@ import org.bolabaden.outrider.support.names.ClaimedHost;
  * writes into the headers.
  *
  * <p>A hop counts only if the request {@linkplain #fromNode looks like a node's}. That test is wide, so that a node
- * with a mark that is not known yet still meets the limit of hops and the guards. To pass it gains a client nothing but
+ * with a mark that is not known yet still meets the limit of hops and the access control. To pass it gains a client nothing but
  * a refusal: the one thing that a hop opens, a container that is passed over, takes a known mark ({@link #forged}).
  *
  * @param rule the route's own rule

@@ -7,7 +7,7 @@ import org.bolabaden.outrider.config.registry.values.AddressRange;
 import org.bolabaden.outrider.support.files.FileContent;
 
 /**
- * What the built-in templates need for discovered routes besides the forwarding routers. For HAProxy that is the
+ * What the built-in templates need for discovered routes besides the hop routers. For HAProxy that is the
  * listener and the backends of the PROXY hop. For Traefik it is the trusted CAs and the routers that refuse requests. A
  * text is empty if it does not apply.
  *
@@ -15,8 +15,8 @@ import org.bolabaden.outrider.support.files.FileContent;
  * @param key the secret that Traefik must send to that listener
  * @param mark the value of the header that marks this node's requests on the PROXY hop
  * @param tag the value of the header that does so on the hop by headers
- * @param ca the file with the authorities of the nodes' certificates, for HAProxy; empty: the system's
- * @param authorities these authorities as PEM text, for Traefik, which may see no other file than the rendered one
+ * @param ca the file with the CAs of the nodes' certificates, for HAProxy; empty: the system's
+ * @param authorities these CAs as PEM text, for Traefik, which may see no other file than the output
  * @param nodes the addresses of all nodes
  * @param direct the backends that lead to one node each
  * @param pools the backends that choose among the owners of one service
@@ -105,7 +105,7 @@ public record HopModel(
         return List.of(50, 100, 200, 400, 800, 1600);
     }
 
-    /** A short hash of the authorities. It changes HAProxy's file, so that HAProxy is reloaded for new authorities. */
+    /** A short hash of the CAs. It changes HAProxy's file, so that HAProxy is reloaded for new CAs. */
     public String authoritiesMark() {
         return FileContent.of(authorities).fingerprint().substring(0, 8);
     }

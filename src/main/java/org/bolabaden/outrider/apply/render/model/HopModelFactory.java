@@ -254,7 +254,7 @@ final class HopModelFactory {
      * options cannot conflict with a label's.
      *
      * @param byRouter true for a Traefik that keeps catch-alls away from a host with other TLS options. There the
-     *     router gives the host its owner's options, as a forwarding one does. It inherits none, which that Traefik
+     *     router gives the host its owner's options, as a hop router does. It inherits none, which that Traefik
      *     would take for a conflict
      */
     private static HopModel.Refusal refusal(

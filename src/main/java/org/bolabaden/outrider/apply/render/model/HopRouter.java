@@ -22,7 +22,7 @@ import org.bolabaden.outrider.config.registry.routes.HopRouterSettings;
  * @param options the name of their TLS options; empty: the default
  * @param form how their rules spell the hosts
  * @param serverName the name to ask the other nodes for by TLS; empty: Traefik sends the requests on without TLS
- * @param ca the file with the authorities of the nodes' certificates; empty: the system's
+ * @param ca the file with the CAs of the nodes' certificates; empty: the system's
  * @param to the destination that Traefik names to HAProxy on the PROXY hop; empty: the hop is by headers
  * @param http2 whether the owner is asked by HTTP/2
  * @param balance how requests are spread: {@code leastconn}, for example
@@ -127,7 +127,7 @@ public record HopRouter(
     }
 
     /**
-     * The priority of the router that keeps other nodes' requests from the local container if it would error the
+     * The priority of the router that keeps other nodes' requests from the local container if it would take the
      * node's address for the client's; 0 if there is no such router.
      */
     public int guard() {
@@ -163,7 +163,7 @@ public record HopRouter(
     }
 
     /**
-     * The rule of the {@link SpilloverRouter}. A WebSocket would outlast the peak, so it stays on the direct way. The
+     * The rule of the {@link SpilloverRouter}. A WebSocket would outlast the peak, so it stays on the direct path. The
      * rule is free text, so a template must quote it.
      */
     public String withoutUpgrade() {

@@ -9,7 +9,7 @@ import org.bolabaden.outrider.fleet.discovery.passthrough.OneAtATimeRelay;
  * of them changes with the turn.
  *
  * @param self the name of the servers that lead back to this node; empty if no WebSockets do
- * @param own the backends that lead back to this node, by which that way is tested
+ * @param own the backends that lead back to this node, by which that path is tested
  * @param webSockets a backend for each route, with a server for each node
  */
 @RegisterForReflection(ignoreNested = false)

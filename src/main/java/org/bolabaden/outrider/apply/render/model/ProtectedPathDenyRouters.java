@@ -4,7 +4,7 @@ import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.util.List;
 
 /**
- * The Traefik routers that keep requests for a guarded path from reaching a container's router. They rank just below
+ * The Traefik routers that keep requests for a protected path from reaching a container's router. They rank just below
  * the path's own routers, and refuse what those do not take: other spellings of the path, requests at other entry
  * points, and all its requests while Traefik has dropped those routers.
  *

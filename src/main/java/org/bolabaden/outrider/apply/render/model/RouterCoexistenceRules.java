@@ -21,7 +21,7 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
  * @param catchAll whether Outrider's routers may answer for hosts that no other router takes
  * @param lowestOfUser the lowest priority among the user's routers and the entry points' redirections
  * @param services the plan for each service, by name; a missing service has no user's router beside it
- * @param guarded tells whether a router of the user's guards a host
+ * @param guarded tells whether a router of the user's protects a host
  * @param directPriority gives the priority of the router for a direct host; 0 for the length of its rule
  * @param entryPoints all entry points, if a router that names none would not listen at all of them; else none
  * @param secureEntryPoints the entry points that serve HTTPS; none if they are taken to be the default ones
@@ -43,7 +43,7 @@ public record RouterCoexistenceRules(
         Set<String> takenNames,
         Map<ServiceName, String> copies,
         HostMatcherSyntaxSelector syntax) {
-    /** The priority of a guarded path's routers. It is the highest that a Traefik for 32 bits accepts. */
+    /** The priority of a protected path's routers. It is the highest that a Traefik for 32 bits accepts. */
     public static final int ABOVE_LABELS = Integer.MAX_VALUE - 1_000;
 
     /**
@@ -80,7 +80,7 @@ public record RouterCoexistenceRules(
 
     /**
      * Returns the routers of a service that was not planned. The planner does not run for a user's own template, and
-     * the service's logins must still hold.
+     * the service's access control must still hold.
      */
     private static OfService unplanned(Service service, NodeSettings.Traefik traefik) {
         List<String> own = service.middlewares().orElse(List.of());

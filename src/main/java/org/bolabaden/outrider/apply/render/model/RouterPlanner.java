@@ -31,7 +31,7 @@ public interface RouterPlanner {
     /** Returns the notes for the operator on the routers that were last planned, one line each. */
     List<String> notes();
 
-    /** Returns a cause for each catch-all that takes sites from the rendered files as they are on the disk. */
+    /** Returns a cause for each catch-all that takes sites from the outputs as they are on the disk. */
     default List<Cause> catchAlls(NodeSettings configured, Collection<Service> services) {
         return List.of();
     }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param own its individual routers, if it has site settings or shares a host
  * @param tlsOptions the entry point's TLS options, which its routers repeat; empty if there are none
  * @param layers parent and child routers that replace {@code own} to share one rate limit; null if there are none
- * @param refusal the routers that keep requests for its guarded paths from a container's router; null if it has none
+ * @param refusal the routers that keep requests for its protected paths from a container's router; null if it has none
  * @param twinEntryPoint the entry point at which each router has a copy with TLS; empty if there are no copies
  * @param directPriority the priority of the router at {@code directHost}; 0 for the length of its rule
  * @param form how its routers with TLS spell their hosts

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param second the other pool; null: there is none
  * @param notBound why HAProxy does not bind the port on this node ({@code tcp} only); empty: it does
  * @param routers the settings of its routers in Traefik
- * @param site the logins, limits and other rules that the edge applies to it
+ * @param site the access control, limits and other rules that the edge applies to it
  */
 @RegisterForReflection
 public record ServiceModel(

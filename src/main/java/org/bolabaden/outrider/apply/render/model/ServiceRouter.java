@@ -90,7 +90,7 @@ public record ServiceRouter(
     }
 
     /**
-     * Returns the middlewares that the service's requests pass. HTTP/2 gets no retry, which loses answers in Traefik
+     * Returns the middlewares that the service's requests pass. HTTP/2 gets no retry, which loses responses in Traefik
      * 3.6.
      */
     private static List<String> passed(SiteModel site, RouterCoexistenceRules.OfService planned) {

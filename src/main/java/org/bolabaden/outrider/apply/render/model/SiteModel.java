@@ -23,7 +23,7 @@ import org.bolabaden.outrider.support.files.ProxyConfigQuoting;
  * @param verified whether their certificates are verified
  * @param haproxy the lines for HAProxy
  * @param traefik the lines for Traefik
- * @param secrets the texts that show that a rendered file has its secrets
+ * @param secrets the texts that show that an output has its secrets
  */
 @RegisterForReflection(ignoreNested = false)
 public record SiteModel(
@@ -116,7 +116,7 @@ public record SiteModel(
     public record ForTraefik(List<Middleware> middlewares, String tls, List<String> transport) {}
 
     /**
-     * Texts by which a site's secrets are found in a rendered file, however that quotes them.
+     * Texts by which a site's secrets are found in an output, however that quotes them.
      *
      * @param hashes the end of each login's hash
      * @param headers the names of the {@code request_headers} that have a value

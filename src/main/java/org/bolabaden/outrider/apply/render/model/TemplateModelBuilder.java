@@ -89,7 +89,7 @@ public final class TemplateModelBuilder {
     }
 
     /**
-     * Caches the template models of the last plan. The rendered files are checked every ten seconds, mostly with the
+     * Caches the template models of the last plan. The outputs are checked every ten seconds, mostly with the
      * same plan.
      */
     public static final class Kept {

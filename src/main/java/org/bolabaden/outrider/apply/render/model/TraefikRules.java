@@ -17,7 +17,7 @@ import org.bolabaden.outrider.support.files.ProxyConfigQuoting;
  *
  * <p>Each rule excludes the more specific hosts and paths of other services: the rule for {@code example.org} excludes
  * another service's {@code example.org/admin}. So no priority has to order them. And if Traefik drops a router because
- * a middleware is missing, its requests do not fall through to a service without a login.
+ * a middleware is missing, its requests do not fall through to a service without access control.
  */
 public final class TraefikRules {
     // Both forms of a slash are matched: Traefik leaves an encoded slash as it is, but many backends decode it.
@@ -130,7 +130,7 @@ public final class TraefikRules {
 
     /**
      * Returns a Traefik rule for the requests to {@code host} that belong to the host and path of {@code other}. A
-     * guarded path is matched in every spelling that a backend may read as that path.
+     * protected path is matched in every spelling that a backend may read as that path.
      */
     private static String taken(HostPathRoute other, HostPattern host) {
         if (other.path().isEmpty()) {

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Decides which earlier versions of a rendered file are kept: the last {@value #MAX} distinct ones. Outrider's own
+ * Decides which earlier versions of an output are kept: the last {@value #MAX} distinct ones. Outrider's own
  * versions count as one if they differ only in server states and weights; others are compared by their whole content.
  * Pure; {@link OutputStateStore} handles the files.
  *

@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.support.files.FileContent;
 
 /**
- * The facts that Outrider remembers about a rendered file, to tell its own content from a user's edit and to know
+ * What Outrider remembers about an output, to tell its own content from a user's edit and to know
  * whether a reload is due. A write is recorded before it happens, so that a crash in between does not make Outrider's
  * own file look foreign.
  *
@@ -53,7 +53,7 @@ public record OutputState(
     }
 
     /**
-     * Recovers from a crash between writing a rendered file and recording that write. If the file has the content that
+     * Recovers from a crash between writing an output and recording that write. If the file has the content that
      * Outrider was about to write, returns a record with the write marked as done; otherwise this record.
      */
     public OutputState seen(FileContent file) {
@@ -77,7 +77,7 @@ public record OutputState(
 
     /**
      * Returns a record by which the edited file still counts as written by Outrider. It is for edits that touch only
-     * the part of a rendered file that is reserved for the user.
+     * the part of an output that is reserved for the user.
      */
     public OutputState edited(FileContent file) {
         return new OutputState(written, Optional.of(file.fingerprint()), structure, live, at, history);
@@ -89,7 +89,7 @@ public record OutputState(
     }
 
     /**
-     * Returns what Outrider remembers about a rendered file after it has restored an earlier version from the history.
+     * Returns what Outrider remembers about an output after it has restored an earlier version from the history.
      */
     public OutputState putBack(OutputHistoryEntry entry, Instant now) {
         return new OutputState(

@@ -15,7 +15,7 @@ import org.bolabaden.outrider.support.files.FileContent;
 import org.bolabaden.outrider.support.files.StateFile;
 import org.bolabaden.outrider.support.json.JsonRecord;
 
-/** Writes and reads a {@link OutputState} as JSON. */
+/** Writes and reads an {@link OutputState} as JSON. */
 public final class OutputStateCodec {
     private static final StateFile<Stored> FILE =
             StateFile.of(Stored.class, "the saved state of a rendered file").indented();

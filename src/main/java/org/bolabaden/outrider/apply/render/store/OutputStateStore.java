@@ -74,7 +74,7 @@ public final class OutputStateStore {
     }
 
     /**
-     * Returns what Outrider remembers about a rendered file: what it last wrote, what the proxy has loaded, and earlier
+     * Returns what Outrider remembers about an output: what it last wrote, what the proxy has loaded, and earlier
      * versions.
      */
     public OutputState record(Path output) {
@@ -94,7 +94,7 @@ public final class OutputStateStore {
     }
 
     /**
-     * Returns true if this user may not read the saved state of a rendered file, so that it is not known what Outrider
+     * Returns true if this user may not read the saved state of an output, so that it is not known what Outrider
      * wrote there.
      */
     public boolean isClosed(Path output) {
@@ -103,7 +103,7 @@ public final class OutputStateStore {
     }
 
     /**
-     * Saves what Outrider remembers about a rendered file, so that it can tell its own content from a user's edit after
+     * Saves what Outrider remembers about an output, so that it can tell its own content from a user's edit after
      * a restart. If the write fails, the record is kept in memory.
      */
     public void save(Path output, OutputState state) {
@@ -229,7 +229,7 @@ public final class OutputStateStore {
     }
 
     /**
-     * Runs an update of the rendered files under a file lock, so that no other Outrider process writes them meanwhile.
+     * Runs an update of the outputs under a file lock, so that no other Outrider process writes them meanwhile.
      * Waits for a process that holds the lock.
      */
     public <T> T withLock(Supplier<T> round) {
@@ -237,7 +237,7 @@ public final class OutputStateStore {
         savedInRound = false;
         refusedInRound = lock.isEmpty();
         try {
-            // Retry saving the state of rendered files that could not be written to disk earlier.
+            // Retry saving the state of outputs that could not be written to disk earlier.
             Map.copyOf(unsaved).forEach(this::save);
             return round.get();
         } finally {
@@ -254,7 +254,7 @@ public final class OutputStateStore {
     }
 
     /**
-     * Takes the file lock that keeps two Outrider processes from updating the rendered files at once; empty if locking
+     * Takes the file lock that keeps two Outrider processes from updating the outputs at once; empty if locking
      * is not possible. Simultaneous updates may then fail, and are tried again.
      */
     private Optional<FileChannel> lock() {

@@ -53,7 +53,7 @@ public final class ErrorText {
         return reason.contains("Read-only") ? "mount its file system writable" : "";
     }
 
-    /** Joins the first ten problems into one line, each shortened. */
+    /** Joins the first ten errors into one line, each shortened. */
     public static String joined(List<String> problems) {
         String first =
                 problems.stream().limit(MAX_PROBLEMS).map(ErrorText::line).collect(Collectors.joining("; "));

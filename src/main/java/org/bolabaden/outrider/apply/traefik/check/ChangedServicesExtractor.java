@@ -72,8 +72,8 @@ final class ChangedServicesExtractor {
     }
 
     /**
-     * Splits the file's text into the definitions of the wanted services (key true) and all others (key false). An
-     * empty section would fail the check, so the first service of each section counts as wanted.
+     * Splits the file's text into the definitions of the desired services (key true) and all others (key false). An
+     * empty section would fail the check, so the first service of each section counts as desired.
      */
     private static Map<Boolean, String> parts(List<Piece> pieces, Predicate<String> desired) {
         Set<String> first = new HashSet<>();

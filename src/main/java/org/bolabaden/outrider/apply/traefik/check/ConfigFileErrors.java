@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.bolabaden.outrider.support.observe.PrintableText;
 
-/** Collects the problems of one file as lines for the user. */
+/** Collects the errors of one file as lines for the user. */
 final class ConfigFileErrors {
     // Limits the report of a file that is wrong throughout.
     private static final int MAX = 50;

@@ -12,7 +12,7 @@ public record DynamicConfigFile(Path path, Table root) {
     // Begins an action of Go's templates, through which Traefik runs its files before it reads them as YAML.
     private static final String TEMPLATED = "{{";
 
-    /** Parses a file's text. If it cannot be read or checked, adds the reason to the findings and returns empty. */
+    /** Parses a file's text. If it cannot be read or checked, adds the reason to the errors and returns empty. */
     static Optional<DynamicConfigFile> read(Path path, String text, ConfigFileErrors errors) {
         int templated = text.indexOf(TEMPLATED);
         if (templated >= 0) {

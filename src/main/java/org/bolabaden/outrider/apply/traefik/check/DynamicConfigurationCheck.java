@@ -76,7 +76,7 @@ public final class DynamicConfigurationCheck implements OutputCheck {
     }
 
     /**
-     * Checks only the part that changed since the last text that passed. If that part has a problem, the whole file is
+     * Checks only the part that changed since the last text that passed. If that part has an error, the whole file is
      * checked and reported.
      */
     private List<String> ofBuiltIn(CandidateOutput candidate) {

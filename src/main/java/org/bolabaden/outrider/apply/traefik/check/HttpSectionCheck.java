@@ -14,7 +14,7 @@ import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 
 /**
- * Checks the rules, references and URLs in a file's {@code http} section. A fault there disables a router or makes its
+ * Checks the rules, references and URLs in a file's {@code http} section. An error there disables a router or makes its
  * requests fail.
  */
 final class HttpSectionCheck {

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.apply.traefik.check;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
 
 /**
- * The release and rule syntax of the Traefik that reads the rendered files.
+ * The release and rule syntax of the Traefik that reads the outputs.
  *
  * @param version decides which keys Traefik knows
  * @param oldRules whether rules without a {@code ruleSyntax} are in the syntax of Traefik 2:

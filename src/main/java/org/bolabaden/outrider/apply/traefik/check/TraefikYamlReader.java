@@ -24,7 +24,7 @@ record TraefikYamlReader(ConfigFileErrors errors) implements BoundedYamlParser.B
 
     /**
      * Returns the file's top-level mapping, which has no entries for a blank file. If the file cannot be read, adds the
-     * reason to the findings and returns empty.
+     * reason to the errors and returns empty.
      */
     static Optional<Table> read(String text, ConfigFileErrors errors) {
         try {

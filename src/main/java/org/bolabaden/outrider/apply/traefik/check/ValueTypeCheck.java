@@ -14,8 +14,8 @@ import org.bolabaden.outrider.fleet.traefik.model.DynamicConfigSchema;
 import org.bolabaden.outrider.support.observe.ConfigExcerptRedactor;
 
 /**
- * Compares a value with its expected shape. Each finding would make Traefik drop the whole provider, or misread the
- * value. The path of a value is turned into text only when there is a finding.
+ * Compares a value with its expected shape. Each error would make Traefik drop the whole provider, or misread the
+ * value. The path of a value is turned into text only when there is an error.
  */
 record ValueTypeCheck(TraefikVersion version, ConfigFileErrors errors) {
     private static final Pattern WHOLE = Pattern.compile("[-+]?[0-9]{1,19}");

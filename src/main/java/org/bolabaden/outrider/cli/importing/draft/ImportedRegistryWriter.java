@@ -24,7 +24,7 @@ import org.bolabaden.outrider.config.registry.load.RegistryTextValidator;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
 import org.bolabaden.outrider.support.observe.PrintableText;
 
-/** Writes the findings of an import as a services.yaml, or as the additions to an existing one. */
+/** Writes the results of an import as a services.yaml, or as the additions to an existing one. */
 public final class ImportedRegistryWriter {
     private static final int MAX_COMMENT = 400;
     /**
@@ -46,7 +46,7 @@ public final class ImportedRegistryWriter {
     private final Map<String, Set<String>> origins = new HashMap<>();
     private final List<ImportResult.LeftOut> leftOut = new ArrayList<>();
     /**
-     * The tcp services that have a guard and could not be imported. Other services at their ports would get their
+     * The tcp services that have access control and could not be imported. Other services at their ports would get their
      * connections, and so are made to refuse all clients.
      */
     private final List<ImportedServiceDraft> lostAtPorts = new ArrayList<>();
@@ -204,8 +204,8 @@ public final class ImportedRegistryWriter {
     }
 
     /**
-     * Makes imported services refuse all clients if they would get the requests of a guarded service that could not be
-     * imported. That includes those with a guard of their own, which may be weaker.
+     * Makes imported services refuse all clients if they would get the requests of a protected service that could not be
+     * imported. That includes those with access control of their own, which may be weaker.
      */
     private void closeBeside(ImportResult.LeftOut out) {
         out.guarded().stream()

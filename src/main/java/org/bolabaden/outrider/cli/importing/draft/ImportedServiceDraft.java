@@ -131,7 +131,7 @@ public final class ImportedServiceDraft implements ImportResult, HealthCheckYaml
     }
 
     /**
-     * Makes the imported service refuse all clients, because the named setting may be a guard and cannot be converted.
+     * Makes the imported service refuse all clients, because the named setting may be access control and cannot be converted.
      */
     @Override
     public void close(String what) {

@@ -172,7 +172,7 @@ sealed interface Acl {
     }
 
     /**
-     * The test that the connection begins with a TLS ClientHello which HAProxy passes on. It holds for a passed-through
+     * The test that the connection begins with a TLS ClientHello which HAProxy passes on. It holds for a passthrough
      * connection that has a server name.
      */
     record Hello() implements Acl {

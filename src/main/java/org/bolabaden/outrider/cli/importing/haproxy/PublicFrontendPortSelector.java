@@ -16,7 +16,7 @@ import org.bolabaden.outrider.cli.importing.draft.ImportedServiceDraft;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
 
 /**
- * Chooses the frontend ports of a haproxy.cfg that become the edge's two HTTP ports. A firewall may have guarded any
+ * Chooses the frontend ports of a haproxy.cfg that become the edge's two HTTP ports. A firewall may have protected any
  * other port, so its services are imported to refuse all clients. Pure.
  *
  * @param services makes the services of one port, or of a TLS port and a plain one

@@ -13,7 +13,7 @@ import org.bolabaden.outrider.cli.importing.haproxy.HaproxyRule.Action;
 import org.bolabaden.outrider.cli.importing.haproxy.HaproxyRule.Stage;
 
 /**
- * The way of one sample request through the rules of a haproxy.cfg, in HAProxy's order. Pure.
+ * The path of one sample request through the rules of a haproxy.cfg, in HAProxy's order. Pure.
  *
  * @param steps the rules that may act on it, each with what its condition still asks of the client
  * @param end the rule that surely answers it or chooses its backend; empty if there is none, and HAProxy answers 503

@@ -115,7 +115,7 @@ record RequestSimulationResult(Optional<Line> line, String backend, boolean toHt
     }
 
     /**
-     * Returns true if HAProxy guards this request more strictly than {@code other}, so that the service imported for
+     * Returns true if HAProxy protects this request more strictly than {@code other}, so that the service imported for
      * {@code other} could let in a client whom HAProxy refused.
      */
     boolean isStricterThan(RequestSimulationResult other) {

@@ -7,7 +7,7 @@ import org.bolabaden.outrider.fleet.traefik.model.Middleware;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 
 /**
- * Converts Traefik's address lists and logins into keys of services.yaml. Each method returns false if the key cannot
+ * Converts Traefik's address lists and auth middlewares into keys of services.yaml. Each method returns false if the key cannot
  * express the middleware.
  */
 record AuthMiddlewareConverter(MergedTraefikSources sources, ImportedServiceDraft draft) {

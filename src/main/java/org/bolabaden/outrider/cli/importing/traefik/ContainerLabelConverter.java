@@ -136,7 +136,7 @@ final class ContainerLabelConverter {
     }
 
     /**
-     * Returns the name of the container's default service, which running replicas share. A container from a Compose
+     * Returns the name of the container's default service, which running copies share. A container from a Compose
      * file gets a hash, so that containers of the same name in two projects stay apart.
      */
     private String defaultService() {

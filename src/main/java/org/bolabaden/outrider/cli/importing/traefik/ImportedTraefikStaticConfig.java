@@ -87,7 +87,7 @@ record ImportedTraefikStaticConfig(
     }
 
     /**
-     * Returns the static keys that are not understood. Another provider is among them, since its routers may guard a
+     * Returns the static keys that are not understood. Another provider is among them, since its routers may protect a
      * path, unless the API was asked and shows these.
      */
     private static List<String> unknownKeys(TraefikConfigTree tree, boolean asked) {

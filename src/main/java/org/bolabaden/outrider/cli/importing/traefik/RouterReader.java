@@ -20,7 +20,7 @@ final class RouterReader {
     static final String NO_RULE = "its labels have no rule, so its host name comes from Traefik's defaultRule"
             + ContainerLabelConverter.DISCOVERY;
 
-    // Other classes handle these keys: Route the rule and priority, RouterEntryPoint the entry points, and
+    // Other classes handle these keys: ConvertedRouter the rule and priority, RouterEntryPoint the entry points, and
     // RouterChainResolver
     // the rest.
     private static final String ELSEWHERE = "rule ruleSyntax priority entryPoints service middlewares parentRefs";

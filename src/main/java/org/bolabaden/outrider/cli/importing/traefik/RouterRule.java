@@ -14,7 +14,7 @@ import org.bolabaden.outrider.fleet.traefik.model.RuleException;
 /**
  * A router's rule in the terms of services.yaml. Pure.
  *
- * @param scope its hosts and paths; a placeholder if it has a fault
+ * @param scope its hosts and paths; a placeholder if it has an error
  * @param taken every request that the router may take, however little of its rule can be read
  * @param fault why services.yaml cannot express the rule
  */

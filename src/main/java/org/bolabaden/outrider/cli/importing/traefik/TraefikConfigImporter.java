@@ -24,7 +24,7 @@ public final class TraefikConfigImporter {
     private TraefikConfigImporter() {}
 
     /**
-     * Returns a finding for each router and each container.
+     * Returns a result for each router and each container.
      *
      * @param unread the parts of the files that were not read and may hold further routers
      */

@@ -34,7 +34,7 @@ public record HarmfulRegistryEditGuard(
         if (!byPeers.getAsBoolean()) {
             return nodes.suspect();
         }
-        // The replica's edition was judged where it was made, or when it was fetched.
+        // The saved version was judged where it was made, or when it was fetched.
         if (localVersion.edition().map(RegistryVersion::version).equals(Optional.of(after.version()))) {
             return Optional.empty();
         }
@@ -58,7 +58,7 @@ public record HarmfulRegistryEditGuard(
                         "brings an old services.yaml back", "these files match an earlier version, and they " + harm));
     }
 
-    /** Returns what going back to an earlier edition would undo. A correction of the node list undoes none of these. */
+    /** Returns what going back to an earlier version would undo. A correction of the node list undoes none of these. */
     private Optional<String> harm(NodeListChangeGuard nodes, RegistryVersion old, boolean fresh) {
         List<NodeName> dropped = nodes.dropped();
         if (!dropped.isEmpty()) {

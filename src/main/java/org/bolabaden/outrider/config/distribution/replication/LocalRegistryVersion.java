@@ -18,7 +18,7 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.support.files.AtomicFile;
 
 /**
- * This node's saved copy of the registry version that it offers to peers. One thread changes it; any thread may read
+ * This node's saved copy of the registry version that it shares with peers. One thread changes it; any thread may read
  * it.
  *
  * <p>A peer's version is saved as {@code incoming} before any file of the registry is replaced. So a replacement that a
@@ -30,7 +30,7 @@ public final class LocalRegistryVersion {
     private final Path incoming;
     private volatile Optional<RegistryVersion> edition = Optional.empty();
     private volatile RegistryVersionAncestry lineage = RegistryVersionAncestry.NONE;
-    // The readers of the saved edition's files, for a comparison that does not unpack the edition. Empty until the
+    // The readers of the saved version's files, for a comparison that does not unpack the version. Empty until the
     // first comparison.
     private Map<String, RegistryFileReadPermission> readers = Map.of();
 
@@ -45,7 +45,7 @@ public final class LocalRegistryVersion {
         read(held).ifPresent(this::offer);
     }
 
-    /** A peer's edition that may be written here, with the registry that it makes. */
+    /** A peer's version that may be written here, with the registry that it makes. */
     record Offer(String text, RegistryVersionBundle files, Registry registry) {}
 
     private void offer(RegistryVersionBundle saved) {
@@ -61,13 +61,13 @@ public final class LocalRegistryVersion {
         return edition;
     }
 
-    /** Returns the edition's text, as it is sent to peers. */
+    /** Returns the version's text, as it is sent to peers. */
     String text() throws IOException {
         return Files.readString(held, StandardCharsets.US_ASCII);
     }
 
     /**
-     * Saves the loaded registry as a new version to offer to peers, if it differs from the saved one.
+     * Saves the loaded registry as a new version to share with peers, if it differs from the saved one.
      *
      * @param above a generation that the new version has to exceed
      * @param commanded whether a command has made the edit
@@ -122,7 +122,7 @@ public final class LocalRegistryVersion {
         readers = next.readers();
     }
 
-    /** Offers this node's files anew, as an edition that replaces the rival. */
+    /** Shares this node's files anew, as a version that replaces the rival. */
     void outbid(RegistryVersion rival) throws IOException {
         save(own().above(rival));
     }

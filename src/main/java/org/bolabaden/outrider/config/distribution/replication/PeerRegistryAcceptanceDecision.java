@@ -5,37 +5,37 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.running.NodeListChangeGuard;
 
 /**
- * What a node does with a peer's edition that is greater than its own. Pure.
+ * What a node does with a peer's version that is greater than its own. Pure.
  *
- * <p>The greater edition wins, with three exceptions that keep the fleet whole:
+ * <p>The greater version wins, with three exceptions that keep the fleet whole:
  *
  * <ul>
- *   <li>A node that is not listed is believed only if it has edited this node's very edition. A removed node never gets
- *       that edition, so it cannot bring itself back. The node that has dropped itself by mistake can.
- *   <li>Of two editions that were made side by side, the one that cuts a living node off loses, unless a command has
+ *   <li>A node that is not listed is believed only if it has edited this node's very version. A removed node never gets
+ *       that version, so it cannot bring itself back. The node that has dropped itself by mistake can.
+ *   <li>Of two versions that were made side by side, the one that cuts a living node off loses, unless a command has
  *       made it or it has services that the other lacks.
- *   <li>An edition of an earlier release is judged like an edit of the own files, since that release holds no change of
+ *   <li>A version of an earlier release is judged like an edit of the own files, since that release holds no change of
  *       the nodes.
  * </ul>
  */
 sealed interface PeerRegistryAcceptanceDecision {
-    /** The edition replaces this node's files. */
+    /** The version replaces this node's files. */
     record Take() implements PeerRegistryAcceptanceDecision {}
 
-    /** The edition comes from outside the fleet, and is no fault of this node's. */
+    /** The version comes from outside the fleet, and is no fault of this node's. */
     record Ignore() implements PeerRegistryAcceptanceDecision {}
 
-    /** This node offers its own files again, as a still greater edition. */
+    /** This node shares its own files again, as a still greater version. */
     record Outbid() implements PeerRegistryAcceptanceDecision {}
 
-    /** The edition looks like an accident. */
+    /** The version looks like an accident. */
     record Refuse(String why) implements PeerRegistryAcceptanceDecision {}
 
     /**
-     * Decides on an offer.
+     * Decides on a peer's version.
      *
      * @param running the registry in force on this node
-     * @param listed whether this node lists the one that offers the edition
+     * @param listed whether this node lists the one that reports the version
      * @param mayOutbid false if this node has outbid these files before, so that two nodes never go on outbidding each
      *     other
      */

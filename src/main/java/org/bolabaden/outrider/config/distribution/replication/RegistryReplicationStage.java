@@ -24,7 +24,7 @@ import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
 import org.bolabaden.outrider.support.observe.TimerCoalescer;
 
 /**
- * Keeps the registry the same on all peers: records each local edit that takes effect as a new version (edition), and
+ * Keeps the registry the same on all peers: records each local edit that takes effect as a new version, and
  * fetches newer versions from peers. Its thread starts once distribution.yaml has {@code method: peers}.
  */
 public final class RegistryReplicationStage implements Stage {
@@ -91,22 +91,22 @@ public final class RegistryReplicationStage implements Stage {
         worker.wake();
     }
 
-    /** Returns the edition that this node offers, or empty if the registry is not distributed between peers. */
+    /** Returns the version that this node shares, or empty if the registry is not distributed between peers. */
     public Optional<RegistryVersion> edition() {
         return desired.getAsBoolean() ? localVersion.edition() : Optional.empty();
     }
 
-    /** Returns the text of this node's edition, for a peer. This call blocks. */
+    /** Returns the text of this node's version, for a peer. This call blocks. */
     public String textForPeer() throws IOException {
         return localVersion.text();
     }
 
-    /** Returns why this node lacks the fleet's newest edition of the registry, or cannot offer its own to its peers. */
+    /** Returns why this node lacks the fleet's newest version of the registry, or cannot share its own with its peers. */
     public Optional<String> fault() {
         return fault;
     }
 
-    /** Does one round of the stage's work, and returns the pause until the next. */
+    /** Does one iteration of the stage's work, and returns the pause until the next. */
     Duration turn() throws InterruptedException {
         try {
             if (desired.getAsBoolean()) {
@@ -164,7 +164,7 @@ public final class RegistryReplicationStage implements Stage {
         }
     }
 
-    /** Warns if the present edition has the files of an earlier one, unless a command has made them so. */
+    /** Warns if the present version has the files of an earlier one, unless a command has made them so. */
     private void reportReturn(RegistryVersion before) {
         RegistryVersionAncestry lineage = localVersion.lineage();
         localVersion

@@ -6,28 +6,28 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.RegistryVersion;
 
 /**
- * How an edition came about.
+ * How a version came about.
  *
- * @param ancestors the editions that it was made from, the latest first
- * @param commanded the latest of them, or the edition itself, that a command such as {@code outrider node remove} has
+ * @param ancestors the versions that it was made from, the latest first
+ * @param commanded the latest of them, or the version itself, that a command such as {@code outrider node remove} has
  *     made
  * @param guarded true if the node that made it holds accidents in the node list; releases up to 0946195 do not
  */
 record RegistryVersionAncestry(List<RegistryVersion> ancestors, Optional<RegistryVersion> commanded, boolean guarded) {
     /**
-     * How many earlier versions of the registry an edition lists. A node that has missed more edits cannot find its
+     * How many earlier versions of the registry a version lists. A node that has missed more edits cannot find its
      * version there, and keeps its files as conflict copies.
      */
     static final int MAX_ANCESTORS = 1_000;
 
-    /** The lineage of files that a node has found. */
+    /** The ancestry of files that a node has found. */
     static final RegistryVersionAncestry NONE = new RegistryVersionAncestry(List.of(), Optional.empty(), false);
 
     RegistryVersionAncestry {
         ancestors = ancestors.stream().limit(MAX_ANCESTORS).toList();
     }
 
-    /** Returns the lineage of an edition that is made from {@code parent}, which has this one. */
+    /** Returns the ancestry of a version that is made from {@code parent}, which has this one. */
     RegistryVersionAncestry below(RegistryVersion parent) {
         return new RegistryVersionAncestry(
                 Stream.concat(Stream.of(parent), ancestors.stream()).toList(), commanded, true);
@@ -37,7 +37,7 @@ record RegistryVersionAncestry(List<RegistryVersion> ancestors, Optional<Registr
         return new RegistryVersionAncestry(ancestors, Optional.of(version), guarded);
     }
 
-    /** Returns the latest ancestor with that version of the files. */
+    /** Returns the latest ancestor with that hash of the files. */
     Optional<RegistryVersion> ancestorWith(String version) {
         return ancestors.stream().filter(one -> one.version().equals(version)).findFirst();
     }

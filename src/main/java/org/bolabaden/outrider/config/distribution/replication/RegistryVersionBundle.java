@@ -8,7 +8,7 @@ import org.bolabaden.outrider.config.registry.RegistryVersion;
 import org.bolabaden.outrider.config.registry.load.LoadedRegistry;
 
 /**
- * One version (edition) of the registry as peers exchange it, with its files and ancestry. The record is immutable.
+ * One version of the registry as peers exchange it, with its files and ancestry. The record is immutable.
  *
  * @param source the name of the registry's main file, usually services.yaml
  * @param contents the bytes of each file, by its path from the main file's directory
@@ -45,7 +45,7 @@ record RegistryVersionBundle(
                 next, commanded ? below.commandedIn(next) : below, loaded.source(), loaded.contents(), now);
     }
 
-    /** Returns the same files as an edition that replaces the rival. */
+    /** Returns the same files as a version that replaces the rival. */
     RegistryVersionBundle above(RegistryVersion rival) {
         RegistryVersion next = new RegistryVersion(rival.generation() + 1, version.services(), version.version());
         return new RegistryVersionBundle(next, lineage.below(version), source, contents, readers);
@@ -53,7 +53,7 @@ record RegistryVersionBundle(
 
     /**
      * Returns the same files with those readers. If a file has fewer readers than before, the result is the next
-     * edition, which the peers fetch.
+     * version, which the peers fetch.
      */
     RegistryVersionBundle readBy(Map<String, RegistryFileReadPermission> now) {
         boolean closed = now.entrySet().stream()
@@ -65,7 +65,7 @@ record RegistryVersionBundle(
     }
 
     /**
-     * Returns true if this edition was made from the other, or from the same files as a node has found after it lost
+     * Returns true if this version was made from the other, or from the same files as a node has found after it lost
      * its state.
      */
     boolean isMadeFrom(RegistryVersion other) {
@@ -82,7 +82,7 @@ record RegistryVersionBundle(
         return isMadeFrom(other) || (other.generation() == 1 && other.services() == 0);
     }
 
-    /** Returns true if a command has changed this edition or an ancestor, and the other edition lacks that change. */
+    /** Returns true if a command has changed this version or an ancestor, and the other version lacks that change. */
     boolean hasCommandUnknownTo(RegistryVersionBundle other) {
         return lineage.commanded()
                 .filter(one ->

@@ -31,7 +31,7 @@ final class RegistryVersionCodec {
     private RegistryVersionCodec() {}
 
     /**
-     * Encodes an edition.
+     * Encodes a version.
      *
      * @throws IOException if it is too large for a peer to accept
      */
@@ -59,7 +59,7 @@ final class RegistryVersionCodec {
     }
 
     /**
-     * Decodes an edition.
+     * Decodes a version.
      *
      * @throws IOException if the text is not one; the message quotes nothing from it
      */

@@ -13,11 +13,11 @@ import org.bolabaden.outrider.config.registry.RegistryVersion;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 
 /**
- * Fetches the peers' greater editions, and carries out the {@link PeerRegistryAcceptanceDecision} for each. It blocks,
+ * Fetches the peers' greater versions, and carries out the {@link PeerRegistryAcceptanceDecision} for each. It blocks,
  * and is not thread-safe.
  */
 final class RegistryVersionFetcher {
-    // An unlisted node's edition that was of no use is fetched again after this many rounds.
+    // An unlisted node's version that was of no use is fetched again after this many rounds.
     private static final int ROUNDS_IGNORED = 20;
 
     private final LocalRegistryVersion localVersion;
@@ -32,22 +32,22 @@ final class RegistryVersionFetcher {
     }
 
     /**
-     * Returns the greatest generation that was offered and not taken. The next edit exceeds it, so that a correction
+     * Returns the greatest generation that was reported and not taken. The next edit exceeds it, so that a correction
      * wins.
      */
     long passedOver() {
         return passedOver;
     }
 
-    /** Returns true while an edition waits to be fetched again. */
+    /** Returns true while a version waits to be fetched again. */
     boolean ignoresAny() {
         return !ignored.isEmpty();
     }
 
     /**
-     * Tries the greater editions, the greatest first, until one is accepted or outbid.
+     * Tries the greater versions, the greatest first, until one is accepted or outbid.
      *
-     * @throws IOException if a listed node has a greater edition, and none could be taken
+     * @throws IOException if a listed node has a greater version, and none could be taken
      */
     void catchUp(Configuration running) throws IOException, InterruptedException {
         ignored.replaceAll((_, rounds) -> rounds - 1);

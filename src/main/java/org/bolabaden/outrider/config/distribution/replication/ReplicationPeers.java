@@ -8,7 +8,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 
 /** The peers, from which this node can fetch newer versions of the registry. */
 public interface ReplicationPeers {
-    /** Returns which version of the registry each node offers that answers this one, or polls it. It does not block. */
+    /** Returns which version of the registry each node reports that answers this one, or polls it. It does not block. */
     Map<NodeName, RegistryVersion> editions();
 
     /** Returns true if this node lists that one. */
@@ -18,7 +18,7 @@ public interface ReplicationPeers {
     KnownNodes known();
 
     /**
-     * Fetches the text of the peer's current edition. This call blocks.
+     * Fetches the text of the peer's current version. This call blocks.
      *
      * @throws IOException with the reason, if the peer does not supply it
      */

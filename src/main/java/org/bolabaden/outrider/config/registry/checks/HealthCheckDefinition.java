@@ -366,7 +366,7 @@ public sealed interface HealthCheckDefinition {
      * primary.
      *
      * @param common the settings that every kind of check has
-     * @param role the required answer to {@code ROLE}; empty for any role
+     * @param role the required reply to {@code ROLE}; empty for any role
      * @param maxLag how long a replica may go without contact to its primary, in whole seconds; empty for no limit
      * @param login the credentials; empty for no login
      * @param tls the TLS settings; empty for no TLS

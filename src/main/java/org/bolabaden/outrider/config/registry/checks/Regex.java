@@ -8,7 +8,7 @@ import java.util.WeakHashMap;
 
 /**
  * A regular expression in the syntax of RE2, which is matched in a time that grows with the text alone: a hostile
- * answer cannot make it slow.
+ * response cannot make it slow.
  *
  * @param text as it was written; 1 to 1024 characters
  */

@@ -72,7 +72,7 @@ record YamlTextEditor(String text) {
     }
 
     /**
-     * Changes the scalars at the wanted keys. A plain scalar gets quotes if its new value has a bracket or may be read
+     * Changes the scalars at the matching keys. A plain scalar gets quotes if its new value has a bracket or may be read
      * as a key.
      */
     YamlTextEditor withScalars(Predicate<List<String>> desired, UnaryOperator<String> change) {

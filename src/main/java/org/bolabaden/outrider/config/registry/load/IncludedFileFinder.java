@@ -54,7 +54,7 @@ final class IncludedFileFinder {
 
     private void arrive(Path path, List<String> rest, int depth, Set<Path> found) throws IOException {
         if (!Files.exists(path) && !Files.notExists(path)) {
-            // A directory above it is closed to this user. The path is watched, because that may be mended.
+            // A directory above it is closed to this user. The path is watched, because that may be fixed.
             directories.add(path);
         }
         if (rest.isEmpty()) {

@@ -17,7 +17,7 @@ import org.bolabaden.outrider.config.registry.yaml.SourcePosition;
  * @param directory the configuration directory
  */
 record RegistryFileLocator(Path directory, NodeSettings settings, DistributionSettings distribution) {
-    /** Returns the registry's first file. If it cannot be located, the problem is reported and the result is empty. */
+    /** Returns the registry's first file. If it cannot be located, the error is reported and the result is empty. */
     Optional<Path> file(ErrorCollector errors) {
         return distribution.git().isEmpty() ? Optional.of(settings.source()) : pulled(errors);
     }

@@ -87,8 +87,8 @@ public final class RegistryLoader {
     }
 
     /**
-     * Returns the registry with the bytes that it was read from. The result is valid only if no problem was reported.
-     * The problems are fit to be shown only if the loader was given no earlier load.
+     * Returns the registry with the bytes that it was read from. The result is valid only if no error was reported.
+     * The errors are fit to be shown only if the loader was given no earlier load.
      */
     LoadedRegistry load(Path source) {
         read(source, RegistrySchema.ROOT, new ArrayList<>());

@@ -25,7 +25,7 @@ import org.bolabaden.outrider.support.time.Deadline;
  * Notices changes of the configuration, however they are made: written in place, renamed over, a link that points
  * elsewhere, the whole directory replaced, a new file that an include matches, a file gone.
  *
- * <p>The watcher compares the files' stamps twice a second, and at once when inotify tells of a change. Inotify alone
+ * <p>The watcher compares the files' fingerprints twice a second, and at once when inotify tells of a change. Inotify alone
  * would not do, since it follows a directory and not a path: after a link is swapped or a parent directory is replaced,
  * as git, Syncthing and Kubernetes do, it goes on watching what is no longer configured. A poll of 100 files takes
  * about a millisecond. Plain files on a local disk, of which inotify reports every write, are compared only every two
@@ -50,7 +50,7 @@ public final class RegistryWatcher implements Stage {
     private final BooleanSupplier requested;
     private volatile Optional<FileChangeWaiter> hints = Optional.empty();
 
-    // The stamps of the last poll, used only by the watcher's thread. The map starts empty, so that the first poll
+    // The fingerprints of the last poll, used only by the watcher's thread. The map starts empty, so that the first poll
     // reports a change.
     private Map<Path, FileChangeFingerprint> known = Map.of();
     // The paths that existed at the start. One that has vanished by the first poll also gets time to come back.

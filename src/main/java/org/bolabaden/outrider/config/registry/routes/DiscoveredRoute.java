@@ -25,7 +25,7 @@ import org.bolabaden.outrider.support.names.HostName;
  * @param apart nodes that run another application under the same rule, and get none of this route's requests
  * @param copyPolicy how the labels spread traffic over copies; with one at a time, the service's backends are in the
  *     order in which they take over
- * @param mark this node's mark, for its own requests to the route
+ * @param mark this node's secret, for its own requests to the route
  */
 public record DiscoveredRoute(
         String router,

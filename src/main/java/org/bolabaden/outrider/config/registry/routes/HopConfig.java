@@ -34,7 +34,7 @@ public record HopConfig(
         HopSecrets marks,
         Map<ServiceName, List<Target>> waysBack) {
 
-    /** The forwarding settings of a node without discovery: no listener, no refused routes and no peers. */
+    /** The hop settings of a node without discovery: no listener, no refused routes and no peers. */
     public static final HopConfig NONE =
             new HopConfig(Optional.empty(), List.of(), List.of(), "", TraefikEntryPointNames.UNKNOWN, HopSecrets.NONE);
 
@@ -126,7 +126,7 @@ public record HopConfig(
     /**
      * An entry point of a node.
      *
-     * @param edge the entry point's URL, as that node advertises it
+     * @param edge the entry point's URL, as that node reports it
      * @param address its IP address and port
      */
     public record Target(NodeName node, EntryPointScheme scheme, URI edge, Endpoint address) {}

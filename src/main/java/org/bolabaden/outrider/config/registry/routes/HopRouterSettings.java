@@ -38,7 +38,7 @@ public record HopRouterSettings(
         HopKind hopKind,
         List<String> withheld) {
 
-    /** Creates the variant of a named host. */
+    /** Creates the router settings of a named host. */
     public HopRouterSettings(
             EntryPointScheme scheme,
             int priority,

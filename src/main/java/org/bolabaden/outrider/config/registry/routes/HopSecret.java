@@ -21,7 +21,7 @@ public record HopSecret(String secret) {
         return new HopSecret(HexFormat.of().formatHex(bytes));
     }
 
-    /** Reads a mark; empty if the text is none. */
+    /** Reads a secret; empty if the text is none. */
     public static Optional<HopSecret> parse(String text) {
         return text.matches("[0-9a-f]{32}") ? Optional.of(new HopSecret(text)) : Optional.empty();
     }

@@ -14,7 +14,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
  * @param all those of all nodes, this one included. It is empty while a node has none, as one with an earlier release:
  *     its requests cannot be told from a client's, so the headers of {@link HopHeaders} are then believed from every
  *     client
- * @param byNode the mark of each node that has one
+ * @param byNode the secret of each node that has one
  */
 public record HopSecrets(Optional<HopSecret> own, List<HopSecret> all, Map<NodeName, HopSecret> byNode) {
     public static final HopSecrets NONE = new HopSecrets(Optional.empty(), List.of(), Map.of());

@@ -128,7 +128,7 @@ final class ConfigurationEvents {
                         .reason(text));
     }
 
-    /** Returns the event unless the fault has been told. */
+    /** Returns the event unless the fault has been reported. */
     private Optional<Event> fault(String text, Event event) {
         boolean known = fault.equals(text);
         fault = text;

@@ -74,7 +74,7 @@ public final class MassRemovalGuard {
     /**
      * Judges the change on a node that may have services from labels too.
      *
-     * @param labelled counts those, and is called only if the response depends on it
+     * @param labelled counts those, and is called only if the result depends on it
      */
     public static Optional<Loss> suspect(Registry before, Registry after, IntSupplier labelled) {
         boolean emptied = after.nodes().isEmpty() && !before.nodes().isEmpty();

@@ -25,7 +25,7 @@ public final class CertificatePaths {
         return rendered.resolveSibling(TRAEFIK_FILE);
     }
 
-    /** Returns the rendered file beside which Traefik's certificates go. */
+    /** Returns the output beside which Traefik's certificates go. */
     public static Optional<Path> traefikOutput(NodeSettings settings) {
         return output(settings, "builtin:traefik-http");
     }

@@ -139,7 +139,7 @@ public record DnsSettings(
     /**
      * A check of this node's own proxies, made the way a client reaches them.
      *
-     * @param url the URL to request; empty to follow the sidecar's own verdict on its proxies, which costs no request
+     * @param url the URL to request; empty to follow the sidecar's own view of its proxies, which costs no request
      * @param host the host name to ask for; empty for the URL's host
      * @param status the status codes that pass; empty for any
      * @param after how long the check must fail before the records are removed

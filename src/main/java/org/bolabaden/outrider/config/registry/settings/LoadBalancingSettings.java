@@ -9,7 +9,7 @@ import org.bolabaden.outrider.config.registry.values.Percent;
  * docs/reference/services.md#load-balancing explains them.
  *
  * @param slowStart how long a backend that recovered takes to reach its full weight; 1 s to 1 h; empty: none
- * @param latencyWeights how slow answers cost weight; empty: not at all
+ * @param latencyWeights how slow responses cost weight; empty: not at all
  * @param panic the share of healthy backends below which a service's verdicts are ignored; 1 to 100 %; empty: never
  *     ignored
  * @param localFirst whether a backend on this node gets all clients while it keeps up

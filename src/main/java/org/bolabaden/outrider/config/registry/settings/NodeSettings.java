@@ -81,7 +81,7 @@ public record NodeSettings(
         return peers.credentials().or(() -> api.tls().map(ApiTls::own));
     }
 
-    /** Returns the files with the authorities that the operator has named for the certificates of sites. */
+    /** Returns the files with the CAs that the operator has named for the certificates of sites. */
     public List<Path> caFilesOfSites() {
         return Stream.of(
                         healthChecks.frontDoor().flatMap(FrontDoorSettings::caFile),
@@ -142,7 +142,7 @@ public record NodeSettings(
      *     interval
      * @param jitter each regular interval is shortened by up to this share of itself; 0 to 0.5
      * @param maxConcurrent checks in flight at once; a check beyond it is late, not failed; 1 to 65536
-     * @param passive whether a sign of trouble in HAProxy's own counters triggers a check of the backend at once
+     * @param passive whether a sign of a fault in HAProxy's own counters triggers a check of the backend at once
      * @param judgement how one backend is judged beyond rise and fall
      * @param pool what a pool does beyond up and down
      * @param frontDoor how this node checks its own proxy; empty if it does not

@@ -13,11 +13,11 @@ import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 import org.bolabaden.outrider.support.secret.LoginCredentials;
 
 /**
- * A receiver of notifications, which is told when a problem begins and when it ends.
+ * A receiver of notifications, which is told when a fault begins and when it ends.
  *
  * @param name unique among the receivers; a label of the metrics
  * @param target where messages go, and in which form
- * @param ca a PEM file with the authorities to trust; empty: the system's
+ * @param ca a PEM file with the CAs to trust; empty: the system's
  * @param selection which events are sent
  * @param pace how often messages are sent
  */
@@ -26,7 +26,7 @@ public record NotificationReceiver(String name, Target target, Optional<Path> ca
     /**
      * The events that a receiver is notified of.
      *
-     * @param minLevel the lowest level of an event that opens a problem
+     * @param minLevel the lowest level of an event that opens a fault
      * @param events names of events; empty: all
      * @param services names of services; empty: all, and events that belong to no service
      */
@@ -42,9 +42,9 @@ public record NotificationReceiver(String name, Target target, Optional<Path> ca
     /**
      * How often a receiver is notified.
      *
-     * @param alertAfter how long a problem must last before it is reported; 0 s to 1 h
+     * @param alertAfter how long a fault must last before it is reported; 0 s to 1 h
      * @param groupFor how long to wait for more events before a message is sent; 0 s to 1 h
-     * @param repeatAfter how often an open problem is reported again; zero: never; else 1 min to 30 d
+     * @param repeatAfter how often an open fault is reported again; zero: never; else 1 min to 30 d
      * @param maxPerHour the most messages in any hour; 1 to 1,000
      */
     public record Pace(Duration alertAfter, Duration groupFor, Duration repeatAfter, int maxPerHour) {
@@ -106,7 +106,7 @@ public record NotificationReceiver(String name, Target target, Optional<Path> ca
      * A topic of ntfy.
      *
      * @param url with the topic as the last part of its path
-     * @param priority the priority of a message about a problem, 1 to 5; empty: 5 for an error, else 4
+     * @param priority the priority of a message about a fault, 1 to 5; empty: 5 for an error, else 4
      * @param tags the tags to add to the one for the severity
      * @param tokenFile the file with the access token; empty: none
      */

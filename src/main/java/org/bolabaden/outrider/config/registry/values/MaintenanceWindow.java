@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * A maintenance window, in which trouble is expected: events are muted, and the backends can be drained too.
+ * A maintenance window, in which faults are expected: events are muted, and the backends can be drained too.
  *
  * @param timing when the window is open
  * @param mode what the window does

@@ -98,7 +98,7 @@ public final class BoundedYamlParser<V> {
     private record Word(String text, Tag plain) {}
 
     /**
-     * Creates a composer for one text.
+     * Creates a parser for one text.
      *
      * @param schema decides which words are numbers, booleans and null
      * @param maxValues the limit on values; an alias counts as everything it stands for, because ten lines of aliases

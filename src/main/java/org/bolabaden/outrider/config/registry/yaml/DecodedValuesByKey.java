@@ -28,7 +28,7 @@ public class DecodedValuesByKey {
     }
 
     /** The value with its place; empty when the key is not there or its value is wrong. */
-    // The cast is safe: every entry pairs the name of a Key<T> with a Located<T>, and names are unique.
+    // The cast is safe: every entry pairs the name of a Key<T> with a ValueWithPosition<T>, and names are unique.
     @SuppressWarnings("unchecked")
     public final <T> Optional<ValueWithPosition<T>> located(Key<T> key) {
         return Optional.ofNullable((ValueWithPosition<T>) values.get(key.name()));

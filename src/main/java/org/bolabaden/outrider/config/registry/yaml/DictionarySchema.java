@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A mapping whose keys the user chooses: names to values of one form.
+ * A mapping whose keys the user chooses: names to values of one schema.
  *
  * @param name what a key must be
  * @param value what each value is

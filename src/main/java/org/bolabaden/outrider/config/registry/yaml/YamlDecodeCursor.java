@@ -18,7 +18,7 @@ public record YamlDecodeCursor(String path, ErrorCollector errors, YamlFileDecod
     private static final char END = '\u0003';
     private static final Pattern CHOSEN = Pattern.compile(BEGIN + "([^" + END + "]*)" + END);
 
-    /** Creates the context for the root of a file. */
+    /** Creates the cursor for the root of a file. */
     public YamlDecodeCursor(ErrorCollector errors, YamlFileDecodeOptions file) {
         this("", errors, file);
     }
@@ -28,7 +28,7 @@ public record YamlDecodeCursor(String path, ErrorCollector errors, YamlFileDecod
     }
 
     /**
-     * Returns the context for decoding the value of a key that the user chose, such as a service's name. The key is
+     * Returns the cursor for decoding the value of a key that the user chose, such as a service's name. The key is
      * marked, so that error messages quote it only if it looks like a name: it might be a misplaced secret.
      */
     YamlDecodeCursor named(String name) {

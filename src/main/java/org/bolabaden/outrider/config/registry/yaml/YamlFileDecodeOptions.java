@@ -19,12 +19,12 @@ public record YamlFileDecodeOptions(
         Predicate<String> keys,
         Optional<RegistryRightsCheck> limits,
         Consumer<SourcePosition> namesFile) {
-    /** Creates a context that does not record where files are named. */
+    /** Creates options that do not record where files are named. */
     public YamlFileDecodeOptions(Path directory, Predicate<String> keys, Optional<RegistryRightsCheck> limits) {
         this(directory, keys, limits, _ -> {});
     }
 
-    /** Returns this context with another listener for the places at which files are named. */
+    /** Returns these options with another listener for the places at which files are named. */
     public YamlFileDecodeOptions telling(Consumer<SourcePosition> listener) {
         return new YamlFileDecodeOptions(directory, keys, limits, listener);
     }

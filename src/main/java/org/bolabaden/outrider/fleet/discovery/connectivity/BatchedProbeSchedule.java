@@ -13,7 +13,7 @@ record BatchedProbeSchedule(int phase) {
     // scheduled for that same due time instead of one period later.
     private static final long EARLY_MILLIS = 20;
 
-    /** Returns the beat whose instants come this much later. */
+    /** Returns the schedule whose instants come this much later. */
     BatchedProbeSchedule later(Duration by) {
         return new BatchedProbeSchedule(phase - (int) by.toMillis());
     }

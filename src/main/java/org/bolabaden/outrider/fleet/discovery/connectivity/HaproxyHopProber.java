@@ -49,7 +49,7 @@ public final class HaproxyHopProber {
      * What to test: the other nodes' entry points that this node's Traefik should reach through its HAProxy.
      *
      * @param ownEdges where this node's Traefik may be reached
-     * @param hosts for each entry point that takes the PROXY protocol, the names that its node offers there
+     * @param hosts for each entry point that takes the PROXY protocol, the names that its node shares there
      */
     public record Request(
             Endpoint listener, String key, List<Endpoint> ownEdges, Map<NodeEntryPoint, List<String>> hosts) {}

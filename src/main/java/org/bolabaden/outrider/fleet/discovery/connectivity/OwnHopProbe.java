@@ -6,11 +6,11 @@ import org.bolabaden.outrider.config.registry.routes.HopConfig;
 import org.bolabaden.outrider.health.ratelimit.TraefikProbeRateLimiter;
 import org.bolabaden.outrider.support.names.Endpoint;
 
-/** Tests the way of a held request: from this node's Traefik to its HAProxy, and back with the client's address. */
+/** Tests the path of a held request: from this node's Traefik to its HAProxy, and back with the client's address. */
 public final class OwnHopProbe {
     private OwnHopProbe() {}
 
-    /** Returns what keeps that way from working; empty if it works. Blocks. */
+    /** Returns what keeps that path from working; empty if it works. Blocks. */
     public static Optional<String> fault(HopConfig.Listener listener, TraefikProbeRateLimiter rateLimiter) {
         List<Endpoint> edges =
                 listener.ownTargets().stream().map(HopConfig.Target::address).toList();

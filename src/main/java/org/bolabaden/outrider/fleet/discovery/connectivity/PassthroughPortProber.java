@@ -21,8 +21,8 @@ import org.bolabaden.outrider.support.time.Deadline;
  * requires. The test routers of {@link PassthroughRouters} answer there. Blocks, and only one thread may call
  * {@link #run}.
  *
- * <p>If a copy could take over from a node, the {@link TraefikReachabilityMonitor} greets that node every second. A
- * greeting that disagrees with the last test has the entry point tried at once, since the greeting may have had a
+ * <p>If a copy could take over from a node, the {@link TraefikReachabilityMonitor} sends a hello probe to that node every second. A
+ * hello probe that disagrees with the last test has the entry point tried at once, since the hello probe may have had a
  * shorter timeout.
  */
 public final class PassthroughPortProber {
@@ -136,7 +136,7 @@ public final class PassthroughPortProber {
         }
         Endpoint address = port.address();
         boolean down = !newSettings && reachability.state(address).isDown();
-        // An entry point falls silent by two failures in a row, of which the watcher's greeting may be the first.
+        // An entry point falls silent by two failures in a row, of which the monitor's hello probe may be the first.
         boolean answers = !down
                 && (ProxyHopProbe.answers(address) || (!last.silent() && !retry && ProxyHopProbe.answers(address)));
         // A Traefik that answers again after a silence may have other settings, so the full test is repeated.

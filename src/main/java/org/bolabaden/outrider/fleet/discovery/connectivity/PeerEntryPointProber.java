@@ -75,7 +75,7 @@ public final class PeerEntryPointProber {
                 .orElse(null);
         HopProbeSchedule schedule;
         if (same == null) {
-            // New settings were read from a running Traefik, so they are newer than what the watcher knows.
+            // New settings were read from a running Traefik, so they are newer than what the monitor knows.
             Optional<HopProbeResult> kept = before.flatMap(
                             last -> last.schedule().result())
                     .filter(result -> result.address().equals(request.address()));
@@ -83,7 +83,7 @@ public final class PeerEntryPointProber {
         } else if (same.due().hasPassed() || (same.wasDown() && !down)) {
             schedule = tested(same.schedule(), request, down);
         } else {
-            // The last test may have failed before the watcher found the edge down.
+            // The last test may have failed before the monitor found the edge down.
             return new Watched(
                     same.request(), same.schedule(), down && same.schedule().misses() > 0, same.due());
         }

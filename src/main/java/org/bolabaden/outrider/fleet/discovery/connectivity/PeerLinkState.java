@@ -22,7 +22,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 record PeerLinkState(int misses, Duration contradicted, int passes, Optional<NodeName> detour) {
     private static final int MISSES_UNTIL_UNREACHED = 2;
     // Requests keep going through a third node until this many direct connections in a row have succeeded. That leaves
-    // time to test the direct hop, so that no guarded route is refused after the switch.
+    // time to test the direct hop, so that no protected route is refused after the switch.
     private static final int PASSES_UNTIL_DIRECT = 10;
 
     /** Restores the state of a link from the links that an earlier process saved. */

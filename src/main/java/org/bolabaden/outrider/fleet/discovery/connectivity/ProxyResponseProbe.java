@@ -111,7 +111,7 @@ public final class ProxyResponseProbe {
         byte[] beginning = {};
         try {
             socket.getOutputStream().write(request);
-            // Every TLS answer ends the handshake, so this read ends even if the response is short.
+            // Every TLS response ends the handshake, so this read ends even if the response is short.
             beginning = socket.getInputStream().readNBytes(STATUS_LINE);
             // The rest of the response is read, because unread bytes would reset the connection and Traefik logs that.
             socket.shutdownOutput();

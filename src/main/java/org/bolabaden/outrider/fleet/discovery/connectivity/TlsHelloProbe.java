@@ -19,7 +19,7 @@ import org.bolabaden.outrider.fleet.traefik.HopProbeRouters;
  * @param responseTimeout how long the response may take after that
  */
 public record TlsHelloProbe(Optional<String> serverName, Duration connectTimeout, Duration responseTimeout) {
-    /** Returns the one greeting that notices a fault as soon as either of the two would. */
+    /** Returns the one hello probe that notices a fault as soon as either of the two would. */
     TlsHelloProbe with(TlsHelloProbe other) {
         return new TlsHelloProbe(
                 serverName.or(other::serverName),

@@ -34,7 +34,7 @@ public record TraefikReachability(Optional<ConnectOutcome> connection, int misse
     }
 
     /**
-     * Returns true if the edge is known to take no connection. Failed greetings do not show that, because their timeout
+     * Returns true if the edge is known to take no connection. Failed hello probes do not show that, because their timeout
      * is the user's and may be shorter than a round trip.
      */
     boolean isDown() {

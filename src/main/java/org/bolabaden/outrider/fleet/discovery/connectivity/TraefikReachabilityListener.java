@@ -10,9 +10,9 @@ import org.bolabaden.outrider.support.names.Endpoint;
 @FunctionalInterface
 public interface TraefikReachabilityListener {
     /**
-     * Takes the state of an edge after a check of the kind that this follower has asked for.
+     * Takes the state of an edge after a check of the kind that this listener has asked for.
      *
-     * @return the longest time from the start of this check to the start of the next that this follower accepts
+     * @return the longest time from the start of this check to the start of the next that this listener accepts
      */
     Duration checked(Endpoint edge, TraefikReachability state);
 }

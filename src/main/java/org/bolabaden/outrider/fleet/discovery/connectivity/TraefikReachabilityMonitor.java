@@ -27,30 +27,30 @@ import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**
- * The one watcher of the nodes' edges. Its followers say which edges they need, the probe engine checks each edge once
+ * The one monitor of the nodes' edges. Its listeners say which edges they need, the probe engine checks each edge once
  * for all of them at the pace of the most demanding, and they get the resulting {@link TraefikReachability}.
  * Thread-safe, and never blocks.
  *
  * <p>There are two kinds of check. A <i>connection</i>, on which nothing is sent, shows that the network leads to the
- * edge; detours and dead nodes rest on it. A {@linkplain TlsHelloProbe greeting} shows that Traefik is at work; the
- * checks of containers and the choice among passed copies rest on it. A greeting that passes stands in for the
+ * edge; detours and dead nodes rest on it. A {@linkplain TlsHelloProbe hello probe} shows that Traefik is at work; the
+ * checks of containers and the choice among passthrough copies rest on it. A hello probe that passes stands in for the
  * connection that is due with it. One that fails does not, because its timeout is the user's.
  *
- * <p>The greetings also feed the edges' {@linkplain #budgets budgets}. They never wait for one, because they cost no
+ * <p>The hello probes also feed the edges' {@linkplain #budgets rate limiters}. They never wait for one, because they cost no
  * signature and find the dead nodes.
  */
 public final class TraefikReachabilityMonitor {
     private static final ServiceName CONNECTIONS = new ServiceName("connection.outrider.invalid");
     private static final ServiceName GREETINGS = new ServiceName("greeting.outrider.invalid");
     private static final ServiceName PATIENT_GREETINGS = new ServiceName("patient-greeting.outrider.invalid");
-    // An edge that leaves a greeting unanswered for this long hangs. One that answers sooner is only slow.
+    // An edge that leaves a hello probe unanswered for this long hangs. One that answers sooner is only slow.
     private static final Duration MAX_RESPONSE = Duration.ofSeconds(5);
-    // The followers set the pace. This interval holds only after a check that no follower has seen.
+    // The listeners set the pace. This interval holds only after a check that no listener has seen.
     private static final Duration INTERVAL = Duration.ofSeconds(1);
-    // The check is patient because the probe engine asks only for those whether they may be skipped.
+    // The check has a response timeout because the probe engine asks only for those whether they may be skipped.
     private static final HealthCheckDefinition CONNECTION = new HealthCheckDefinition.Tcp(
             new HealthCheckDefinition.Schedule(INTERVAL, ConnectOutcome.TIMEOUT).patient(Duration.ZERO));
-    // A connection is due this long after the greeting of the same beat, which by then has passed unless the edge is
+    // A connection is due this long after the hello probe of the same batch, which by then has passed unless the edge is
     // far away.
     private static final Duration AFTER_GREETING = Duration.ofMillis(100);
     private static final Duration STANDS_IN_FOR = AFTER_GREETING.multipliedBy(2);
@@ -67,20 +67,20 @@ public final class TraefikReachabilityMonitor {
     private Map<Endpoint, TlsHelloProbe> greeted = Map.of();
 
     /**
-     * Creates a watcher, which checks nothing before a follower asks for an edge.
+     * Creates a monitor, which checks nothing before a listener asks for an edge.
      *
-     * @param engine its listener must pass on the checks that this watcher {@linkplain #owns owns}
+     * @param engine its listener must pass on the checks that this monitor {@linkplain #owns owns}
      */
     public TraefikReachabilityMonitor(Supplier<ProbeEngine> engine) {
         this.engine = engine;
     }
 
-    /** Returns the budgets to which all other requests to the edges are charged. */
+    /** Returns the rate limiters to which all other requests to the edges are charged. */
     public TraefikProbeRateLimiters budgets() {
         return budgets;
     }
 
-    /** Replaces the edges to which the follower needs connections. Those that are new to it are checked at once. */
+    /** Replaces the edges to which the listener needs connections. Those that are new to it are checked at once. */
     public synchronized void connectTo(TraefikReachabilityListener follower, Set<Endpoint> edges) {
         Set<Endpoint> before = connecting.getOrDefault(follower, Set.of());
         if (!before.equals(edges)) {
@@ -90,7 +90,7 @@ public final class TraefikReachabilityMonitor {
         }
     }
 
-    /** Replaces the edges that the follower needs greeted. Those that are new to it are checked at once. */
+    /** Replaces the edges that the listener needs probed with a hello. Those that are new to it are checked at once. */
     public synchronized void greet(TraefikReachabilityListener follower, Map<Endpoint, TlsHelloProbe> edges) {
         Map<Endpoint, TlsHelloProbe> before = greeting.getOrDefault(follower, Map.of());
         if (!before.equals(edges)) {
@@ -126,7 +126,7 @@ public final class TraefikReachabilityMonitor {
     }
 
     /**
-     * Brings forward the checks that a follower joins. It comes before {@link #reschedule}, since the engine starts a
+     * Brings forward the checks that a listener joins. It comes before {@link #reschedule}, since the engine starts a
      * new check at once by itself, and a second one right after would count one failure twice.
      */
     private void hasten(ServiceName kind, Set<Endpoint> before, Set<Endpoint> now) {
@@ -139,7 +139,7 @@ public final class TraefikReachabilityMonitor {
                         Duration.ZERO);
     }
 
-    /** Returns what is known of an edge, which is nothing unless a follower has asked for it. */
+    /** Returns what is known of an edge, which is nothing unless a listener has asked for it. */
     public synchronized TraefikReachability state(Endpoint edge) {
         return states.getOrDefault(edge, TraefikReachability.UNKNOWN);
     }
@@ -149,13 +149,13 @@ public final class TraefikReachabilityMonitor {
         return beat.next(period, from);
     }
 
-    /** Returns true if the probe engine makes this check for this watcher. */
+    /** Returns true if the probe engine makes this check for this monitor. */
     public static boolean owns(Backend check) {
         ServiceName kind = check.id().service();
         return kind.equals(CONNECTIONS) || kind.equals(GREETINGS) || kind.equals(PATIENT_GREETINGS);
     }
 
-    /** Skips a due connection if a greeting has just passed, and returns the time until the next one. */
+    /** Skips a due connection if a hello probe has just passed, and returns the time until the next one. */
     public Optional<Duration> skip(Backend check) {
         if (check.id().service().equals(CONNECTIONS) && wasJustGreeted(check.address())) {
             return Optional.of(connected(check.address(), ConnectOutcome.ACCEPTED, Instant.now()));
@@ -168,7 +168,7 @@ public final class TraefikReachabilityMonitor {
         return until != null && !until.hasPassed();
     }
 
-    /** Takes the result of one of this watcher's checks, and returns the time from its start to that of the next. */
+    /** Takes the result of one of this monitor's checks, and returns the time from its start to that of the next. */
     public Duration onResult(Backend check, ProbeResult result) {
         Endpoint edge = check.address();
         if (check.id().service().equals(GREETINGS)) {
@@ -181,7 +181,7 @@ public final class TraefikReachabilityMonitor {
                 .orElse(INTERVAL);
     }
 
-    /** Tells the budget of a greeting. Timeouts count only at an edge that is known to answer greetings at all. */
+    /** Tells the rate limiter of a hello probe. Timeouts count only at an edge that is known to answer hello probes at all. */
     private void measure(Endpoint edge, ProbeResult result, TraefikProbeRateLimiter rateLimiter) {
         ProbeResult.Timings took = result.timings();
         if (took.connect() == 0) {
@@ -249,16 +249,16 @@ public final class TraefikReachabilityMonitor {
     }
 
     private News store(Endpoint edge, TraefikReachability state, List<TraefikReachabilityListener> followers) {
-        // A check can end just after its last follower has gone.
+        // A check can end just after its last listener has gone.
         if (!followers.isEmpty()) {
             states.put(edge, state);
         }
         return new News(edge, state, followers);
     }
 
-    /** A new state and its followers. They are told outside the watcher's lock, since they call it under their own. */
+    /** A new state and its listeners. They are told outside the monitor's lock, since they call it under their own. */
     private record News(Endpoint edge, TraefikReachability state, List<TraefikReachabilityListener> followers) {
-        /** Tells the followers, and returns the shortest pause that one of them asks for. */
+        /** Tells the listeners, and returns the shortest pause that one of them asks for. */
         Duration tell() {
             List<Duration> pauses = new ArrayList<>();
             followers.forEach(follower -> pauses.add(follower.checked(edge, state)));

@@ -130,7 +130,7 @@ public final class AcmeChallengeRelay implements AutoCloseable {
                         HttpMethod.GET, edge.resolve(AcmeChallengeRelayRouters.PATH + token))
                 .putHeader("Host", host)
                 .putHeader(HopHeaders.HEADER, HopHeaders.LAST)
-                // This is no node's mark, which a challenge does not need: it only makes the other two headers count.
+                // This is no node's hop secret, which a challenge does not need: it only makes the other two headers count.
                 .putHeader(HopHeaders.MARK, HopHeaders.MARK_PREFIX + "challenge")
                 .putHeader(AcmeChallengeRelayRouters.HEADER, answerer);
         openRequests.incrementAndGet();

@@ -25,7 +25,7 @@ public sealed interface AcmeChallengeRelayStatus {
     record None() implements AcmeChallengeRelayStatus {}
 
     /**
-     * The {@link AcmeChallengeRelay} is wanted.
+     * The {@link AcmeChallengeRelay} is needed.
      *
      * @param api the address of Outrider's API, beside which it listens
      * @param host the host at which Traefik reaches it
@@ -43,7 +43,7 @@ public sealed interface AcmeChallengeRelayStatus {
     }
 
     /**
-     * Decides from this node's Traefik and the nodes' offers.
+     * Decides from this node's Traefik and the nodes' routes.
      *
      * @param traefik the settings of this node's Traefik; empty if it was never read
      */

@@ -19,7 +19,7 @@ import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
  */
 public record ClientIpRemedies(HopChoices hops) {
 
-    /** Returns the advice on hops for {@code lint}: one line for each finding, with the setting to add. */
+    /** Returns the remedies for hops for {@code lint}: one line for each fault, with the setting to add. */
     Stream<String> lines(HopSensitiveSettings edge) {
         List<EntryPointScheme> byHeaders = Stream.of(EntryPointScheme.values())
                 .filter(scheme -> isUsed(scheme) && comesByHeaders(scheme))
@@ -95,7 +95,7 @@ public record ClientIpRemedies(HopChoices hops) {
     }
 
     /**
-     * Returns true if the entry point is in use. The one for HTTPS always counts, so that the advice comes before the
+     * Returns true if the entry point is in use. The one for HTTPS always counts, so that the remedy comes before the
      * first container.
      */
     private boolean isUsed(EntryPointScheme scheme) {

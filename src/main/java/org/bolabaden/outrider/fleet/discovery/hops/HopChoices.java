@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides by which hop this node may reach each other node. Pure.
  *
- * @param offers the offers of each node, without the peers whose edge is refused
+ * @param offers the routes of each node, without the peers whose edge is refused
  */
 public record HopChoices(NodeName self, Map<NodeName, NodeRoutes> offers, NodeAddresses nodes, HopProbeSnapshot known) {
     public static HopChoices of(

@@ -67,7 +67,7 @@ final class HopProber implements AutoCloseable {
     /**
      * Restores the saved results of the connection tests to other nodes. Runs no test until it is started.
      *
-     * @param offers supplies the last offers of each node, including this one
+     * @param offers supplies the last routes of each node, including this one
      * @param renderedKey the key that the proxies use now, which is kept if none was saved
      * @param changed is run on the testing thread when the results have changed
      */

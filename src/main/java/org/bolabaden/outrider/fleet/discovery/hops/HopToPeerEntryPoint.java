@@ -22,7 +22,7 @@ public record HopToPeerEntryPoint(
         PROXY,
         /**
          * The hop by headers. The owner sees this node's address in place of the client's, so it is only for routes
-         * whose guards are known to work despite that.
+         * whose access control is known to work despite that.
          */
         HEADERS;
 

@@ -10,7 +10,7 @@ import org.bolabaden.outrider.fleet.discovery.localroutes.HeaderHopPolicy;
 import org.bolabaden.outrider.fleet.discovery.routes.HeaderHopRequirements;
 import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
 
-/** Says why a route cannot take the hop by headers or the PROXY hop, and what would mend that. Pure. */
+/** Says why a route cannot take the hop by headers or the PROXY hop, and what would fix that. Pure. */
 public record HopUnavailableReasons(HopChoices choices) {
     private static final String END_MASQUERADING =
             "let connections from the other nodes reach Traefik's port directly, with no MASQUERADE rule and no docker-proxy between"

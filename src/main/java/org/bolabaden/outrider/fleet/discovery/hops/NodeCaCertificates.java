@@ -17,7 +17,7 @@ import org.bolabaden.outrider.support.files.FileContent;
 
 /**
  * The certificates of {@code discovery.ca_file} for the proxies, whose containers may see no other directory than that
- * of their rendered file. Traefik gets them as text in its file, and HAProxy gets a copy beside its file. Safe for use
+ * of their output. Traefik gets them as text in its file, and HAProxy gets a copy beside its file. Safe for use
  * by several threads.
  */
 public final class NodeCaCertificates {

@@ -18,7 +18,7 @@ public record NodeLivenessProbeTarget(Endpoint address, boolean hostOnly) {
     /**
      * Returns the target of each peer.
      *
-     * @param accepted the offers of the nodes whose edge is their own
+     * @param accepted the routes of the nodes whose edge is their own
      */
     public static Map<NodeName, NodeLivenessProbeTarget> ofPeers(
             Configuration configured, Map<NodeName, NodeRoutes> accepted) {

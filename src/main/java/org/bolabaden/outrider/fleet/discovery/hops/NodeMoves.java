@@ -27,7 +27,7 @@ import org.bolabaden.outrider.fleet.ownership.AbsentNodes;
  * @param reaches each node's last usable address and test results, under the name that the node had then
  * @param held for each node, since when requests have been kept on its old name or address
  * @param left since when a former name gets no requests
- * @param offers the nodes' offers, with the edges that requests really go to
+ * @param offers the nodes' routes, with the edges that requests really go to
  * @param hops the results of the connection tests, including those for old names and addresses that are still in use
  * @param renamed the new name of each node that still gets requests under its former one
  */
@@ -55,7 +55,7 @@ public record NodeMoves(
      * Returns the next state, after deciding for each peer whose name or address changed whether requests still go to
      * the old one.
      *
-     * @param said the last offers of each node, including this one
+     * @param said the last routes of each node, including this one
      * @param proven the results of the connection tests to the nodes' present addresses
      */
     public NodeMoves after(

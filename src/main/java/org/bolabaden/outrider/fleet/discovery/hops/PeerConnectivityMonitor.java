@@ -43,7 +43,7 @@ public final class PeerConnectivityMonitor implements AutoCloseable {
     /**
      * Starts with what an earlier process knew, and opens no connection yet.
      *
-     * @param offers supplies the last offers of each node, including this one
+     * @param offers supplies the last routes of each node, including this one
      * @param changed is run when {@link #hops}, {@link #links} or {@link #dead} has changed, and must not block
      */
     public PeerConnectivityMonitor(
@@ -62,7 +62,7 @@ public final class PeerConnectivityMonitor implements AutoCloseable {
         this.dead = new DeadNodeDetector(restored.dead(), reachability, clock, changed);
     }
 
-    /** Returns the watcher whose results feed the links and the dead nodes. */
+    /** Returns the monitor whose results feed the links and the dead nodes. */
     public TraefikReachabilityMonitor edges() {
         return reachability;
     }

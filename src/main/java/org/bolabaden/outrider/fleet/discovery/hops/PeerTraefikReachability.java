@@ -84,7 +84,7 @@ public record PeerTraefikReachability(
                 .isPresent();
     }
 
-    /** Returns the node's latest offers, with its Traefik's URLs replaced by those recorded here. */
+    /** Returns the node's latest routes, with its Traefik's URLs replaced by those recorded here. */
     NodeRoutes carrying(NodeRoutes latest) {
         return latest.at(routes.edge(), routes.plainEdge());
     }

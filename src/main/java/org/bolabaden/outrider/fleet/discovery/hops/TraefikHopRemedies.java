@@ -26,7 +26,7 @@ public record TraefikHopRemedies(HopSensitiveSettings edge, boolean tlsChallenge
     private static final Pattern PRIVATE_NAME =
             Pattern.compile(".+[.](home[.]arpa|internal|local|localdomain|lan|home|corp|intranet|private)");
 
-    /** Returns one line for each piece of advice. A node without peers gets none. */
+    /** Returns one line for each remedy. A node without peers gets none. */
     public List<String> lines(HopChoices hops, DiscoveryRules rules) {
         if (hops.nodes().peers().isEmpty()) {
             return List.of();
@@ -99,7 +99,7 @@ public record TraefikHopRemedies(HopSensitiveSettings edge, boolean tlsChallenge
     }
 
     /**
-     * Warns of private names on every node: the owner may never have needed a login, and it is the public node that
+     * Warns of private names on every node: the owner may never have needed authentication, and it is the public node that
      * exposes the name.
      */
     private static Stream<String> privateNames(HopChoices hops, DiscoveryRules rules) {

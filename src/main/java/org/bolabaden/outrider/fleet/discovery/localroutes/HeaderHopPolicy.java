@@ -32,8 +32,8 @@ import org.bolabaden.outrider.support.files.Sha256;
  * Decides under which conditions another node may forward a router's requests without the PROXY protocol. On this "hop
  * by headers" the owner sees the forwarding node's address in place of the client's. Pure.
  *
- * <p>The judge lists what is known to be safe, never what is known to be dangerous: a plugin, an unknown type and an
- * unknown key of any part on the request's way all need the client's own address.
+ * <p>The policy lists what is known to be safe, never what is known to be dangerous: a plugin, an unknown type and an
+ * unknown key of any part on the request's path all need the client's own address.
  *
  * @param rules these name the middlewares that services.yaml declares harmless
  * @param entryPoint the entry point at which the requests arrive
@@ -66,7 +66,7 @@ public record HeaderHopPolicy(DiscoveryRules rules, NodeAddresses nodes, EntryPo
     private static final Pattern ADDRESS_HEADER = Pattern.compile("(?i)x-forwarded-for|x-real-ip|forwarded");
 
     /**
-     * Returns the advice to list a middleware under {@code discovery.harmless} instead of setting up the PROXY hop;
+     * Returns the remedy to list a middleware under {@code discovery.harmless} instead of setting up the PROXY hop;
      * empty text if the hop by headers would certainly let strangers in.
      */
     public static String orHarmless(HeaderHopRequirements requirements) {
@@ -247,7 +247,7 @@ public record HeaderHopPolicy(DiscoveryRules rules, NodeAddresses nodes, EntryPo
     }
 
     /**
-     * Returns the kind of middleware, such as a login, that may answer in place of the application when a request
+     * Returns the kind of middleware, such as an auth middleware, that may answer in place of the application when a request
      * passes one of these middleware chains.
      */
     static AuthMiddlewarePresence guardOf(List<RouterChain> passages) {

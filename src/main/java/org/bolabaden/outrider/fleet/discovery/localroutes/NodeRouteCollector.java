@@ -33,7 +33,7 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikService;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 
-/** Sorts the routers of one configuration into those that are offered and those that are not shared. Used once. */
+/** Sorts the routers of one configuration into those that are shared and those that are not. Used once. */
 final class NodeRouteCollector {
     private final LocalOnlyRouterReasons local;
     private final HostPatternSharingRules patterns;
@@ -129,7 +129,7 @@ final class NodeRouteCollector {
         }
     }
 
-    /** Offers a router's pattern or keeps it, and returns true if it is offered. */
+    /** Shares a router's pattern or keeps it, and returns true if it is shared. */
     private boolean judge(Router router, ClaimedHost pattern, RouterHopConditions entryPoint) {
         Optional<String> obstacle =
                 patterns.obstacle(router, pattern, entryPoint.clients()).or(() -> ofRule(router, pattern));
@@ -257,7 +257,7 @@ final class NodeRouteCollector {
                 route.key(), local.names().checks().isOff(router.shortName()) ? container.neverAsked() : container);
     }
 
-    /** Returns the guards by which the router's container is compared with copies on other nodes. */
+    /** Returns the access control by which the router's container is compared with copies on other nodes. */
     private List<AccessMiddleware> guards(
             Router router, ClaimedHost host, String name, RouterHopConditions entryPoint) {
         RouterAccessControls own = new RouterAccessControls(entryPoint.passages(router));
@@ -303,7 +303,7 @@ final class NodeRouteCollector {
         Optional<OwnerRouter> plain = Stream.of(one, other)
                 .flatMap(route -> route.variant(EntryPointScheme.HTTP).stream())
                 .max(Comparator.comparingInt(OwnerRouter::priority));
-        // A route is compared by the guards of its main scheme alone.
+        // A route is compared by the access control of its main scheme alone.
         return plain.map(router -> first.with(
                         EntryPointScheme.HTTP,
                         first.mainScheme() == EntryPointScheme.HTTP ? router : router.guardedBy(List.of())))

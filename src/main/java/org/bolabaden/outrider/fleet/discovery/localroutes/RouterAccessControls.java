@@ -8,12 +8,12 @@ import org.bolabaden.outrider.fleet.traefik.model.Middleware;
 import org.bolabaden.outrider.fleet.traefik.model.RouterChain;
 
 /**
- * The guards in front of a router's container, in the form in which the nodes compare their copies. Pure.
+ * The access control in front of a router's container, in the form in which the nodes compare their copies. Pure.
  *
- * @param passages all ways that the router's requests can take
+ * @param passages all paths that the router's requests can take
  */
 record RouterAccessControls(List<RouterChain> passages) {
-    /** Returns the guards other than address lists, which the nodes compare by their ranges. */
+    /** Returns the access middlewares other than address lists, which the nodes compare by their ranges. */
     List<AccessMiddleware> named() {
         return guards().filter(one -> !HeaderHopPolicy.isList(one))
                 .map(one -> new AccessMiddleware(kind(one), one.name().replaceFirst("@[^@]*$", "")))
@@ -21,7 +21,7 @@ record RouterAccessControls(List<RouterChain> passages) {
     }
 
     /**
-     * Returns true if that router of plain HTTP lets a client through to the container without a kind of guard that
+     * Returns true if that router of plain HTTP lets a client through to the container without a kind of access control that
      * this one has.
      */
     boolean isBypassedBy(RouterAccessControls plain) {

@@ -46,7 +46,7 @@ public record RouterSharingRules(NodeName self, DiscoveryRules names, NodeAddres
             List<WildcardRouter> wide,
             WildcardHostReport patterns) {
 
-        /** Returns the facts for patterns, with those of the hosts that no working router has. */
+        /** Returns the report on patterns, with those of the hosts that no working router has. */
         public WildcardHostReport patternsBeside(List<ClaimedHost> asked) {
             Set<String> routed = Stream.concat(
                             offered.stream().map(route -> route.host().text()),

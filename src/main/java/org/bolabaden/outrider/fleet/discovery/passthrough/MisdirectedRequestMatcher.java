@@ -25,7 +25,7 @@ public record MisdirectedRequestMatcher(String condition, int priority) {
     private static final int MAX = 20;
 
     /**
-     * Returns the paths of a host's routers. If the default TLS options ask for the certificate, they guard every
+     * Returns the paths of a host's routers. If the default TLS options ask for the certificate, they protect every
      * request.
      */
     static List<MisdirectedRequestMatcher> of(List<Router> routers, String host) {

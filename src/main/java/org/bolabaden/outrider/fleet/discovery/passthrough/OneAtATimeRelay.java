@@ -8,7 +8,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
- * The way of one passed {@code one-at-a-time} name through this node's HAProxy, which can end a connection when the
+ * The path of one passthrough {@code one-at-a-time} name through this node's HAProxy, which can end a connection when the
  * turn passes. Traefik cannot.
  *
  * <p>HAProxy reads no server name, since PostgreSQL's clients send theirs only after the server has answered. So it has
@@ -25,7 +25,7 @@ public record OneAtATimeRelay(PassthroughName name, List<Link> links, Optional<S
     public static final String RETURNED = "192.0.2.78";
 
     /**
-     * The way to one node.
+     * The path to one node.
      *
      * @param own whether that is this node
      * @param bind where HAProxy takes the connections

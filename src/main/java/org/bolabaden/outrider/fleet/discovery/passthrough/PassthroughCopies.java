@@ -7,7 +7,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 
 /**
- * The copies of a passthrough name that this node is to serve, for the verdict and for drains.
+ * The copies of a passthrough name that this node is to serve, for the overview and for drains.
  *
  * @param setting how they share the connections
  * @param all this node's copy first, then the others in the order of preference

@@ -24,7 +24,7 @@ record PassthroughDecision(
         PassthroughPeers fleet) {
     /**
      * Chooses among the claimants that may stand in for the name's owner: this node if it has the name, and else the
-     * first claimant. A guarded owner that is down or out of reach is not replaced by a container that lets in other
+     * first claimant. A protected owner that is down or out of reach is not replaced by a container that lets in other
      * clients.
      */
     static PassthroughDecision among(

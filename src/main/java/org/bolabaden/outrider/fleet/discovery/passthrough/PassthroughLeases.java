@@ -53,7 +53,7 @@ public record PassthroughLeases(
     }
 
     /**
-     * The facts from which a node decides which pass-through leases to request, grant and end.
+     * The input from which a node decides which pass-through leases to request, grant and end.
      *
      * @param desired for each TLS server name, the owners to which this node would pass its connections
      * @param claimed the names that this node serves for the others

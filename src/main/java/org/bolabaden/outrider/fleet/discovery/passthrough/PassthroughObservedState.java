@@ -25,7 +25,7 @@ public record PassthroughObservedState(
         Set<Endpoint> listening,
         List<LocalOnlyTcpRouter> udp) {
 
-    /** The facts of a node that has saved and tested nothing. */
+    /** The state of a node that has saved and tested nothing. */
     public static final PassthroughObservedState NONE = new PassthroughObservedState(
             PassthroughStateFile.Content.NOTHING,
             OptionalLong.empty(),

@@ -59,7 +59,7 @@ public record PassthroughPeers(
     }
 
     /**
-     * Another node, with the TLS server names that it offers for passing through.
+     * Another node, with the TLS server names that it shares for passing through.
      *
      * @param edge the IP address and port of its entry point for clients; empty while its name is not resolved
      * @param httpsHosts the claimed hosts for which it has an HTTPS router, shared or not

@@ -65,7 +65,7 @@ final class PassthroughPlan {
     }
 
     /**
-     * Returns the routers that close a removed node's connections to this node's guarded names. Traefik no longer
+     * Returns the routers that close a removed node's connections to this node's protected names. Traefik no longer
      * believes that node's PROXY header, so an address list would take each stranger that comes by way of it for a
      * client of the private network.
      */

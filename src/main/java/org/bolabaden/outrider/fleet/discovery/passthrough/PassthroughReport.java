@@ -18,7 +18,7 @@ import org.bolabaden.outrider.fleet.ownership.StoppedContainerClaimRetention;
  * to pass connections (leases) that it requests and grants. Immutable.
  */
 public final class PassthroughReport {
-    /** The offers of a node without passthrough names, or of a release that passes nothing through. */
+    /** The report of a node without passthrough names, or of a release that passes nothing through. */
     public static final PassthroughReport NONE = new PassthroughReport(List.of(), PassthroughLeases.NONE);
 
     private final List<PassthroughRoute> claims;
@@ -43,12 +43,12 @@ public final class PassthroughReport {
         return stopped;
     }
 
-    /** Returns these offers with other names. */
+    /** Returns this report with other names. */
     public PassthroughReport with(List<PassthroughRoute> others, List<PassthroughReservation> othersStopped) {
         return new PassthroughReport(others, othersStopped, leases);
     }
 
-    /** Returns the names that this node's Traefik has now, and the guarded ones that have stopped. */
+    /** Returns the names that this node's Traefik has now, and the protected ones that have stopped. */
     public PassthroughReport after(PassthroughRouteClassifier found, StoppedContainerClaimRetention rule) {
         Instant now = rule.now().truncatedTo(ChronoUnit.MILLIS);
         Set<PassthroughName> present =
@@ -65,7 +65,7 @@ public final class PassthroughReport {
                         .toList());
     }
 
-    /** Returns those claims with the times that their names have in these offers. */
+    /** Returns those claims with the times that their names have in this report. */
     List<PassthroughRoute> dated(Collection<PassthroughRoute> found, Function<PassthroughRoute, Instant> ifNew) {
         Map<PassthroughName, Instant> since = new HashMap<>();
         stopped.forEach(one -> since.put(one.name(), one.since()));

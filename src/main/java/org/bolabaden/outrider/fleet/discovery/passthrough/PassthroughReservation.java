@@ -3,7 +3,7 @@ package org.bolabaden.outrider.fleet.discovery.passthrough;
 import java.time.Instant;
 
 /**
- * A guarded passthrough name whose router has gone within the last ten minutes, as during a restart. It keeps the name
+ * A protected passthrough name whose router has gone within the last ten minutes, as during a restart. It keeps the name
  * from open rivals.
  *
  * @param since when its node first had the router

@@ -14,7 +14,7 @@ import org.bolabaden.outrider.fleet.traefik.model.Rule;
  * @param condition what their rules ask besides the name, such as {@code ALPN(`h2`)}; empty if they ask nothing else
  * @param entryPoint the node's name for the entry point
  * @param internal whether that entry point is bound to a private address, and is not the one for clients
- * @param guards the address lists and other guards of these routers as a sorted list of texts; equal for copies
+ * @param guards the address lists and other access control of these routers as a sorted list of texts; equal for copies
  * @param copyPolicy what its labels say about copies on other nodes
  * @param paths the requests that get 421 over the connection of another name
  */
@@ -36,7 +36,7 @@ public record PassthroughRoute(
         paths = List.copyOf(paths);
     }
 
-    /** Creates a claim that guards its whole host. */
+    /** Creates a claim that protects its whole host. */
     public PassthroughRoute(
             PassthroughName name,
             Kind kind,
@@ -84,7 +84,7 @@ public record PassthroughRoute(
     }
 
     /**
-     * Returns true if {@code other} may stand in for this claim: this claim has no guard, or both have the same guards.
+     * Returns true if {@code other} may stand in for this claim: this claim has no access control, or both have the same.
      */
     boolean mayBeReplacedBy(PassthroughRoute other) {
         return !isGuarded()

@@ -189,7 +189,7 @@ record PassthroughRouterBuilder(
         return decision.whyNotPassed().orElseGet(() -> lacking(decision.wanted().getFirst()));
     }
 
-    /** Returns the state of each copy; empty if the name stays at home, or this node is not set up to pass it on. */
+    /** Returns the state of each copy; empty if the name stays local, or this node is not set up to pass it on. */
     Optional<PassthroughCopies> copies() {
         Optional<PassthroughRoute> own = decision.own().filter(PassthroughRoute::isShared);
         if (own.isEmpty()

@@ -10,7 +10,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
 /**
  * Decides this node's claims, leases and routers for the names that are passed through. Immutable and pure.
  *
- * <p>Routers and offers follow the leases that are on the disk, as {@link PassthroughLeases} needs to rule out loops.
+ * <p>Routers and the report follow the leases that are on the disk, as {@link PassthroughLeases} needs to rule out loops.
  * New leases only go into {@link #toStore}, and count in the decision after they were saved.
  */
 public final class PassthroughRouting {

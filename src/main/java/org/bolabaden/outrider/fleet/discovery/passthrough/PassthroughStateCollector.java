@@ -44,7 +44,7 @@ public final class PassthroughStateCollector implements AutoCloseable {
      * Starts with the leases of an earlier process. If they are lost while Traefik or its directory has routers for
      * them, those routers are purged first.
      *
-     * @param changed is run when the facts have changed
+     * @param changed is run when the state has changed
      */
     public PassthroughStateCollector(
             Path stateDirectory,
@@ -84,7 +84,7 @@ public final class PassthroughStateCollector implements AutoCloseable {
         }
     }
 
-    /** Returns the present facts. Never blocks. */
+    /** Returns the present state. Never blocks. */
     public PassthroughObservedState facts() {
         return new PassthroughObservedState(
                 stored, loaded, unleased, checks.portTests(), checks.down(), checks.listening(), udp);

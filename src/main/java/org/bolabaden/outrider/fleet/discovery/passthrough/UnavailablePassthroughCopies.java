@@ -18,7 +18,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * @param drained the targets of the drains in force
  * @param dead the dead nodes
  * @param silent the owners' entry points that do not answer
- * @param waiting the open copies that wait for a stopped owner with a guard, each with that owner's node
+ * @param waiting the open copies that wait for a stopped owner with access control, each with that owner's node
  */
 public record UnavailablePassthroughCopies(
         Set<DrainTarget> drained,

@@ -17,7 +17,7 @@ import org.bolabaden.outrider.config.registry.routes.ClientIpRequirements;
  * @param exactEntryPoint true if the owner has another entry point that serves the host differently, so that a test
  *     connection must show that requests arrive at the one for clients
  * @param cause the part of Traefik's configuration that causes these conditions, for the user; empty if there is none
- * @param certain true if strangers would certainly, and not just perhaps, pass the guard under a node's address
+ * @param certain true if strangers would certainly, and not just perhaps, pass the access control under a node's address
  * @param excused true if the route is passed on by headers anyway, because an earlier release did so
  */
 public record HeaderHopRequirements(
@@ -29,7 +29,7 @@ public record HeaderHopRequirements(
         boolean certain,
         boolean excused) {
 
-    /** No conditions for forwarding: the route answers alike whatever the client's address is. */
+    /** No conditions for the hop: the route answers alike whatever the client's address is. */
     public static final HeaderHopRequirements NONE =
             new HeaderHopRequirements(Level.NOTHING, List.of(), List.of(), false, "", false, false);
 
@@ -60,7 +60,7 @@ public record HeaderHopRequirements(
     }
 
     /**
-     * Returns the forwarding conditions assumed for a route whose owner runs an older release that reports none. They
+     * Returns the hop conditions assumed for a route whose owner runs an older release that reports none. They
      * allow the hop by headers.
      */
     public static HeaderHopRequirements unjudged(List<String> allowed) {
@@ -80,7 +80,7 @@ public record HeaderHopRequirements(
     }
 
     /**
-     * Combines two sets of forwarding conditions. The result has this one's address list, and the stricter level with
+     * Combines two sets of hop conditions. The result has this one's address list, and the stricter level with
      * its causes.
      */
     public HeaderHopRequirements and(HeaderHopRequirements other) {

@@ -28,11 +28,11 @@ public record MissingRouteGracePeriod(Set<String> once, Map<String, Instant> emp
     /** The state before the first reading. */
     public static final MissingRouteGracePeriod NONE = new MissingRouteGracePeriod(Set.of(), Map.of());
 
-    /** The routes to offer after a reading, and those of them that it has missed. */
+    /** The routes to share after a reading, and those of them that it has missed. */
     public record Read(List<NodeRoute> routes, MissingRouteGracePeriod missed) {}
 
     /**
-     * Compares a reading of Traefik with the last offers.
+     * Compares a reading of Traefik with the last routes.
      *
      * @param providers the providers that gave Traefik any router
      */

@@ -16,7 +16,7 @@ import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
- * The requests for one host that a node's Traefik serves, and offers to serve for the other nodes.
+ * The requests for one host that a node's Traefik serves, and shares with the other nodes.
  *
  * @param router the router that takes them, with its provider; the one for HTTPS if there are two
  * @param service the Traefik service that it leads to, without its provider
@@ -88,8 +88,8 @@ public record NodeRoute(
     }
 
     /**
-     * Returns true if a login may answer in the application's place. Any guarding middleware counts as a possible
-     * login.
+     * Returns true if an auth middleware may answer in the application's place. Any access middleware counts as
+     * one.
      */
     public boolean login() {
         return guard != AuthMiddlewarePresence.NONE;
@@ -117,7 +117,7 @@ public record NodeRoute(
     }
 
     /**
-     * Returns the route's guards: its address list, its login or similar middleware, and whether it depends on the
+     * Returns the route's access control: its address list, its auth or similar middleware, and whether it depends on the
      * client's address.
      */
     public RouteClaim.Guard protection() {

@@ -8,7 +8,7 @@ import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 import org.bolabaden.outrider.support.names.HostName;
 
-/** Validates offers, whose texts go into the proxies' files of every node. Pure. */
+/** Validates routes, whose texts go into the proxies' files of every node. Pure. */
 public final class NodeRouteValidator {
     private static final Pattern PRINTABLE = Pattern.compile("[\\x20-\\x7e]{1,10000}");
     private static final Pattern PATH = Pattern.compile("/[\\x21-\\x7e]{0,1000}");

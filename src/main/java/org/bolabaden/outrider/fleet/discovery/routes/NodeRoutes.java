@@ -44,7 +44,7 @@ public record NodeRoutes(
         home = List.copyOf(home);
     }
 
-    /** Creates the offers of a node that has no name to pass through. */
+    /** Creates the routes of a node that has no name to pass through. */
     public NodeRoutes(
             URI edge,
             Optional<URI> plainEdge,
@@ -65,18 +65,18 @@ public record NodeRoutes(
         return new NodeRoutes(edge, plainEdge, entryPoints, others, closed, home, readTimeout, facts, passed);
     }
 
-    /** Returns a copy of the offers with other edge URLs. */
+    /** Returns a copy with other edge URLs. */
     public NodeRoutes at(URI otherEdge, Optional<URI> otherPlainEdge) {
         return new NodeRoutes(otherEdge, otherPlainEdge, entryPoints, routes, closed, home, readTimeout, facts, passed);
     }
 
-    /** Returns a copy that keeps the URLs and settings of the node's Traefik, and offers no routes. */
+    /** Returns a copy that keeps the URLs and settings of the node's Traefik, and has no routes. */
     public NodeRoutes withoutRoutes() {
         return new NodeRoutes(edge, plainEdge, entryPoints, List.of(), List.of(), List.of(), readTimeout, facts);
     }
 
     /**
-     * Returns these offers for a node that redirects plain HTTP itself, and so need not ask for the owner's
+     * Returns these routes for a node that redirects plain HTTP itself, and so need not ask for the owner's
      * redirection.
      */
     public NodeRoutes withoutRedirects() {
@@ -93,7 +93,7 @@ public record NodeRoutes(
                 .findFirst();
     }
 
-    /** Returns the mark of the node's requests; empty if its release sends none. */
+    /** Returns the hop secret of the node's requests; empty if its release sends none. */
     public Optional<HopSecret> mark() {
         return facts.flatMap(TraefikCapabilities::mark);
     }

@@ -14,7 +14,7 @@ import org.bolabaden.outrider.support.json.JsonTrees;
 import org.bolabaden.outrider.support.names.HostName;
 
 /**
- * The file {@code discovered.json} in the state directory, which holds each node's last offers. They never expire,
+ * The file {@code discovered.json} in the state directory, which holds each node's last routes. They never expire,
  * because a node that is out of reach may still serve.
  */
 public record NodeRoutesFile(Path path) {
@@ -41,9 +41,9 @@ public record NodeRoutesFile(Path path) {
     }
 
     /**
-     * Reads the nodes' last offers.
+     * Reads the nodes' last routes.
      *
-     * @return no offers if the file does not exist yet
+     * @return no routes if the file does not exist yet
      * @throws IOException when the file cannot be read
      */
     public Map<NodeName, NodeRoutes> read() throws IOException {
@@ -51,7 +51,7 @@ public record NodeRoutesFile(Path path) {
     }
 
     /**
-     * Writes the nodes' offers atomically. They are on the disk when this method returns.
+     * Writes the nodes' routes atomically. They are on the disk when this method returns.
      *
      * @throws IOException when the write fails; the file is then unchanged
      */

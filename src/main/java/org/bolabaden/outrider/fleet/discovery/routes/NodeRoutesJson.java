@@ -30,7 +30,7 @@ public final class NodeRoutesJson {
 
     private NodeRoutesJson() {}
 
-    /** Writes the offers into a JSON object. Equal offers give equal text. */
+    /** Writes the routes into a JSON object. Equal routes give equal text. */
     public static void write(NodeRoutes routes, ObjectNode into) {
         into.put("edge", routes.edge().toString());
         routes.plainEdge().ifPresent(url -> into.put("plain_edge", url.toString()));
@@ -69,7 +69,7 @@ public final class NodeRoutesJson {
         }
     }
 
-    /** Reads a node's offers; empty if the JSON has none. */
+    /** Reads a node's routes; empty if the JSON has none. */
     public static Optional<NodeRoutes> read(JsonNode from) {
         return url(from.path("edge"))
                 .map(edge -> new NodeRoutes(

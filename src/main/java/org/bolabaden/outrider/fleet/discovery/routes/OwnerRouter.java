@@ -12,7 +12,7 @@ import org.bolabaden.outrider.fleet.ownership.AccessMiddleware;
  * @param tlsOptions the name of its TLS options with their provider, or {@code default}; empty if it has no TLS, or the
  *     owner does not say
  * @param beforeRedirect true for a router of plain HTTP that goes before its entry point's redirection
- * @param guards that router's guards other than address lists, sorted; empty too if the owner does not name them
+ * @param guards that router's access middlewares other than address lists, sorted; empty too if the owner does not name them
  */
 public record OwnerRouter(
         int priority,

@@ -43,7 +43,7 @@ public record PeerTraefikUrlValidator(
         return names;
     }
 
-    /** Returns the offers, without those of peers whose edge is not at their own address. */
+    /** Returns the routes, without those of peers whose edge is not at their own address. */
     public Map<NodeName, NodeRoutes> accepted(Map<NodeName, NodeRoutes> offers) {
         NodeName self = registry.nameOf(settings.node());
         Map<NodeName, NodeRoutes> accepted = new TreeMap<>(offers);

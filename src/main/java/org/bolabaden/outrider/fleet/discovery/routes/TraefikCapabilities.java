@@ -20,7 +20,7 @@ import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
  * @param tlsOptions the names of the TLS options that its files define and that ask for no client certificate
  * @param entryPoints the entry points for clients
  * @param links which other nodes' edges the node does not reach directly
- * @param mark the mark of the node's requests; empty if its release sends none
+ * @param mark the hop secret of the node's requests; empty if its release sends none
  */
 public record TraefikCapabilities(
         boolean provable,
@@ -40,7 +40,7 @@ public record TraefikCapabilities(
         entryPoints = Collections.unmodifiableMap(new TreeMap<>(entryPoints));
     }
 
-    /** Creates the facts of a node that has no mark yet. */
+    /** Creates the capabilities of a node that has no hop secret yet. */
     public TraefikCapabilities(
             boolean provable,
             boolean quiet,

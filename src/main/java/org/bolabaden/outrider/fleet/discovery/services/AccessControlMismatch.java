@@ -11,8 +11,8 @@ import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.observe.Event;
 
 /**
- * Copies of an application whose guards are of the same kinds, but have other names. One {@code forwardAuth} may be a
- * login and the other only ban addresses, which Outrider cannot tell. The copies are copies, and the user is told.
+ * Copies of an application whose access middlewares are of the same kinds, but have other names. One {@code forwardAuth} may
+ * authenticate and the other only ban addresses, which Outrider cannot tell. The copies are copies, and the user is told.
  * Pure.
  */
 public record AccessControlMismatch(FleetWideRoute route) {

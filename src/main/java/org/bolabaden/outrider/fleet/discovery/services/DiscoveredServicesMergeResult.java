@@ -47,7 +47,7 @@ public record DiscoveredServicesMergeResult(
     /**
      * Discovery's knowledge of the fleet.
      *
-     * @param offers the offers of each node
+     * @param offers the routes of each node
      * @param containers this node's containers, by the keys of their routes
      * @param authorities the certificates of {@code discovery.ca_file}
      * @param nodes which nodes are dead or renamed

@@ -20,7 +20,7 @@ import org.bolabaden.outrider.support.names.ClaimedHost;
 /**
  * The routers that all nodes report for one host.
  *
- * @param routes the routes that each node offers, including those that went lately
+ * @param routes the routes that each node shares, including those that went lately
  * @param home the routers that each node does not share
  * @param wide this node's {@link WildcardRouter}s, restricted to the host
  */
@@ -29,7 +29,7 @@ record FleetRoutersForHostName(
         Map<NodeName, List<NodeRoutes.HomeRouter>> home,
         List<NodeRoutes.HomeRouter> wide) {
 
-    /** Groups the nodes' offers by host. */
+    /** Groups the nodes' routes by host. */
     static Map<ClaimedHost, FleetRoutersForHostName> byHost(NodeName self, Map<NodeName, NodeRoutes> offers) {
         List<WildcardRouter> wide = Optional.ofNullable(offers.get(self))
                 .flatMap(NodeRoutes::facts)

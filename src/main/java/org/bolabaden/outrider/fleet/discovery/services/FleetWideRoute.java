@@ -11,12 +11,12 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
 
 /**
- * A route as all nodes serve it, merged from the equal offers of its owners.
+ * A route as all nodes serve it, merged from the equal routes of its owners.
  *
  * @param name the name of the service that it becomes
- * @param owners the nodes that have the route, each with its offer; if none has it, those that had it last. With
+ * @param owners the nodes that have the route, each with its own route; if none has it, those that had it last. With
  *     {@code one-at-a-time} they are in failover order
- * @param apart the nodes that have another application under the same name, each with its offer
+ * @param apart the nodes that have another application under the same name, each with its own route
  * @param listed the nodes that services.yaml gives the host to, or the node of a single holder that has a second copy;
  *     else empty
  * @param copyPolicy the owners' {@code X-Outrider-Copies} setting for the host
@@ -27,7 +27,7 @@ public record FleetWideRoute(
         Map<NodeName, NodeRoute> apart,
         List<NodeName> listed,
         CopyPolicy copyPolicy) {
-    /** Returns the first owner's offer. All owners agree in everything that matters. */
+    /** Returns the first owner's route. All owners agree in everything that matters. */
     public NodeRoute route() {
         return owners.values().iterator().next();
     }

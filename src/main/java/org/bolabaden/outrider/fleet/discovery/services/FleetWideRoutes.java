@@ -26,7 +26,7 @@ import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
  * The routes that all nodes serve: one named route for each group of copies that {@link HostNameOwnershipRules} lets
- * serve. Pure, and equal on all nodes that have the same offers.
+ * serve. Pure, and equal on all nodes that have the same routes.
  *
  * @param routes sorted by the names of their services
  * @param refused the claims that get no clients from other nodes

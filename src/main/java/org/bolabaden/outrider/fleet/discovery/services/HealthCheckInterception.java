@@ -19,10 +19,10 @@ import org.bolabaden.outrider.fleet.traefik.model.Rule;
  * reach its container. The check would then judge another container, or meet Outrider's router for another node and
  * take the container for absent. Pure.
  *
- * <p>All nodes must come to the same response, because only an owner that sends no request tells the others of a closed
- * port. So the response does not depend on the node that asks.
+ * <p>All nodes must come to the same result, because only an owner that sends no request tells the others of a closed
+ * port. So the result does not depend on the node that asks.
  *
- * @param route the route as the owner offers it
+ * @param route the route as the owner reports it
  * @param askedName the host name in the check's request
  */
 record HealthCheckInterception(

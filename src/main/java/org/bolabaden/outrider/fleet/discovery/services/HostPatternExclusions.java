@@ -34,7 +34,7 @@ import org.bolabaden.outrider.support.names.HostName;
 /**
  * Finds the requests below a pattern of hosts that this node must not give to the pattern. Pure.
  *
- * <p>Those are the requests of the routers that outrank it, and at any priority those of a name that is guarded, local
+ * <p>Those are the requests of the routers that outrank it, and at any priority those of a name that is protected, local
  * only, refused, stopped, passed through or written in services.yaml. They then fare as they would if the pattern were
  * not shared.
  *

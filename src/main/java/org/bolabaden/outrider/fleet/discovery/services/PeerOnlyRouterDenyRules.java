@@ -56,7 +56,7 @@ record PeerOnlyRouterDenyRules(NodeName self, FleetRoutersForHostName host) {
     }
 
     /**
-     * Returns true if no node offers the host and this node has an unshared router for it too, as with its dashboard. A
+     * Returns true if no node shares the host and this node has an unshared router for it too, as with its dashboard. A
      * catch-all does not count.
      */
     private boolean isEachNodesOwn() {
@@ -68,7 +68,7 @@ record PeerOnlyRouterDenyRules(NodeName self, FleetRoutersForHostName host) {
 
     /**
      * Returns true if this node forwards the requests for {@code shadow}, an unshared router of {@code node}, to that
-     * node anyway, and so need not refuse them. That holds if only that node offers routes for the host, one of them
+     * node anyway, and so need not refuse them. That holds if only that node shares routes for the host, one of them
      * covers the whole host, and no unshared router here ranks between that route and {@code shadow}.
      */
     private boolean getsAllRequests(NodeName node, HomeRouter shadow, EntryPointScheme scheme) {

@@ -18,8 +18,8 @@ import org.bolabaden.outrider.support.observe.TraefikRuleRedactor;
 public record RejectedHostClaimHandler(
         NodeName self, List<FleetWideRoute> routes, List<RejectedHostNameClaim> refused) {
     /**
-     * Returns the guarded paths of containers whose node is not in the host's {@code nodes} list in services.yaml. This
-     * node refuses their requests, which would otherwise reach the owner's unguarded router.
+     * Returns the protected paths of containers whose node is not in the host's {@code nodes} list in services.yaml. This
+     * node refuses their requests, which would otherwise reach the owner's unprotected router.
      */
     Stream<RefusedPeerRoute> unserved() {
         return refused.stream()

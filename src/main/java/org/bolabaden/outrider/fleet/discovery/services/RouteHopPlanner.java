@@ -127,7 +127,7 @@ record RouteHopPlanner(
                                 + " remove that application, or fix the link"));
     }
 
-    /** Returns the parts of the node's offer that this release does not know, with the remedy. */
+    /** Returns the parts of the node's route that this release does not know, with the remedy. */
     private Optional<String> unknown(NodeName node) {
         return offered(node)
                 .map(OwnerRouter::requirements)

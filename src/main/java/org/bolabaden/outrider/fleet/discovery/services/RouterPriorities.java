@@ -18,11 +18,11 @@ import org.bolabaden.outrider.fleet.discovery.services.CompetingRouter.Kind;
  * Chooses the Traefik priorities of the routers that Outrider writes to forward requests to other nodes, for one host
  * name at one entry point. Pure.
  *
- * <p>Routes keep the order that they would have in a single Traefik. A forwarding router gets the priority of the
+ * <p>Routes keep the order that they would have in a single Traefik. A hop router gets the priority of the
  * owner's router, or one less if that number is free, so that a copy which starts on this node serves at once. It ranks
  * below the local container's router, but above it while that container is unhealthy, drained or gone.
  *
- * <p>Priorities are integers, so a forwarding router may have to share one with a route that should outrank it. Its
+ * <p>Priorities are integers, so a hop router may have to share one with a route that should outrank it. Its
  * rule then excludes that route's requests: see {@link #except}.
  *
  * @param labels this node's own routes for the host

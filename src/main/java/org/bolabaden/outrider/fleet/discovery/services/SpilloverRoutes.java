@@ -45,7 +45,7 @@ record SpilloverRoutes(NodeSettings settings, HopChoices hops, Map<String, Route
         return ways;
     }
 
-    /** A client must meet the same guards at each copy, and must not get a rate limit's allowance once at each. */
+    /** A client must meet the same access control at each copy, and must not get a rate limit's allowance once at each. */
     private boolean mayShare(FleetWideRoute route, NodeRoute own) {
         RouteContainer container = containers.get(own.key());
         return container != null
@@ -56,7 +56,7 @@ record SpilloverRoutes(NodeSettings settings, HopChoices hops, Map<String, Route
                 && settings.templates().stream().noneMatch(SpilloverRoutes::isUsersCopy);
     }
 
-    /** A copy of an earlier template has only one half of the way, or none. */
+    /** A copy of an earlier template has only one half of the path, or none. */
     private static boolean isUsersCopy(NodeSettings.Template template) {
         return !template.kind().equals(template.input());
     }

@@ -13,8 +13,8 @@ import org.bolabaden.outrider.support.names.ClaimedHost;
  * A wildcard router, and which of its patterns of hosts its node shares. Finding those is costly, and each shared
  * pattern of the fleet asks for them. Pure.
  *
- * @param unshared the patterns that its node does not advertise with this rule
- * @param sharesAny true if the rule has a further pattern, which its node advertises
+ * @param unshared the patterns that its node does not share with this rule
+ * @param sharesAny true if the rule has a further pattern, which its node shares
  */
 record WildcardRouterPatterns(
         Rule rule, int priority, EntryPointScheme scheme, List<ClaimedHost> unshared, boolean sharesAny) {

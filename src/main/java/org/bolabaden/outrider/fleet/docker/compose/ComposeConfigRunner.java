@@ -80,7 +80,7 @@ public record ComposeConfigRunner(List<List<String>> commands) {
 
     /**
      * Restores the keys that use an unset variable as they were written. Compose replaces such a variable by nothing,
-     * which would turn {@code middlewares=${LOGIN}} into no login.
+     * which would turn {@code middlewares=${LOGIN}} into no authentication.
      */
     private static JsonNode restored(JsonNode project, JsonNode written, Set<String> unset) {
         Pattern used = Pattern.compile("(?<!\\$)\\$\\{?(" + String.join("|", unset) + ")\\b");

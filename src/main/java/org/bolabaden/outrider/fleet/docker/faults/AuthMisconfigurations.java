@@ -29,7 +29,7 @@ import org.bolabaden.outrider.support.observe.NameListFormatter;
 import org.bolabaden.outrider.support.observe.PrintableText;
 
 /**
- * Finds the logins that Traefik accepts although they guard nothing, or let no user in. Each may be meant, so it is
+ * Finds the auth middlewares that Traefik accepts although they protect nothing, or let no user in. Each may be meant, so it is
  * only a note. Pure.
  */
 final class AuthMisconfigurations {

@@ -28,7 +28,7 @@ public record AuthServerRemedy(List<Container> running, TraefikConfig traefik, O
     // Any other path, and a query, may hold a secret.
     private static final Pattern PLAIN_PATH = Pattern.compile("(?:[/._-][a-z]{0,15}[0-9]?){0,12}");
 
-    /** Returns the remedy for a host whose clients get 500; empty if no such auth server lies on its way. */
+    /** Returns the remedy for a host whose clients get 500; empty if no such auth server lies on its request path. */
     public Optional<String> remedyFor(String host) {
         RouterChainResolver chains = new RouterChainResolver(traefik);
         return traefik.http().routers().values().stream()

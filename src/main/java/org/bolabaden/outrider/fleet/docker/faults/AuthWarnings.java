@@ -12,7 +12,7 @@ import org.bolabaden.outrider.support.cause.DiagnosticsProvider;
 import org.bolabaden.outrider.support.observe.MemoizedResult;
 
 /**
- * Gives the verdict the {@link AuthMisconfigurations} of this node. It looks again only when the containers or
+ * Gives the overview the {@link AuthMisconfigurations} of this node. It looks again only when the containers or
  * Traefik's configuration change.
  */
 public final class AuthWarnings implements Stage, DiagnosticsProvider {

@@ -97,7 +97,7 @@ record ContainerPool(List<Member> members, Instant since) {
                 members.stream().map(member -> member.published().copyPolicy()));
     }
 
-    /** Returns the members in the order in which they serve: the oldest first, if they serve one at a time. */
+    /** Returns the copies in the order in which they serve: the oldest first, if they serve one at a time. */
     List<Member> inOrderOfTurns() {
         return copies().takesTurns()
                 ? members.stream()
@@ -116,7 +116,7 @@ record ContainerPool(List<Member> members, Instant since) {
         return members.stream().map(Member::node).distinct().toList();
     }
 
-    /** Returns the service that all containers of the pool offer. */
+    /** Returns the service that all containers of the pool publish. */
     PublishedPortService offer() {
         return members.getFirst().published();
     }

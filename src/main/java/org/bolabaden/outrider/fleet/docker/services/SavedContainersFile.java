@@ -60,7 +60,7 @@ public record SavedContainersFile(Map<NodeName, List<PublishedPortService>> serv
     }
 
     /**
-     * Chooses the ports that HAProxy binds: those that were free when they were first wanted. One port that is taken
+     * Chooses the ports that HAProxy binds: those that were free when they were first requested. One port that is taken
      * would keep HAProxy from loading its whole file.
      *
      * @param bound the ports that were chosen last

@@ -6,7 +6,7 @@ import org.bolabaden.outrider.support.cause.CauseKind;
 
 /** Running containers whose label {@code outrider.tcp} asks for a port or a name that they do not get. */
 public sealed interface TcpLabelConflict {
-    /** Returns the cause for the verdict. */
+    /** Returns the cause for the overview. */
     Cause cause(Instant now);
 
     /** A program on this node listens at the port, so only the other nodes serve the service. */

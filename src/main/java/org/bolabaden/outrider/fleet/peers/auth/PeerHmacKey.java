@@ -56,7 +56,7 @@ public final class PeerHmacKey {
     }
 
     /**
-     * Returns the proof that the sender of this answer to the request knows the token.
+     * Returns the proof that the sender of this response to the request knows the token.
      *
      * @param tag the header {@code ETag}
      */

@@ -49,7 +49,7 @@ public final class ContainerRequestedHosts {
     /**
      * Returns the rows for the {@link RequestedNames}.
      *
-     * @param traefik this node's Traefik; until it was read, the offers that an earlier process saved stand for it
+     * @param traefik this node's Traefik; until it was read, the routes that an earlier process saved stand for it
      */
     public Stream<RequestedName> all(FleetRouteClaims claims, Optional<TraefikConfig> traefik) {
         NodeName self = hops.self();

@@ -60,7 +60,7 @@ public record FleetRouteClaims(List<RouteClaim> all, Map<RouteClaim, NodeRoute> 
         return of(traefik.map(routes -> Map.of(node, routes)).orElse(Map.of()), Map.of(node, containers));
     }
 
-    /** Returns how many of the stopped claims are over by now. A claim ends so without any news from its node. */
+    /** Returns how many of the stopped claims are over by now. A claim ends so without any report from its node. */
     public long forgotten(Instant now) {
         return all.stream()
                 .filter(claim -> !claim.runs() && claim.source() != Source.OUTRIDER)
@@ -120,8 +120,8 @@ public record FleetRouteClaims(List<RouteClaim> all, Map<RouteClaim, NodeRoute> 
     }
 
     /**
-     * Returns the claim of a passthrough name whose router has gone. It has left its node's offers, and only the ledger
-     * has it.
+     * Returns the claim of a passthrough name whose router has gone. It has left its node's report, and only a gone
+     * note has it.
      */
     public RouteClaim ofMissing(NodeName node, GoneNote missing) {
         RouteClaimKey key = missing.key();

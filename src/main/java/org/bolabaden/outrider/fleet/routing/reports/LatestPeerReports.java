@@ -32,11 +32,11 @@ public record LatestPeerReports(
         Set<String> formerNodes,
         PeerHolderReports holders) {
 
-    /** The facts before any peer has answered. */
+    /** The reports before any peer has answered. */
     public static final LatestPeerReports NONE =
             new LatestPeerReports(Map.of(), Map.of(), Map.of(), Map.of(), Set.of());
 
-    /** Creates the facts of a fleet that has removed no node. */
+    /** Creates the reports of a fleet that has removed no node. */
     public LatestPeerReports(
             Map<NodeName, Optional<NodeRoutes>> offers,
             Map<NodeName, List<PublishedPortService>> containers,
@@ -46,12 +46,12 @@ public record LatestPeerReports(
         this(offers, containers, ages, gone, unanswered, false, Set.of(), PeerHolderReports.NONE);
     }
 
-    /** Returns these facts with what is known of removals. */
+    /** Returns these reports with what is known of removals. */
     public LatestPeerReports within(boolean out, Set<String> former) {
         return new LatestPeerReports(offers, containers, ages, gone, unanswered, out, former, holders);
     }
 
-    /** Returns these facts with what the peers say about holders. */
+    /** Returns these reports with what the peers say about holders. */
     public LatestPeerReports with(PeerHolderReports heard) {
         return new LatestPeerReports(offers, containers, ages, gone, unanswered, removed, formerNodes, heard);
     }

@@ -36,8 +36,8 @@ final class SavedContainerLabelsFile {
     private SavedContainerLabelsFile() {}
 
     /**
-     * Reads the settings. Without an intact file, as after an upgrade, each host stays at home that this node's last
-     * offers kept there as a whole.
+     * Reads the settings. Without an intact file, as after an upgrade, each host stays local that this node's last
+     * routes kept local as a whole.
      */
     static Map<String, CopyPolicy> read(Path stateDirectory, Optional<NodeRoutes> lastOffers) {
         return FILE.readIfIntact(stateDirectory.resolve(NAME), Stored::settings)

@@ -22,7 +22,7 @@ import org.bolabaden.outrider.support.json.JsonRecord;
 import org.bolabaden.outrider.support.observe.EventSink;
 
 /**
- * Keeps the names of a restored node wanted. Docker on its new host has none of the containers, which would otherwise
+ * Keeps the names of a restored node expected. Docker on its new host has none of the containers, which would otherwise
  * look as if an operator had removed them. The restore says so by a file in the state directory, and puts the backup's
  * routing files aside, since they are too old to route by. A restore from another node adds that node's files, which
  * are newer, and count if they know the restored node.

@@ -18,20 +18,20 @@ import org.bolabaden.outrider.fleet.ownership.RouteClaim;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
- * Keeps a guarded name from an open rival of another kind of label, and from one that is passed through. Among HTTP
- * routers {@link HostNameOwnershipRules} does the same. Pure, and equal on all nodes that have the same offers.
+ * Keeps a protected name from an open rival of another kind of label, and from one that is passed through. Among HTTP
+ * routers {@link HostNameOwnershipRules} does the same. Pure, and equal on all nodes that have the same routes.
  *
- * <p>An owner with a guard holds its name against the open containers of other nodes that rank below it. It goes on
+ * <p>An owner with access control holds its name against the open containers of other nodes that rank below it. It goes on
  * holding for ten minutes after it has stopped, and for as long as Docker has the stopped container, so that a restart
  * opens nothing. A container that starts after the owner has stopped, or after its node has died,
  * is its replacement.
  *
- * @param holds the guarded owners of each name
+ * @param holds the protected owners of each name
  */
 record AuthBypassGuard(Map<PassthroughName, List<RouteClaim>> holds, AbsentNodes nodes) {
 
     /**
-     * Finds the guarded owners: the passthrough names, and the HTTPS routers that have stopped.
+     * Finds the protected owners: the passthrough names, and the HTTPS routers that have stopped.
      *
      * @param owners tells which nodes services.yaml forbids a host, and which are dead
      */

@@ -34,7 +34,7 @@ import org.bolabaden.outrider.fleet.traefik.model.LabelConfigParser;
  * Lists the claims of all nodes as candidates for places. Pure.
  *
  * @param files the registry of services.yaml
- * @param withTraefik the nodes whose Traefik's offers count
+ * @param withTraefik the nodes whose Traefik's routes count
  * @param docker this node's containers; empty if Docker is not asked, or has not answered this process
  */
 public record HolderCandidateCollector(
@@ -164,7 +164,7 @@ public record HolderCandidateCollector(
                         : ClaimedPlace.port(key.port()).equals(place));
     }
 
-    /** Returns the ids of this node's stopped names that have to stay among its offers. */
+    /** Returns the ids of this node's stopped names that have to stay among its claims. */
     public Set<String> kept(HolderStep decision) {
         Set<String> stopped = gone.waiting(self);
         return stopped.isEmpty()

@@ -31,10 +31,10 @@ import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
 
 /**
  * The owners of all host names that containers ask for, by Traefik's labels or by {@code outrider.http}. Pure, and
- * equal on all nodes that have the same offers.
+ * equal on all nodes that have the same routes.
  *
  * @param routes the route behind each claim by Traefik's labels
- * @param waiting the open passthrough names that wait for a stopped owner with a guard, each with that owner's node
+ * @param waiting the open passthrough names that wait for a stopped owner with access control, each with that owner's node
  */
 public record HostNameOwners(
         Map<RouteClaim, NodeRoute> routes,
@@ -42,8 +42,8 @@ public record HostNameOwners(
         Map<UnavailablePassthroughCopies.Copy, NodeName> waiting) {
 
     /**
-     * Lets the claims of both kinds compete. A router takes no part if it was removed over ten minutes ago and the
-     * ledger does not know its container as stopped, or if some node's TLS options keep its host from being shared.
+     * Lets the claims of both kinds compete. A router takes no part if it was removed over ten minutes ago and no
+     * gone note has its container as stopped, or if some node's TLS options keep its host from being shared.
      *
      * @param files the registry of services.yaml
      */
@@ -90,7 +90,7 @@ public record HostNameOwners(
                 .map(why -> RejectedHostNameClaim.of(claim, RejectedHostNameClaim.Kind.SECOND_COPY, why.reason()));
     }
 
-    /** Returns the ranks that a node's routes inherit from a guarded owner. */
+    /** Returns the ranks that a node's routes inherit from a protected owner. */
     public Map<ClaimRank.Of, Instant> inheritedRanks(NodeName node) {
         return ownership.inheritedAges(node).entrySet().stream()
                 .filter(heir -> routes.containsKey(heir.getKey()))

@@ -79,7 +79,7 @@ public final class RouteClaimOutcomes {
     }
 
     /**
-     * Returns the facts from which gone names are judged.
+     * Returns the input from which gone names are judged.
      *
      * @param files the registry of services.yaml
      */

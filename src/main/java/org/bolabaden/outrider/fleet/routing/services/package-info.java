@@ -1,5 +1,5 @@
 /**
- * The rules that hold across all kinds of label. In come the offers of all nodes; out go the owners of host names, and
+ * The rules that hold across all kinds of label. In come the claims of all nodes; out go the owners of host names, and
  * the services with their copies and turns. It is pure.
  */
 @NullMarked

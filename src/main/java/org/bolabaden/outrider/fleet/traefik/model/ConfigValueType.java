@@ -13,7 +13,7 @@ public sealed interface ConfigValueType {
      *     file
      */
     record Mapping(Map<String, ConfigValueType> keys, boolean mayBeEmpty) implements ConfigValueType {
-        /** Returns a copy of this shape that allows an empty mapping. */
+        /** Returns a copy of this type that allows an empty mapping. */
         public Mapping orEmpty() {
             return new Mapping(keys, true);
         }
@@ -25,7 +25,7 @@ public sealed interface ConfigValueType {
     /** A list of mappings. */
     record Many(Mapping each) implements ConfigValueType {}
 
-    /** The shape of a key that was added in a release of Traefik. Earlier releases do not know the key. */
+    /** The type of a key that was added in a release of Traefik. Earlier releases do not know the key. */
     record Since(TraefikVersion release, ConfigValueType type) implements ConfigValueType {}
 
     /** Any value is allowed, such as the settings of a plugin. */

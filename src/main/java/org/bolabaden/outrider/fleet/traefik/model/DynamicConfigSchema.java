@@ -22,10 +22,10 @@ public final class DynamicConfigSchema {
     private static final String SINCE = "since ";
     private static final String ANY_NAME = "NAME";
 
-    /** The shape of a whole dynamic configuration file. */
+    /** The type of a whole dynamic configuration file. */
     public static final ConfigValueType.Mapping FILE = mapping(table("/traefik/keys.yaml"), false);
 
-    /** The shape of an entry point, as the API shows it. */
+    /** The type of an entry point, as the API shows it. */
     static final ConfigValueType.Mapping ENTRY_POINT = mapping(table("/traefik/entry-point-keys.yaml"), false);
 
     private DynamicConfigSchema() {}

@@ -50,7 +50,7 @@ public record Middleware(Protocol protocol, String name, TraefikConfigTree defin
         return definition.at(type());
     }
 
-    /** Returns true if the middleware may keep a client out: a login, an address list, a plugin or anything unknown. */
+    /** Returns true if the middleware may keep a client out: authentication, an address list, a plugin or anything unknown. */
     public boolean guards() {
         return !NOT_GUARDS.contains(type());
     }

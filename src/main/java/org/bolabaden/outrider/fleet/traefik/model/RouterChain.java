@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * One way that a request can take from an entry point to a server, or to a mirror of it.
+ * One path that a request can take from an entry point to a server, or to a mirror of it.
  *
  * @param routers the root router, then its child, and so on
  * @param steps the middlewares in the order in which the request passes them, each chain replaced by its parts

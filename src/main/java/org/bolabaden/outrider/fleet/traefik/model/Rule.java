@@ -24,7 +24,7 @@ public sealed interface Rule {
     /** Whether a rule takes a request. */
     enum Answer {
         NO,
-        /** The response depends on more than the request's host and path. */
+        /** The result depends on more than the request's host and path. */
         PERHAPS,
         YES
     }

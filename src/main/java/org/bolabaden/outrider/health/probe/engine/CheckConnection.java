@@ -18,7 +18,7 @@ import org.bolabaden.outrider.health.probe.socket.CheckSocket.Readiness;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One check on its own connection, from the SYN to the verdict. The {@link Prober} decides what is sent and expected.
+ * One check on its own connection, from the SYN to the result. The {@link Prober} decides what is sent and expected.
  * Confined to the loop's thread.
  */
 final class CheckConnection extends CheckStepWithDeadline {

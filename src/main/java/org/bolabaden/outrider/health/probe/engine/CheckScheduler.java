@@ -15,12 +15,12 @@ import org.bolabaden.outrider.health.probe.ProbeResult.Timings;
 import org.bolabaden.outrider.support.process.ProcessRunner;
 
 /**
- * Takes each check through its steps: it becomes due, it waits for its edge's budget, its name is resolved, it waits
+ * Takes each check through its steps: it becomes due, it waits for its edge's rate limit, its name is resolved, it waits
  * for a free connection, it runs, its result is reported, and it is scheduled again. Only the probe loop's thread may
  * use this class.
  */
 final class CheckScheduler {
-    /** The most checks that start in one turn of the loop, so that running checks get their bytes read in between. */
+    /** The most checks that start in one iteration of the loop, so that running checks get their bytes read in between. */
     private static final int BURST = 64;
 
     /**
@@ -204,7 +204,7 @@ final class CheckScheduler {
         whole.startedAt = Instant.now();
         for (ScheduledCheck scheduled : round.open()) {
             if (whole.underWay != round) {
-                // A member failed at once, which decided the combined check.
+                // A part failed at once, which decided the combined check.
                 return;
             }
             scheduled.dueNanos = whole.dueNanos;

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * check. Each has its own connection and deadline. Confined to the loop's thread.
  */
 final class CombinedCheck extends CheckStepWithDeadline {
-    /** The longest line in which the combined result describes its members' results. */
+    /** The longest line in which the combined result describes its parts' results. */
     private static final int MAX_LINE = 240;
 
     /**
@@ -75,7 +75,7 @@ final class CombinedCheck extends CheckStepWithDeadline {
         members.put(scheduled, Optional.empty());
     }
 
-    /** Returns the member checks that have no result yet. */
+    /** Returns the parts that have no result yet. */
     List<ScheduledCheck> open() {
         return members.entrySet().stream()
                 .filter(entry -> entry.getValue().isEmpty())
@@ -83,7 +83,7 @@ final class CombinedCheck extends CheckStepWithDeadline {
                 .toList();
     }
 
-    /** Records a member's result. Returns the combined result once nothing can change it, else null. */
+    /** Records a part's result. Returns the combined result once nothing can change it, else null. */
     @Nullable
     ProbeResult ended(ScheduledCheck scheduled, ProbeResult result) {
         members.put(scheduled, Optional.of(result));

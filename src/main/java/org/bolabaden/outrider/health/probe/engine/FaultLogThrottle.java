@@ -5,7 +5,7 @@ import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 
 /**
- * Reports a problem when it begins, and again only after a minute without it, so that a problem which occurs a thousand
+ * Reports a fault when it begins, and again only after a minute without it, so that a fault which occurs a thousand
  * times a second does not fill the log.
  */
 final class FaultLogThrottle {

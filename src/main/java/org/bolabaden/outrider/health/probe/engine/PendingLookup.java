@@ -5,7 +5,7 @@ import java.util.function.Consumer;
 
 /** A check that waits for the address of its backend. */
 final class PendingLookup extends CheckStepWithDeadline {
-    /** How much longer a check waits when all look-up threads are busy, which is not its backend's fault. */
+    /** How much longer a check waits when all lookup threads are busy, which is not its backend's fault. */
     private static final long TIMEOUT = Duration.ofSeconds(5).toNanos();
 
     private final Resolver.Lookup lookup;

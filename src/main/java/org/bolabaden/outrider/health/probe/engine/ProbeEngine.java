@@ -174,7 +174,7 @@ public final class ProbeEngine implements Stage {
 
     /**
      * Checks a backend once, on the schedule or not. A scheduled backend is not checked twice at once: the result of
-     * the check under way is the response.
+     * the check under way is returned.
      *
      * @return the result, also when it is a failure; exceptional only when the engine closes (cancelled), when 1,024
      *     are waiting already, or when the schedule has the backend with another check

@@ -19,18 +19,18 @@ import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 
 /**
- * The one thread that runs all checks. Each turn waits for sockets, reads what has arrived, handles deadlines, and
+ * The one thread that runs all checks. Each iteration waits for sockets, reads what has arrived, handles deadlines, and
  * starts the checks that are due. In this order, a response that came while the process was paused (garbage collection,
  * a suspended machine) counts although its deadline has passed. Running checks also get the lost time back.
  */
 final class ProbeLoop implements Runnable {
-    /** An idle loop still turns this often, as a sign of life. */
+    /** An idle loop still iterates this often, as a sign of life. */
     private static final long MAX_SLEEP = TimeUnit.SECONDS.toNanos(1);
 
-    /** While checks are running the loop turns this often, so that lost time is noticed while it is small. */
+    /** While checks are running the loop iterates this often, so that lost time is noticed while it is small. */
     private static final long MAX_WAIT = TimeUnit.MILLISECONDS.toNanos(100);
 
-    /** If a turn loses less time than this, the checks' deadlines are not extended. */
+    /** If an iteration loses less time than this, the checks' deadlines are not extended. */
     private static final long NEGLIGIBLE = TimeUnit.MILLISECONDS.toNanos(5);
 
     /**

@@ -47,7 +47,7 @@ final class Resolver {
     private static final long DENIED_PRIVATE = TimeUnit.SECONDS.toNanos(3);
     private static final long FAILED = TimeUnit.SECONDS.toNanos(1);
 
-    /** How many look-ups of private addresses there may be in a second: one costs 0.1 ms of CPU, or 0.2 ms. */
+    /** How many lookups of private addresses there may be in a second: one costs 0.1 ms of CPU, or 0.2 ms. */
     private static final int A_SECOND = 50;
 
     /** The failure detail for a lookup that this process could not make, which says nothing about the name. */
@@ -123,7 +123,7 @@ final class Resolver {
         record Pending(Lookup lookup) implements Answer {}
     }
 
-    /** A look-up under way. */
+    /** A lookup under way. */
     static final class Lookup {
         private static final long NOT_YET = Long.MIN_VALUE;
 
@@ -145,7 +145,7 @@ final class Resolver {
             return nanos;
         }
 
-        /** Calls back on the loop when the response is there. */
+        /** Calls back on the loop when the result is there. */
         void whenDone(Runnable action) {
             waiting.add(action);
         }

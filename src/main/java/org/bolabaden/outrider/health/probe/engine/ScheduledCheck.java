@@ -39,13 +39,13 @@ final class ScheduledCheck extends DueTimePriorityQueue.Entry {
     final @Nullable ScheduledCheck echoOf;
     /** The backend's extra checks that have not ended yet. */
     final List<ScheduledCheck> echoes = new ArrayList<>(0);
-    /** The combined check of which this check is a member, if any. */
+    /** The combined check of which this check is a part, if any. */
     final @Nullable CombinedCheck partOf;
     /** The lookup, connection or command that the running check waits for. */
     @Nullable
     CheckStepWithDeadline underWay;
 
-    /** The queue of the edge for whose budget the check waits, or in which it holds a place. */
+    /** The queue of the edge for whose rate limit the check waits, or in which it holds a place. */
     @Nullable
     ThrottledCheckQueue edge;
 
@@ -67,7 +67,7 @@ final class ScheduledCheck extends DueTimePriorityQueue.Entry {
 
     /**
      * For each address of a port check, the record of whether the server hangs up right after accepting. The outermost
-     * check keeps it, since its member checks are recreated for each run.
+     * check keeps it, since its parts are recreated for each run.
      */
     private @Nullable Map<InetSocketAddress, TcpCheckWaitForClosePolicy> hangUps;
 
@@ -101,7 +101,7 @@ final class ScheduledCheck extends DueTimePriorityQueue.Entry {
         return echo;
     }
 
-    /** Creates a member of a combined check. */
+    /** Creates a part of a combined check. */
     static ScheduledCheck part(CombinedCheck round, PreparedCheck prepared, Optional<InetSocketAddress> address) {
         return new ScheduledCheck(prepared, false, null, round, address);
     }

@@ -23,7 +23,7 @@ final class TcpCheckWaitForClosePolicy {
         return !isProven() || (!speaksFirst && quick >= EVERY - 1);
     }
 
-    /** Returns true if the peer has kept its last connections open, so that no verdict waits for the next one. */
+    /** Returns true if the peer has kept its last connections open, so that no result waits for the next one. */
     boolean isProven() {
         return proofs >= PROOFS;
     }

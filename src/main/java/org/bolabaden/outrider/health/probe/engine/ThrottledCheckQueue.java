@@ -14,7 +14,7 @@ import org.bolabaden.outrider.health.ratelimit.TraefikProbeRateLimiter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The checks that wait for one edge's budget, and those that hold a place in it. A check holds its place until its
+ * The checks that wait for one edge's rate limit, and those that hold a place in it. A check holds its place until its
  * handshake has ended, so a slow page delays no other check. Each check waits here once at the most, which bounds the
  * queue. Confined to the loop's thread.
  */

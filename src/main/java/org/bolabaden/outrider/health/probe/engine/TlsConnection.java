@@ -92,7 +92,7 @@ final class TlsConnection implements Connection {
                     if (advanced(result) || needsUs()) {
                         continue;
                     }
-                    // Each turn reads once, so that a peer that floods us cannot keep the loop from other checks.
+                    // Each iteration reads once, so that a peer that floods us cannot keep the loop from other checks.
                     if (!mayRead || fill() == 0) {
                         return Need.READABLE;
                     }

@@ -4,7 +4,7 @@ import org.bolabaden.outrider.health.ratelimit.TraefikProbeRateLimiter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells an edge's budget how one connection fares until its handshake has ended. Only the time in which the connection
+ * Tells an edge's rate limiter how one connection fares until its handshake has ended. Only the time in which the connection
  * waits for the edge is counted, not that in which this process computes. Confined to the loop's thread.
  */
 final class TraefikHandshakeLatencyTracker {

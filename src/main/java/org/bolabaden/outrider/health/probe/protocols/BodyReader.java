@@ -18,7 +18,7 @@ public final class BodyReader {
         this.framing = framing;
     }
 
-    /** Returns the verdict on an empty body at once; for any other body the check goes on reading. */
+    /** Returns the outcome on an empty body at once; for any other body the check goes on reading. */
     NextProberAction begin() {
         return framing.ended() ? judgement() : NextProberAction.LISTEN;
     }

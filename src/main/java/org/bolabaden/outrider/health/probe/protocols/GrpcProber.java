@@ -23,7 +23,7 @@ public final class GrpcProber implements Http2Prober.Answer {
     /** The gRPC call failed, or the server reports that it is not serving; the detail says which. */
     private static final Kind GRPC = new Kind("grpc");
 
-    /** The largest gRPC answer that is accepted; it leaves room for a few unknown fields. */
+    /** The largest gRPC response that is accepted; it leaves room for a few unknown fields. */
     static final int MAX_BYTES = 4 * 1024;
 
     private static final AsciiString PATH = AsciiString.cached("/grpc.health.v1.Health/Check");

@@ -21,7 +21,7 @@ import org.bolabaden.outrider.health.probe.FailureReason.Kind;
 import org.bolabaden.outrider.health.probe.ProbeResultDetails;
 
 /**
- * One request over HTTP/2 and its response. Netty's codec converts between bytes and frames in an embedded channel; an
+ * One request over HTTP/2 and its response. Netty's codec converts between bytes and frames in an embedded channel; a
  * {@link Answer} judges the response. The peer's settings and pings are answered as they come.
  *
  * <p>A peer can make it hold one block of headers (16 KiB) and one frame (16 KiB), and have it read 256 KiB in all.
@@ -136,7 +136,7 @@ final class Http2Prober implements Prober {
         handler.connection().addListener(new Http2ConnectionAdapter() {
             @Override
             public void onStreamClosed(Http2Stream closed) {
-                // If no verdict came first, our codec closed the stream because it could not understand the peer.
+                // If no outcome came first, our codec closed the stream because it could not understand the peer.
                 decide(new NextProberAction.Failed(Kind.PROTOCOL));
             }
         });

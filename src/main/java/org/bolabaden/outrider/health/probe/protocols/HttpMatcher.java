@@ -12,7 +12,7 @@ import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.checks.Regex;
 import org.jspecify.annotations.Nullable;
 
-/** What an HTTP answer must have, made ready once for all checks of a backend. */
+/** What an HTTP response must have, made ready once for all checks of a backend. */
 final class HttpMatcher {
     final HealthCheckDefinition.Http.Expectation expectation;
     final boolean head;

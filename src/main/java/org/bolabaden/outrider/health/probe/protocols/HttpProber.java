@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Checks a backend with one HTTP/1.x request, and follows redirects if asked to. It reads the response in pieces of any
- * size, and stops as soon as the verdict is certain: after the headers, or when the expected text is found in the body.
+ * size, and stops as soon as the outcome is certain: after the headers, or when the expected text is found in the body.
  *
  * <p>A status line alone is not enough, since a dying backend gives half a response. Interim responses (1xx) are
  * skipped. A peer cannot make it use unbounded memory: it gives up after 64 KiB of headers, interim ones included.

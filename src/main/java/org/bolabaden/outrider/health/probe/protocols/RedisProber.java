@@ -36,7 +36,7 @@ public final class RedisProber implements Prober {
      * same code before Redis 6.0.
      */
     private static final String NO_PASSWORD = "err";
-    /** The largest answer that is accepted; {@code INFO replication} has a line for each replica. */
+    /** The largest reply that is accepted; {@code INFO replication} has a line for each replica. */
     public static final int MAX_RESPONSE = 64 * 1024;
 
     private final Source source;

@@ -40,7 +40,7 @@ final class RedisReplyReader {
     /**
      * Creates a reader for a new connection.
      *
-     * @param max the most bytes that one answer may have
+     * @param max the most bytes that one reply may have
      */
     RedisReplyReader(int max) {
         this.max = max;

@@ -56,7 +56,7 @@ public record Failover(
 
     /** Returns when the step of this kind was seen, or empty if it was not. */
     public Optional<Instant> at(Kind kind) {
-        // Each signal asks several times, so this uses no stream.
+        // Each observation asks several times, so this uses no stream.
         for (Step step : steps) {
             if (step.kind() == kind) {
                 return Optional.of(step.at());

@@ -15,12 +15,12 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * it was not asked. A clock that is set forward or back is such a break, and so is a pause of this process.
  *
  * @param listening when the last break ended
- * @param at when the last signal arrived
+ * @param at when the last observation arrived
  */
 public record LastRoleReplies(Map<Endpoint, Answer> responses, Instant listening, Instant at) {
-    // Several threads take the signals' times, so a step back this small does not mean that the clock was set.
+    // Several threads take the observations' times, so a step back this small does not mean that the clock was set.
     private static final Duration OUT_OF_ORDER = Duration.ofMillis(10);
-    // A longer gap between signals is taken for a clock jump or a pause of this process, since a signal normally
+    // A longer gap between observations is taken for a clock jump or a pause of this process, since an observation normally
     // arrives at least every second.
     private static final Duration MAX_PAUSE = Duration.ofSeconds(5);
     // A response is fresh for this long, since each backend is asked at least once a second.
@@ -42,17 +42,17 @@ public record LastRoleReplies(Map<Endpoint, Answer> responses, Instant listening
     }
 
     /**
-     * Returns by how much all known times must be shifted for this signal so that their ages stay the same. A shift is
-     * needed when the clock was set, or when no signal arrived for a long time.
+     * Returns by how much all known times must be shifted for this observation so that their ages stay the same. A shift is
+     * needed when the clock was set, or when no observation arrived for a long time.
      *
-     * @return zero if the signal's time is plausible
+     * @return zero if the observation's time is plausible
      */
     Duration step(SentinelObservation observation) {
         Duration since = Duration.between(at, observation.at());
         return since.isNegative() || since.compareTo(MAX_PAUSE) > 0 ? since : Duration.ZERO;
     }
 
-    /** Returns the roles after one more signal. */
+    /** Returns the roles after one more observation. */
     LastRoleReplies after(SentinelObservation observation) {
         LastRoleReplies inTime = shifted(step(observation));
         return observation instanceof SentinelObservation.Answered answered
@@ -61,7 +61,7 @@ public record LastRoleReplies(Map<Endpoint, Answer> responses, Instant listening
     }
 
     /**
-     * Adjusts the ROLE answers to a jump in time. A tiny step back only shifts their times. After any other jump their
+     * Adjusts the ROLE responses to a jump in time. A tiny step back only shifts their times. After any other jump their
      * age is unknown, so all are dropped.
      */
     private LastRoleReplies shifted(Duration step) {
@@ -78,7 +78,7 @@ public record LastRoleReplies(Map<Endpoint, Answer> responses, Instant listening
     }
 
     /**
-     * Adds a response unless it is outdated. After a reconnect, a slow answer must not replace a later one; and a
+     * Adds a response unless it is outdated. After a reconnect, a slow response must not replace a later one; and a
      * response to a request from before the clock was set back has an unknown age.
      */
     private LastRoleReplies added(SentinelObservation.Answered news) {

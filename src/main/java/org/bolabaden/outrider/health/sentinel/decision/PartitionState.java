@@ -81,7 +81,7 @@ record PartitionState(ReplicaAcks acks, LastQuorumContact sentinels, boolean hea
         return new PartitionState(acks, sentinels, false, cut);
     }
 
-    /** Forgets the acknowledgements, which answers that are a second apart cannot time. */
+    /** Forgets the acknowledgements, which responses that are a second apart cannot time. */
     PartitionState withoutAcks() {
         return new PartitionState(ReplicaAcks.NONE, sentinels, healthy, cut);
     }

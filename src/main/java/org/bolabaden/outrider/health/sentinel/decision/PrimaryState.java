@@ -8,7 +8,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
 
 /** Finds a service's primary through Sentinels, by {@code ROLE}, or from the registry. Immutable and pure. */
 public sealed interface PrimaryState permits SentinelPrimaryState, RolePrimaryState, StaticPrimaryState {
-    /** Returns the detector's state after one more signal. */
+    /** Returns the state after one more observation. */
     default PrimaryState next(SentinelObservation observation) {
         return this;
     }

@@ -13,7 +13,7 @@ import org.bolabaden.outrider.health.sentinel.replies.RedisRole;
  * @param acknowledged the highest offset that a replica has acknowledged; -1: the primary has no replica
  * @param waitingSince since when writes have waited without any acknowledgement; empty: none waits
  * @param overdueSince since when the next acknowledgement has been due; empty: it is not
- * @param overdueResponses how many further answers have shown that
+ * @param overdueResponses how many further responses have shown that
  * @param asked when the last response was asked for
  */
 record ReplicaAcks(
@@ -27,7 +27,7 @@ record ReplicaAcks(
     // After this wait, the replicas' next acknowledgement counts as overdue. They acknowledge once a second and the
     // primary is polled every 200 ms, so the fifth poll normally shows it.
     private static final Duration DUE = Duration.ofMillis(900);
-    // How many further ROLE answers must confirm that the replicas' acknowledgement is overdue. Counting answers
+    // How many further ROLE responses must confirm that the replicas' acknowledgement is overdue. Counting responses
     // protects a busy machine: fast polling (25 ms) starts only once the Sentinels are queried too, so if that query is
     // late, so is the conclusion that this node is cut off.
     private static final int ENOUGH = 5;

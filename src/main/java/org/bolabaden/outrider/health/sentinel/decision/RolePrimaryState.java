@@ -12,7 +12,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
  * Finds the primary of a service without Sentinels by asking every backend for its ROLE. That proves less than a
- * majority does, so this detector is more cautious. The present primary stays while it says master, and while it is
+ * majority does, so this method is more cautious. The present primary stays while it says master, and while it is
  * silent for a moment. Another backend takes over only if it alone says master, and the present primary says that it is
  * a replica or has been silent for 3 s. While two backends say master, nothing changes. Pure.
  *

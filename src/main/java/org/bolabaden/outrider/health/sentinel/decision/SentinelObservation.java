@@ -9,12 +9,12 @@ import org.bolabaden.outrider.health.sentinel.replies.SentinelMasterReply;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
- * A signal for the tracker of a master; decisions depend on nothing else. The signals of one connection keep their
- * order, and end with {@link Lost} if the connection is lost. Any server can claim any Sentinel's id, so each signal
+ * An observation for the tracker of a master; decisions depend on nothing else. The observations of one connection keep their
+ * order, and end with {@link Lost} if the connection is lost. Any server can claim any Sentinel's id, so each observation
  * also carries the address that it came from.
  */
 public sealed interface SentinelObservation {
-    /** Returns when the signal arrived. */
+    /** Returns when the observation arrived. */
     Instant at();
 
     /**
@@ -65,6 +65,6 @@ public sealed interface SentinelObservation {
      */
     record Noted(Instant at, Failover.Kind kind, String detail) implements SentinelObservation {}
 
-    /** A signal that only tells the tracker that time has passed. */
+    /** An observation that only tells the tracker that time has passed. */
     record Ticked(Instant at) implements SentinelObservation {}
 }

@@ -2,5 +2,5 @@ package org.bolabaden.outrider.health.sentinel.decision;
 
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 
-/** A message on the channel {@code sentinel-signals}: one signal about one service's primary. */
+/** A message on the channel {@code sentinel-signals}: one observation about one service's primary. */
 public record SentinelObservationMessage(ServiceName service, SentinelObservation observation) {}

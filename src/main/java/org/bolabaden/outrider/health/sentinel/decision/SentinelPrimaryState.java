@@ -10,7 +10,7 @@ import org.bolabaden.outrider.health.sentinel.replies.SentinelId;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
- * Tracks the primary of one service through its Sentinels. It takes one signal after the other in {@link #next}, and
+ * Tracks the primary of one service through its Sentinels. It takes one observation after the other in {@link #next}, and
  * always knows which backend to offer. Immutable and pure.
  *
  * @param tracked the service and its master's name
@@ -39,7 +39,7 @@ public record SentinelPrimaryState(
     }
 
     /**
-     * Creates a tracker that has heard no Sentinel yet.
+     * Creates a state that has heard no Sentinel yet.
      *
      * @param lastDecision the decision from before a restart, or {@link LastPrimaryDecision#NONE}
      */
@@ -64,7 +64,7 @@ public record SentinelPrimaryState(
     }
 
     /**
-     * Returns the tracker for a changed registry. Decisions and reports are kept unless the master's name changed; in
+     * Returns the state for a changed registry. Decisions and reports are kept unless the master's name changed; in
      * that case the offered backend goes on serving until a primary of the new master is proven.
      */
     public SentinelPrimaryState following(TrackedService other) {
@@ -170,7 +170,7 @@ public record SentinelPrimaryState(
         return next(observation, FailoverRules::decide);
     }
 
-    /** Returns the tracker after one more signal, decided by the given rules instead of {@link FailoverRules}. */
+    /** Returns the state after one more observation, decided by the given rules instead of {@link FailoverRules}. */
     SentinelPrimaryState next(
             SentinelObservation observation, BiFunction<FailoverInput, Set<Endpoint>, FailoverDecision> rules) {
         SentinelReports updated = reports.after(observation, tracked);

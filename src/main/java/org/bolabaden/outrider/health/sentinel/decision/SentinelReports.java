@@ -41,12 +41,12 @@ public record SentinelReports(
                 sentinels, places, roles, SentinelQuorum.of(tracked.sentinels(), sentinels, places, quorum));
     }
 
-    /** When the last signal arrived. */
+    /** When the last observation arrived. */
     Instant at() {
         return roles.at();
     }
 
-    /** Returns the reports after one more signal. */
+    /** Returns the reports after one more observation. */
     SentinelReports after(SentinelObservation observation, TrackedService tracked) {
         SentinelReports inTime = shifted(roles.step(observation), roles.after(observation));
         return switch (observation) {

@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 
 /**
- * The detector for a service whose primary is named in the registry.
+ * The state for a service whose primary is named in the registry.
  *
  * @param since when this process first saw that backend named
  */

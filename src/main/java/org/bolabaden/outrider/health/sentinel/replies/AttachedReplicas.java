@@ -14,7 +14,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * @param refusedLogins how often it has refused a password, or a command for the lack of one
  * @param refusing whether that count has grown since the response before
  * @param lagging the synchronised replicas that have stopped acknowledging
- * @param fullCopies how many full copies it had begun at each of its last answers, the oldest first
+ * @param fullCopies how many full copies it had begun at each of its last responses, the oldest first
  */
 public record AttachedReplicas(
         List<Endpoint> addresses, long refusedLogins, boolean refusing, List<Endpoint> lagging, List<Long> fullCopies) {
@@ -55,7 +55,7 @@ public record AttachedReplicas(
     }
 
     AttachedReplicas after(AttachedReplicas before) {
-        // A count that stands still is kept once, so that the facts of a quiet primary stay equal.
+        // A count that stands still is kept once, so that the info of a quiet primary stays equal.
         List<Long> counts = before.fullCopies.stream().allMatch(fullCopies::contains)
                 ? fullCopies
                 : Stream.concat(

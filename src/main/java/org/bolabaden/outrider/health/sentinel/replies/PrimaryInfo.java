@@ -49,7 +49,7 @@ public record PrimaryInfo(
         return limits.goodReplicas().filter(good -> good < needed).isPresent();
     }
 
-    /** Returns these facts with another spelling of the replicas' addresses. */
+    /** Returns this info with another spelling of the replicas' addresses. */
     public PrimaryInfo spelled(UnaryOperator<Endpoint> spelling) {
         return new PrimaryInfo(minReplicas, snapshots, info, replicas.map(all -> all.spelled(spelling)), limits);
     }

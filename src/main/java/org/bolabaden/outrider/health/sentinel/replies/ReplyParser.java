@@ -21,7 +21,7 @@ public final class ReplyParser {
 
     private ReplyParser() {}
 
-    /** Returns true if the text is an epoch or an offset. Every answer has some, so it uses no regular expression. */
+    /** Returns true if the text is an epoch or an offset. Every response has some, so it uses no regular expression. */
     static boolean isNumber(String text) {
         for (int at = 0; at < text.length(); at++) {
             if (text.charAt(at) < '0' || text.charAt(at) > '9') {

@@ -14,7 +14,7 @@ public record SentinelReplicaReply(Endpoint address, Optional<Flaw> flaw) {
     // Sentinel passes over a replica that lost its link more than this many times down-after-milliseconds before the
     // primary failed.
     private static final int STALE_AFTER = 10;
-    // Sentinel asks for INFO every 10 s, and passes over a replica that has missed three answers.
+    // Sentinel asks for INFO every 10 s, and passes over a replica that has missed three responses.
     private static final long INFO_VALID_MILLIS = 30_000;
 
     /** The reasons for which Sentinel passes a replica over. */

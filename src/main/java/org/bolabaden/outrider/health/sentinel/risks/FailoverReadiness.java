@@ -104,7 +104,7 @@ public record FailoverReadiness(
                 .toList();
     }
 
-    /** Returns the Sentinels of whose facts the test holds, sorted by address. */
+    /** Returns the Sentinels of whose readiness the test holds, sorted by address. */
     List<Endpoint> sentinelsThat(Predicate<SentinelFailoverReadiness> test) {
         return said.entrySet().stream()
                 .filter(one -> test.test(one.getValue()))

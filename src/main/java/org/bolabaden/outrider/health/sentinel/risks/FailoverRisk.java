@@ -34,7 +34,7 @@ record FailoverRisk(
         this(subject, title, why, next, USUAL, Optional.empty());
     }
 
-    /** Returns this risk for a fault that the Sentinels mend by themselves after a start or a failover. */
+    /** Returns this risk for a fault that the Sentinels fix by themselves after a start or a failover. */
     FailoverRisk afterSentinelsRound() {
         return after(SENTINELS_ROUND);
     }

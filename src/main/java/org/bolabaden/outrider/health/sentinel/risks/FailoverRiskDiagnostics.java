@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.bolabaden.outrider.support.cause.Cause;
 
-/** Makes a cause of each {@link FailoverRisk} that lasts. One thread may look; any thread may read the causes. */
+/** Makes a cause of each {@link FailoverRisk} that lasts. One thread may check; any thread may read the causes. */
 public final class FailoverRiskDiagnostics {
     private Map<String, Instant> since = Map.of();
     private volatile List<Cause> causes = List.of();
@@ -30,12 +30,12 @@ public final class FailoverRiskDiagnostics {
         causes = List.copyOf(lasting);
     }
 
-    /** A reported fault stays reported when it takes a form that has more patience. */
+    /** A reported fault stays reported when it takes a form that has a longer timeout. */
     private boolean isReported(Cause cause) {
         return causes.stream().anyMatch(known -> known.key().equals(cause.key()));
     }
 
-    /** Returns true if the last look found no risk, however new. */
+    /** Returns true if the last check found no risk, however new. */
     public boolean isEmpty() {
         return since.isEmpty();
     }

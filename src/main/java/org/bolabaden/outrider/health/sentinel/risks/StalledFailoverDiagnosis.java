@@ -18,7 +18,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * Says why the Sentinels do not replace a primary that has failed. Pure.
  *
  * <p>A failover takes three steps: a quorum calls the primary down, a majority elects a leader, and the leader finds a
- * fit replica. Every obstacle is named, so that the operator does not mend one only to meet the next.
+ * fit replica. Every obstacle is named, so that the operator does not fix one only to meet the next.
  */
 record StalledFailoverDiagnosis(FailoverReadiness known) {
 

@@ -15,7 +15,7 @@ import org.bolabaden.outrider.support.time.Deadline;
 
 /**
  * Asks an offered primary for its {@link PrimaryInfo} on one connection: at once, and then at intervals. A restart
- * ends the connection, so the first answers of the next one show it. To be used on its event loop alone.
+ * ends the connection, so the first responses of the next one show it. To be used on its event loop alone.
  */
 final class PrimaryInfoPoller {
     private static final Duration RESPONSE = Duration.ofMillis(500);
@@ -33,7 +33,7 @@ final class PrimaryInfoPoller {
         this.listener = listener;
     }
 
-    /** Asks the requests that are due. */
+    /** Sends the requests that are due. */
     void ask() {
         if (settingsDue.hasPassed()) {
             settingsDue = Deadline.after(SETTINGS_EVERY);

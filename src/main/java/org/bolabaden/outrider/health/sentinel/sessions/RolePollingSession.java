@@ -21,10 +21,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Asks one Redis server for its ROLE: every second, every 200 ms if this node could be cut off with it, and every 25 ms
- * when the primary may change soon. It asks one request at a time. A request without a response in half a second ends
+ * when the primary may change soon. It sends one request at a time. A request without a response in half a second ends
  * the connection, because a stopped process keeps its connections open. Confined to its event loop.
  *
- * <p>While nothing happens, a replica gets {@code INFO replication} in place of every fifth {@code ROLE}. That answer
+ * <p>While nothing happens, a replica gets {@code INFO replication} in place of every fifth {@code ROLE}. That reply
  * also has the replica's priority.
  */
 final class RolePollingSession {
@@ -164,7 +164,7 @@ final class RolePollingSession {
     private void answered(int attempt, Reply response, Instant asked) {
         replicas = ReplyParser.replicas(response);
         Optional<RedisRole> role = ReplyParser.role(response);
-        // A replica whose primary has no address still counts as a valid answer.
+        // A replica whose primary has no address still counts as a valid reply.
         if (role.isEmpty() && response.words().indexOf("slave") != 0) {
             lost(attempt, new RedisProtocolException("its answer to ROLE is not understood"));
             return;

@@ -148,7 +148,7 @@ final class RolePollingSessions {
         });
     }
 
-    /** Records new facts that an offered primary has reported about itself. */
+    /** Records new info that an offered primary has reported about itself. */
     void learned(RolePollingSession session, UnaryOperator<PrimaryInfo> change) {
         Endpoint primary = session.place().address();
         Map<Endpoint, PrimaryInfo> next = new HashMap<>(facts.get());

@@ -44,15 +44,15 @@ import org.jspecify.annotations.Nullable;
  * everything that a Sentinel or a listed Redis server says. {@link #follow} tells it which servers to listen to,
  * because the registry changes at run time.
  *
- * <p>All its work runs on one event loop. The channel's buffer is bounded: a signal that does not fit is dropped and
+ * <p>All its work runs on one event loop. The channel's buffer is bounded: an observation that does not fit is dropped and
  * its Sentinel is asked again, so a slow stage gets the present state late instead of a long backlog.
  */
 @ApplicationScoped
 @Connector("redis-sentinel")
 public class SentinelConnector implements InboundConnector {
-    // The buffer holds twice the signals of twenty masters that fail over at once at three Sentinels.
+    // The buffer holds twice the observations of twenty masters that fail over at once at three Sentinels.
     private static final int CAPACITY = 4_096;
-    // The largest answer is that to SENTINEL SENTINELS, with some 600 bytes for each Sentinel.
+    // The largest reply is that to SENTINEL SENTINELS, with some 600 bytes for each Sentinel.
     private static final int MAX_RESPONSE = 1024 * 1024;
     private static final Duration CONNECTING = Duration.ofSeconds(1);
 
@@ -186,7 +186,7 @@ public class SentinelConnector implements InboundConnector {
                 .orElse(Set.of());
     }
 
-    /** Returns how many signals were dropped since the start because the buffer was full. */
+    /** Returns how many observations were dropped since the start because the buffer was full. */
     public long dropped() {
         return buffer.refused();
     }

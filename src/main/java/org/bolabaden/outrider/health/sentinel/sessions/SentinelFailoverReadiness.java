@@ -38,7 +38,7 @@ public record SentinelFailoverReadiness(
      * What the Sentinel waits for before it acts.
      *
      * @param tilt whether it is in TILT mode, in which it calls no server down and begins no failover
-     * @param missesPrimary whether its last pings of the primary got no valid answer
+     * @param missesPrimary whether its last pings of the primary got no valid reply
      */
     public record Timers(boolean tilt, boolean missesPrimary, long downAfterMillis, long failoverTimeoutMillis) {}
 
@@ -106,7 +106,7 @@ public record SentinelFailoverReadiness(
                 .toList();
     }
 
-    /** Returns these facts with the addresses spelled as in the registry. */
+    /** Returns this readiness with the addresses spelled as in the registry. */
     SentinelFailoverReadiness canonical(TrackedService tracked, HostResolver resolver) {
         UnaryOperator<Peer> spelled =
                 peer -> new Peer(peer.id(), resolver.canonical(peer.address(), tracked.sentinels()), peer.down());

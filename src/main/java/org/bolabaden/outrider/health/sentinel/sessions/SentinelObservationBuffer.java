@@ -9,9 +9,9 @@ import org.bolabaden.outrider.health.sentinel.decision.SentinelObservationMessag
 import org.eclipse.microprofile.reactive.messaging.Message;
 
 /**
- * The bounded buffer of the channel {@code sentinel-signals}. A signal that does not fit is refused, and its Sentinel
- * is asked again later. That only costs time, because the next answers hold everything that counts. Only one thread may
- * offer signals.
+ * The bounded buffer of the channel {@code sentinel-signals}. An observation that does not fit is refused, and its Sentinel
+ * is asked again later. That only costs time, because the next replies hold everything that counts. Only one thread may
+ * offer observations.
  */
 final class SentinelObservationBuffer implements Flow.Publisher<Message<SentinelObservationMessage>> {
     private final BlockingQueue<Message<SentinelObservationMessage>> waiting;
@@ -23,7 +23,7 @@ final class SentinelObservationBuffer implements Flow.Publisher<Message<Sentinel
         channel = UnicastProcessor.create(waiting, () -> {});
     }
 
-    /** Adds the signal, or returns false if the buffer is full. */
+    /** Adds the observation, or returns false if the buffer is full. */
     boolean offer(SentinelObservationMessage message) {
         if (waiting.remainingCapacity() == 0) {
             refused.incrementAndGet();
@@ -33,7 +33,7 @@ final class SentinelObservationBuffer implements Flow.Publisher<Message<Sentinel
         return true;
     }
 
-    /** Returns how many signals were refused since the start. */
+    /** Returns how many observations were refused since the start. */
     long refused() {
         return refused.get();
     }

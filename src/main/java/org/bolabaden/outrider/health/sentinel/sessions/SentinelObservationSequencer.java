@@ -13,7 +13,7 @@ import org.bolabaden.outrider.health.sentinel.replies.SentinelMasterReply;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
- * Passes one Sentinel's signals on to one service's tracker in order: first a view of the master, then the events
+ * Passes one Sentinel's observations on to one service's tracker in order: first a view of the master, then the events
  * published since the subscription. Events that find the buffer full are held until the next view.
  */
 final class SentinelObservationSequencer {
@@ -27,10 +27,10 @@ final class SentinelObservationSequencer {
     private Optional<SentinelObservation.Lost> pendingLoss = Optional.empty();
 
     /**
-     * Creates the relay from one Sentinel to one service.
+     * Creates the sequencer from one Sentinel to one service.
      *
      * @param address where the Sentinel is reached
-     * @param out takes a signal, or returns false if it has no room
+     * @param out takes an observation, or returns false if it has no room
      */
     SentinelObservationSequencer(Endpoint address, Predicate<SentinelObservation> out) {
         this.address = address;
@@ -85,8 +85,8 @@ final class SentinelObservationSequencer {
     }
 
     /**
-     * Resends the signal that a Sentinel's connection was lost, if a full buffer refused it earlier. Returns true if no
-     * such signal is left to send.
+     * Resends the observation that a Sentinel's connection was lost, if a full buffer refused it earlier. Returns true if no
+     * such observation is left to send.
      */
     boolean settled() {
         if (pendingLoss.filter(out).isPresent()) {

@@ -15,7 +15,7 @@ import org.bolabaden.outrider.support.time.Deadline;
 final class SentinelReplicasQuery {
 
     private static final Duration RESPONSE = Duration.ofSeconds(1);
-    // After a refusal the request is asked less often, because Sentinel logs each refusal of its ACL.
+    // After a refusal the request is sent less often, because Sentinel logs each refusal of its ACL.
     private static final Duration AFTER_REFUSAL = Duration.ofMinutes(1);
     // A Sentinel never forgets a replica, and gives 1 kB for each. A response of over 1 MiB would end the connection.
     private static final int MAX_REPLICAS = 500;

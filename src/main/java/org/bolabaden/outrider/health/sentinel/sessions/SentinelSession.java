@@ -313,7 +313,7 @@ final class SentinelSession {
     }
 
     /**
-     * Asks only for the master's view. If the view shows any trouble, it is dropped and all requests are asked,
+     * Asks only for the master's view. If the view shows any fault, it is dropped and all requests are sent,
      * because during a failover the view alone may name the wrong address.
      */
     private Future<?> askBriefly(int own, RedisConnection connection, String master) {

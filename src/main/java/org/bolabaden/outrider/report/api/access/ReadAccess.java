@@ -134,7 +134,7 @@ public class ReadAccess {
                     "the sidecar cannot read a token file set under 'api:', so it refuses this request:"
                             + " look at its log"));
         } else if (tokens.isOneTooMany(request)) {
-            // The refusal is delayed by a timer, so that a guessing client gets one answer a second on each connection
+            // The refusal is delayed by a timer, so that a guessing client gets one response a second on each connection
             // and blocks no thread.
             vertx.setTimer(
                     TooManyWrongTokensException.PAUSE.toMillis(),

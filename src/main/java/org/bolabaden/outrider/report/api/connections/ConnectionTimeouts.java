@@ -121,7 +121,7 @@ public class ConnectionTimeouts {
         peers = new GetRequestConcurrencyLimit(vertx);
     }
 
-    /** Has the connections looked at within a second. */
+    /** Has the connections polled within a second. */
     private synchronized void lookSoon() {
         if (!looksSoon) {
             lookWithin(LOOK);

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 
 /**
- * Tells at which backends requests fail, by the verdict's causes and by what each copy's own node has seen. It judges
+ * Tells at which backends requests fail, by the overview's causes and by what each copy's own node has seen. It judges
  * nothing anew. Pure.
  */
 final class BackendRequestFailures {

@@ -28,7 +28,7 @@ public record BackendTrafficDetails(
         BackendTrafficDetails of(Backend backend, boolean serving);
     }
 
-    /** Returns the details of each backend by the latest verdict, for one answer of the API. */
+    /** Returns the details of each backend by the latest overview, for one response of the API. */
     static Source of(Stages stages) {
         Peers peers = stages.peers().fleet();
         ContainerNamesByService own = stages.discovery().view().serviceContainers();

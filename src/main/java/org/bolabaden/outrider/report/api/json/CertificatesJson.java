@@ -65,7 +65,7 @@ public final class CertificatesJson {
     /** A certificate that this node's proxy presents for the listed hosts. */
     public record AtEdge(List<String> names, Instant notAfter, boolean valid, List<String> hosts) {}
 
-    /** A problem that leaves clients without a valid certificate, now or soon. */
+    /** A fault that leaves clients without a valid certificate, now or soon. */
     public record Trouble(String title, String why, String next) {}
 
     /** The sets of names for which this node is ordering a certificate now. */

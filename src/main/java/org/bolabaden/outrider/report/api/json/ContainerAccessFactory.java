@@ -19,7 +19,7 @@ import org.bolabaden.outrider.support.cause.CauseKind;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the {@link ContainerAccess} of services for one answer. It looks at the host only if a service has a port. Not
+ * Makes the {@link ContainerAccess} of services for one response. It looks at the host only if a service has a port. Not
  * thread-safe.
  */
 final class ContainerAccessFactory {

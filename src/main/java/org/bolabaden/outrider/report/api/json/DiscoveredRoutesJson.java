@@ -35,7 +35,7 @@ public final class DiscoveredRoutesJson {
      * @param atHome the routers of this node's Traefik that other nodes do not serve
      * @param applications this node's applications among those that all nodes serve
      * @param written the http services of services.yaml, with what labels say about the same hosts
-     * @param advice settings of this node's Traefik that will cause trouble with other nodes, and what to set instead
+     * @param advice settings of this node's Traefik that will cause faults with other nodes, and what to set instead
      * @param hops how this node reaches each entry point of the other nodes
      * @param unserved the routes of other nodes that this node refuses
      * @param passed the names of TCP routers and of hosts with client certificates, which nodes pass through without

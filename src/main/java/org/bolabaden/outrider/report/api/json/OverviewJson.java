@@ -11,7 +11,7 @@ import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.observe.Traffic;
 
 /**
- * The overall verdict and its causes, as JSON. This is public API: change it only on purpose.
+ * The overview and its causes, as JSON. This is public API: change it only on purpose.
  *
  * @param causes the worst first
  * @param more how many causes are left out

@@ -90,7 +90,7 @@ public final class ServiceJson {
      * @param reason the verdict's rule and evidence, for people
      * @param rule which rule made the verdict: {@code first_check}, {@code fall}, {@code rise}, {@code flap},
      *     {@code busy}, {@code needed}, {@code isolation}, {@code adopted}, or {@code owner} for a passthrough name
-     * @param evidence the facts that the rule used, as they were then
+     * @param evidence the data that the rule used, as they were then
      * @param flapPenalty what is left of its penalty for flapping
      * @param weight the weight that it has in its proxy
      * @param fullWeight what the registry gives it
@@ -151,7 +151,7 @@ public final class ServiceJson {
     }
 
     /**
-     * The facts on which a verdict is based.
+     * The data on which a verdict is based.
      *
      * @param checks the number of checks in a row that agreed
      * @param lastFailure the reason of the most recent failed check

@@ -33,7 +33,7 @@ public final class StatusJson {
      * @param dns the state of this node's public DNS records; absent: it keeps none
      * @param discovery why this node's Traefik cannot be queried for its routes; absent if it can, or discovery is off
      * @param drains what is drained, without the sessions that are left: {@code /api/v1/drains} has them
-     * @param overview the overall verdict and its causes, including those on other nodes
+     * @param overview the overview and its causes, including those on other nodes
      * @param unverified the names whose checks pass, and that the proxy was not seen to serve; absent: there is none
      */
     public record Status(
@@ -81,7 +81,7 @@ public final class StatusJson {
      * The state of the local HAProxy.
      *
      * @param configured whether Outrider drives an HAProxy at all
-     * @param steered the backend of each service that Outrider steers in a hand-written haproxy.cfg; empty if there is
+     * @param steered the backend of each service that Outrider manages in a hand-written haproxy.cfg; empty if there is
      *     none
      * @param followed the socket of the HAProxy whose backends become services; empty if none is followed
      * @param observed true if Outrider changes nothing in HAProxy; empty otherwise
@@ -182,7 +182,7 @@ public final class StatusJson {
                 came.conflicts());
     }
 
-    /** Converts the states of the rendered files to JSON. */
+    /** Converts the states of the outputs to JSON. */
     public static List<Output> outputs(List<OutputStatus> outputs) {
         return outputs.stream()
                 .map(output -> new Output(

@@ -62,7 +62,7 @@ public final class HeartbeatSender implements Stage {
                 bug -> events.emit(Event.warn("internal_fault").reason("heartbeat: " + bug.getClass())));
     }
 
-    /** Returns true if a node with that verdict is a member of its fleet, and not all its services are down. */
+    /** Returns true if a node with that overview belongs to its fleet, and not all its services are down. */
     public static boolean showsService(Overview overview) {
         Collection<Condition> services = overview.services().values();
         return overview.causes().stream().noneMatch(cause -> cause.kind() == CauseKind.REMOVED)

@@ -27,7 +27,7 @@ import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventLog;
 import org.bolabaden.outrider.support.observe.RecordedEvent;
 
-/** The stage that notifies all receivers. It follows the verdict, the event log, and the settings as they change. */
+/** The stage that notifies all receivers. It follows the overview, the event log, and the settings as they change. */
 public final class NotificationDispatcher implements Stage, DiagnosticsProvider {
     private final String node;
     private final NotificationSender sender;
@@ -40,7 +40,7 @@ public final class NotificationDispatcher implements Stage, DiagnosticsProvider 
     private volatile PeerNotificationExchange link = PeerNotificationExchange.NONE;
     private volatile Map<String, ReceiverWorker> receiverWorkers = Map.of();
 
-    /** Subscribes to the verdict and the event log. No receiver is notified before {@link #follow} is called. */
+    /** Subscribes to the overview and the event log. No receiver is notified before {@link #follow} is called. */
     public NotificationDispatcher(
             String node,
             NotificationSender sender,
@@ -72,7 +72,7 @@ public final class NotificationDispatcher implements Stage, DiagnosticsProvider 
                         PlannedRouting.of(plan.get()).gone().crashed()));
     }
 
-    /** Takes the way to the peers, whose stage is made after this one. */
+    /** Takes the link to the peers, whose stage is made after this one. */
     public void shareWith(PeerNotificationExchange peers) {
         link = peers;
     }
@@ -137,7 +137,7 @@ public final class NotificationDispatcher implements Stage, DiagnosticsProvider 
         return known;
     }
 
-    /** Ends the open problems of everything that the new settings and registry no longer list. */
+    /** Ends the open faults of everything that the new settings and registry no longer list. */
     public void dropUnlisted(NodeSettings settings, Registry registry) {
         Set<NotificationTracker.Listed> listed = listed(settings, registry);
         receiverWorkers.values().forEach(worker -> worker.dropUnlisted(listed::contains));

@@ -126,7 +126,7 @@ final class ReceiverWorker implements AutoCloseable {
         worker.wake();
     }
 
-    /** Ends the problems of services and backends that are no longer configured. */
+    /** Ends the faults of services and backends that are no longer configured. */
     void dropUnlisted(Predicate<NotificationTracker.Listed> now) {
         listed.set(now);
         worker.wake();
@@ -136,7 +136,7 @@ final class ReceiverWorker implements AutoCloseable {
         inherited.set(open);
     }
 
-    /** Has the verdict read again, without blocking. */
+    /** Has the overview read again, without blocking. */
     void verdictChanged() {
         worker.wake();
     }
@@ -193,7 +193,7 @@ final class ReceiverWorker implements AutoCloseable {
         return tracker.due(now).map(at -> at.isBefore(next) ? next : at);
     }
 
-    /** Applies the events and the configuration changes that have arrived since the last turn. */
+    /** Applies the events and the configuration changes that have arrived since the last iteration. */
     private void applyUpdates() {
         for (RecordedEvent next = queue.poll(); next != null; next = queue.poll()) {
             tracker.heard(next.event(), next.at());

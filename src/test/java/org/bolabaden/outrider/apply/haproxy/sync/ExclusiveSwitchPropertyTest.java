@@ -37,7 +37,7 @@ import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.plan.ServerPlan.Role;
 
-/** What an exclusive pool's switch looks like on the wire, among many other pools that change at the same time. */
+/** What a single-primary pool's switch looks like on the wire, among many other pools that change at the same time. */
 class ExclusiveSwitchPropertyTest {
     private static final int SERVERS = 4;
 

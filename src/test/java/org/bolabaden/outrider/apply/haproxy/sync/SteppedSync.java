@@ -85,7 +85,7 @@ final class SteppedSync implements AutoCloseable {
         assertThat(sync.converge(plans.plan(++sequence)).proven()).isTrue();
     }
 
-    /** Renews the holds, as the applier does four times a second. */
+    /** Renews the holds, as the reconcile loop does four times a second. */
     void renew(Plans plans) throws IOException {
         skip(Duration.ofMillis(250));
         if (!sync.renewHolds()) {

@@ -130,7 +130,7 @@ class TemplateTest {
 
         Table first = balancer(http, "app.example.org:peers");
         assertThat(first.tables("servers")).hasSize(1);
-        // So that it is asked within one client's patience.
+        // So that it is asked within one client's timeout.
         assertThat(first.table("passiveHealthCheck")).isPresent();
         assertThat(balancer(http, "app.example.org:unchecked").tables("servers"))
                 .extracting(server -> text(server, "url") + " " + text(server, "weight"))

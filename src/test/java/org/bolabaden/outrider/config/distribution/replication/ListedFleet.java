@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 
 /** Some {@link ListedNode}s, node1 at 10.8.0.1 and so on, with their links and their clock. */
 final class ListedFleet {
-    // Each round takes two seconds. An unlisted node's edition is tried every twenty rounds.
+    // Each round takes two seconds. An unlisted node's version is tried every twenty rounds.
     private static final int ROUNDS_TO_SETTLE = 25;
 
     final List<ListedNode> nodes = new ArrayList<>();

@@ -38,7 +38,7 @@ import org.bolabaden.outrider.support.files.DirectoryListing;
 import org.bolabaden.outrider.support.observe.Event;
 
 /**
- * A node with real files, and with the product's stages for the registry, the editions and the membership. Calls
+ * A node with real files, and with the product's stages for the registry, the replication and the membership. Calls
  * between two such nodes stand in for HTTP, and {@link #round} for the threads.
  */
 final class ListedNode implements ReplicationPeers {
@@ -143,7 +143,7 @@ final class ListedNode implements ReplicationPeers {
         peers = peers.following(PeerList.of(now.settings(), now.registry()), Map.of(), false, fleet.now());
     }
 
-    /** Polls each peer once, and gives the editions one turn. */
+    /** Polls each peer once, and gives the replication one iteration. */
     void round() throws InterruptedException {
         if (running) {
             List.copyOf(peers.members()).forEach(peer -> poll(peer.node(), peer.url()));

@@ -13,7 +13,7 @@ import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 
-/** A node's directories and its replica, driven step by step as the stage does it. */
+/** A node's directories and its local registry version, driven step by step as the stage does it. */
 final class ReplicaNode {
     static final String START = "version: 1\ninclude: ['services.d/*.yaml']\nhttp:\n" + service("start");
 
@@ -57,7 +57,7 @@ final class ReplicaNode {
         Files.writeString(etc.resolve(file), text, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     }
 
-    /** Completes what a crash has left, and makes an edition of the files if they load. */
+    /** Completes what a crash has left, and makes a version of the files if they load. */
     void note() throws IOException {
         localVersion.finish(settings());
         try {

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.probe.ProbeSettings;
 import org.bolabaden.outrider.health.probe.engine.ProbeEngine;
 
-/** An edge watcher on a real probe engine, which counts the plain connections that were really made. */
+/** An edge monitor on a real probe engine, which counts the plain connections that were really made. */
 public final class RunningEdgeWatcher implements AutoCloseable {
     public final TraefikReachabilityMonitor edges = new TraefikReachabilityMonitor(this::engine);
     final AtomicInteger connections = new AtomicInteger();
@@ -43,7 +43,7 @@ public final class RunningEdgeWatcher implements AutoCloseable {
         return engine;
     }
 
-    /** Stops the checks. The watcher keeps what it knows. */
+    /** Stops the checks. The monitor keeps what it knows. */
     void freeze() {
         engine.close();
     }

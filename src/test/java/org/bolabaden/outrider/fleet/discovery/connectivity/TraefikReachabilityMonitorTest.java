@@ -18,7 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What the watcher makes of real connections, and what its followers in this package conclude. */
+/** What the monitor makes of real connections, and what its listeners in this package conclude. */
 @Tag("slow")
 class TraefikReachabilityMonitorTest {
     private static final Duration SECOND = Duration.ofSeconds(1);
@@ -88,7 +88,7 @@ class TraefikReachabilityMonitorTest {
         AtomicInteger changes = new AtomicInteger();
         BrokenPeerLinkDetector watch =
                 new BrokenPeerLinkDetector(NodeLinkReport.WHOLE, edges, changes::incrementAndGet);
-        // The second follower only quickens the attempts.
+        // The second listener only quickens the attempts.
         Endpoint closed = new Endpoint("127.0.0.1", FreePorts.next());
         edges.connectTo((_, _) -> OFTEN, Set.of(closed));
 

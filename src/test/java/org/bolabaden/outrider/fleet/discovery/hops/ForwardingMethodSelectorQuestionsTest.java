@@ -32,7 +32,7 @@ import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.Test;
 
-/** Which ways node1 has to prove and which links it watches, given the other nodes' offers. */
+/** Which hops node1 has to probe and which links it watches, given the other nodes' routes. */
 class ForwardingMethodSelectorQuestionsTest {
     private static final Endpoint BIND = new Endpoint("127.0.0.1", 9444);
     private static final NodeRoute SHOP = route("shop.example.org");

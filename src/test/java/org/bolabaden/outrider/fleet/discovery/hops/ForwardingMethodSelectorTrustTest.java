@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * When node1 may pass a login that reads X-Forwarded-For on to node3 by headers, so that no client can forge an
+ * When node1 may pass an auth middleware that reads X-Forwarded-For on to node3 by headers, so that no client can forge an
  * address.
  */
 class ForwardingMethodSelectorTrustTest {

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** When node1 counts a move as under way. Its ways to node2 at 10.8.0.2 and to node3 at 10.8.0.3 were proven. */
+/** When node1 counts a move as under way. Its hops to node2 at 10.8.0.2 and to node3 at 10.8.0.3 were proven. */
 class NodeAddressTransitionsRestTest {
     private static final NodeName BEECH = new NodeName("beech");
 
@@ -40,7 +40,7 @@ class NodeAddressTransitionsRestTest {
         step(Map.of(node(2), "10.8.0.2", node(3), "10.8.0.3"), Set.of(node(2), node(3)));
     }
 
-    /** The peers are at these addresses, by services.yaml and by their own offers, and the ways to some are proven. */
+    /** The peers are at these addresses, by services.yaml and by their own routes, and the hops to some are proven. */
     private void step(Map<NodeName, String> peers, Set<NodeName> proven) throws Exception {
         StringBuilder services = new StringBuilder("version: 1\nnodes:\n  node1: {address: 10.8.0.1}\n");
         Map<NodeName, NodeRoutes> said = new TreeMap<>();

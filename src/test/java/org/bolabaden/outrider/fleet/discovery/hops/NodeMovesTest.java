@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** node1's way to node2, which was proven at 10.8.0.2, while node2 changes. */
+/** node1's hop to node2, which was proven at 10.8.0.2, while node2 changes. */
 class NodeMovesTest {
     private static final NodeName RENAMED = new NodeName("beech");
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Which routers stay at home for their entry point or their rule, and what the operator and the other nodes are told.
+ * Which routers stay local for their entry point or their rule, and what the operator and the other nodes are told.
  */
 class AdvertisedRouteCollectorHomeTest {
     private static final String REDIRECTING =

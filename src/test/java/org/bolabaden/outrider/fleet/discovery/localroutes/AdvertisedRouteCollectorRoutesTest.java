@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What an offered route tells the other nodes of its routers and its service. */
+/** What a shared route tells the other nodes of its routers and its service. */
 class AdvertisedRouteCollectorRoutesTest {
     private final JudgedTraefik traefik = JudgedTraefik.usual();
 

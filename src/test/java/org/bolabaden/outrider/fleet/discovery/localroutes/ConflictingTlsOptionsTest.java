@@ -12,7 +12,7 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A route is offered with the TLS options that its Traefik really uses, which are not always the written ones. */
+/** A route is shared with the TLS options that its Traefik really uses, which are not always the written ones. */
 class ConflictingTlsOptionsTest {
     @ParameterizedTest
     @CsvSource({

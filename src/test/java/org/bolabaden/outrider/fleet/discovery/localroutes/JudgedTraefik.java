@@ -13,7 +13,7 @@ import org.bolabaden.outrider.fleet.discovery.routes.Offers;
 import org.bolabaden.outrider.fleet.traefik.model.Configs;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 
-/** The Traefik of node1 as its API lists it. A test adds entry points and routers, and reads what the node offers. */
+/** The Traefik of node1 as its API lists it. A test adds entry points and routers, and reads what the node shares. */
 public final class JudgedTraefik {
     public static final String HOST = "Host(`a.example.org`)";
 
@@ -73,7 +73,7 @@ public final class JudgedTraefik {
         return new RouterSharingRules(Offers.HERE, DiscoveryRules.ALL, Offers.NODES).judge(config, edge, Offers.NOW);
     }
 
-    /** The offered route of the router {@code app}. */
+    /** The shared route of the router {@code app}. */
     public NodeRoute app() {
         return judged().offered().stream()
                 .filter(route -> route.router().equals("app@docker"))

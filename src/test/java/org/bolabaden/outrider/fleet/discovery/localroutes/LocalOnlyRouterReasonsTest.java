@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which services and TLS options keep a router at home. */
+/** Which services and TLS options keep a router local. */
 class LocalOnlyRouterReasonsTest {
     private static final String MIDDLEWARES = """
             - {name: moved@docker, redirectScheme: {scheme: https}}

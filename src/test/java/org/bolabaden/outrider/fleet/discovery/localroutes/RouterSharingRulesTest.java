@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Which routers of a node all nodes serve, and why the others stay at home. */
+/** Which routers of a node all nodes serve, and why the others stay local. */
 class RouterSharingRulesTest {
     private static final String ENTRY_POINTS = """
             - {name: web, address: ":80"}

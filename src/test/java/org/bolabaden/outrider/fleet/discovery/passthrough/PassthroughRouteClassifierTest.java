@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which of a node's routers become claims, and which stay at home with a reason. */
+/** Which of a node's routers become claims, and which stay local with a reason. */
 class PassthroughRouteClassifierTest {
     private static void assertStaysAtHome(PassthroughRouteClassifier names, Standing standing, String reason) {
         assertThat(names.claims()).extracting(PassthroughRoute::standing).containsExactly(standing);

@@ -7,7 +7,7 @@ import org.bolabaden.outrider.config.registry.routes.ClientIpRequirements;
 import org.bolabaden.outrider.fleet.discovery.routes.HeaderHopRequirements.Level;
 import org.junit.jupiter.api.Test;
 
-/** How the needs of several parts on a request's way add up, and what the owner then demands of other nodes. */
+/** How the needs of several parts on a request's path add up, and what the owner then demands of other nodes. */
 class HeaderHopRequirementsTest {
     private static final HeaderHopRequirements PLUGIN =
             HeaderHopRequirements.of(Level.ADDRESS, "bans is a plugin", false);

@@ -10,7 +10,7 @@ import java.util.Set;
 import org.bolabaden.outrider.fleet.ownership.StoppedContainerClaimRetention;
 import org.junit.jupiter.api.Test;
 
-/** What one look after the other at Traefik makes of a node's routes. */
+/** What one poll after the other of Traefik makes of a node's routes. */
 class MissingRouteGracePeriodTest {
     private static final NodeRoute SHOP = route("shop.example.org");
     private static final NodeRoute WIKI = route("wiki.example.org");

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which offers of another node may go into this node's proxy files. */
+/** Which routes of another node may go into this node's proxy files. */
 class NodeRouteValidatorTest {
     private static final NodeRoute PAGES = label("pages", WHOLE, 10);
 

@@ -26,7 +26,7 @@ import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
 import org.bolabaden.outrider.fleet.routing.services.HostNameOwners;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 
-/** Routes as nodes offer them, with good defaults. The fleet has node1 at 10.8.0.1 and node2 at 10.8.0.2. */
+/** Routes as nodes share them, with good defaults. The fleet has node1 at 10.8.0.1 and node2 at 10.8.0.2. */
 public final class Offers {
     public static final Instant NOW = Instant.parse("2026-01-01T12:00:00Z");
     public static final NodeName HERE = new NodeName("node1");
@@ -93,7 +93,7 @@ public final class Offers {
         return route.with(EntryPointScheme.HTTPS, new OwnerRouter(priority, priority, "", needs(route)));
     }
 
-    /** Returns the offers with a router that the node does not share. */
+    /** Returns the routes with a router that the node does not share. */
     public static NodeRoutes keeping(NodeRoutes routes, String host, String rule, int priority) {
         return with(
                 routes,
@@ -103,7 +103,7 @@ public final class Offers {
     }
 
     /**
-     * Returns the offers with the settings of the node's HTTPS entry point, and whether it has a HAProxy for the hop.
+     * Returns the routes with the settings of the node's HTTPS entry point, and whether it has a HAProxy for the hop.
      */
     public static NodeRoutes telling(NodeRoutes routes, boolean carries, TraefikCapabilities.OfEntryPoint entryPoint) {
         return with(
@@ -137,7 +137,7 @@ public final class Offers {
                 facts);
     }
 
-    /** The offers of a node whose Traefik is at that address. */
+    /** The routes of a node whose Traefik is at that address. */
     public static NodeRoutes at(String address, NodeRoute... routes) {
         return new NodeRoutes(
                 URI.create("https://" + address + ":443"),
@@ -161,7 +161,7 @@ public final class Offers {
                 .routes();
     }
 
-    /** Lets the offers compete in a fleet without holders and gone names. */
+    /** Lets the routes compete in a fleet without holders and gone names. */
     public static HostNameOwners owners(
             Registry files,
             Map<NodeName, NodeRoutes> offers,

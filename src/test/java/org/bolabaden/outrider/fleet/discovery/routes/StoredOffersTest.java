@@ -6,7 +6,7 @@ import org.bolabaden.outrider.released.StoredFiles;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The nodes' offers and the owners of names are written as the releases wrote them. */
+/** The nodes' routes and the owners of names are written as the releases wrote them. */
 class StoredOffersTest {
     @TempDir
     Path scratch;

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Which requests node1 refuses because they belong to a router that stays at home on node2. */
+/** Which requests node1 refuses because they belong to a router that stays local on node2. */
 class PeerOnlyRouterDenyRulesTest {
     private static final NodeRoute PAGES = label("pages", WHOLE, 10);
     private static final HomeRouter DASHBOARD = kept(ADMIN, 50);

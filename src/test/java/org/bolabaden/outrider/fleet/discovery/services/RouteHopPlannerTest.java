@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** To which owners node1 passes the shop's requests, by which way, and with which TLS options. */
+/** To which owners node1 passes the shop's requests, by which hop, and with which TLS options. */
 class RouteHopPlannerTest {
     private static final NodeRoute SHOP = route("shop.example.org");
     private static final NodeRoute API =

@@ -144,12 +144,12 @@ public final class SharedServicesFixture {
                 route.gone());
     }
 
-    /** The same route behind a guard that must see the client's address. */
+    /** The same route behind access control that must see the client's address. */
     public static NodeRoute guarded(NodeRoute route, String cause) {
         return Offers.needing(route, HeaderHopRequirements.of(HeaderHopRequirements.Level.ADDRESS, cause, true));
     }
 
-    /** A router for HTTPS that stays at home. */
+    /** A router for HTTPS that stays local. */
     public static HomeRouter kept(String rule, int priority) {
         return kept(rule, priority, EntryPointScheme.HTTPS);
     }

@@ -10,7 +10,7 @@ import org.bolabaden.outrider.health.sentinel.replies.RedisRole;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelId;
 import org.bolabaden.outrider.support.names.Endpoint;
 
-/** Elections that each lack one rule: the model must catch every one. */
+/** Failover rules that each lack one rule: the model must catch every one. */
 enum BrokenElection implements BiFunction<FailoverInput, Set<Endpoint>, FailoverDecision> {
     /** Believes an epoch before the one that was decided at. */
     WITHOUT_THE_EPOCH_RULE {

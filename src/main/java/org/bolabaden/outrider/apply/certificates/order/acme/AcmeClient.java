@@ -35,7 +35,7 @@ public record AcmeClient(
     private static final Duration MAX_REQUEST = Duration.ofSeconds(45);
 
     /**
-     * The CA's advice on renewing a certificate.
+     * The CA's suggestion for renewing a certificate.
      *
      * @param window when to renew; empty if the CA suggests nothing
      * @param askAgain when the CA wants to be asked next

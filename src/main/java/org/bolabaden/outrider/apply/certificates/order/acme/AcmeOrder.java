@@ -33,7 +33,7 @@ import org.shredzone.acme4j.exception.AcmeServerException;
  * may have a thread of its own, but they must not overlap.
  */
 public final class AcmeOrder {
-    // This is what is left of AcmeClient.LONGEST_ORDER after the usual wait for DNS. A later attempt takes a slower
+    // This is what is left of AcmeClient.MAX_ORDER after the usual wait for DNS. A later attempt takes a slower
     // validation up again.
     private static final Duration MAX_VALIDATION = Duration.ofMinutes(5);
     // No other order goes on meanwhile, so a slower certificate is collected later.
@@ -92,7 +92,7 @@ public final class AcmeOrder {
     }
 
     /**
-     * Returns empty if the order has failed or is gone, or if the CA is validating a challenge that these answers do
+     * Returns empty if the order has failed or is gone, or if the CA is validating a challenge that these responses do
      * not solve.
      */
     private static Optional<AcmeOrder> resumed(

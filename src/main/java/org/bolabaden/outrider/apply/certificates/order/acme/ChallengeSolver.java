@@ -26,7 +26,7 @@ public interface ChallengeSolver extends AutoCloseable {
     /** Publishes the responses. */
     default void show(List<Asked> challenges) throws OrderException, InterruptedException {}
 
-    /** Waits until the CA can see all answers. It changes nothing outside, so any thread may call it. */
+    /** Waits until the CA can see all responses. It changes nothing outside, so any thread may call it. */
     default void awaitVisible() throws InterruptedException {}
 
     /** Returns true if the nodes must take the connections of port 80 until the CA has decided. */

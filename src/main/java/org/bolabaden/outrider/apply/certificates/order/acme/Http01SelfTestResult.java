@@ -12,7 +12,7 @@ import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.names.HostResolver;
 
 /**
- * What this node saw when it fetched an HTTP-01 token as the CA will. It is advice only: a home router may answer for
+ * What this node saw when it fetched an HTTP-01 token as the CA will. It is only a hint: a home router may answer for
  * its own public address, and an inner view of the zone may have other addresses or none.
  *
  * @param addresses the name's addresses in DNS, as this node sees it
@@ -29,7 +29,7 @@ public record Http01SelfTestResult(String name, List<InetAddress> addresses, Lis
         return !addresses.isEmpty() && misses.isEmpty();
     }
 
-    /** Returns true if at least one address gave the right answer. */
+    /** Returns true if at least one address gave the right response. */
     boolean passedSomewhere() {
         return misses.size() < addresses.size();
     }

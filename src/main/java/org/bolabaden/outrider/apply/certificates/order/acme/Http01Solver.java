@@ -50,7 +50,7 @@ public record Http01Solver(Http01SelfTestResult test, Optional<String> obstacle,
         if (!AcmeErrorTranslator.isUnanswered(refusal)) {
             return refusal;
         }
-        // The CA tries one address of several. It may also have met a moment of trouble, or an old record in its
+        // The CA tries one address of several. It may also have met a brief fault, or an old record in its
         // cache.
         boolean promising = test.passedSomewhere()
                 || (refusal.problem().equals("connection") && !test.addresses().isEmpty());

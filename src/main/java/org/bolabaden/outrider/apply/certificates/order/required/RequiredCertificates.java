@@ -28,7 +28,7 @@ public final class RequiredCertificates {
     private RequiredCertificates() {}
 
     /**
-     * Returns the wanted sets, sorted by their names.
+     * Returns the required sets, sorted by their names.
      *
      * @param publicOnly whether the CA signs only public names
      */

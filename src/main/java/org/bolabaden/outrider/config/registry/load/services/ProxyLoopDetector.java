@@ -35,7 +35,7 @@ record ProxyLoopDetector(NodeSettings settings, Predicate<String> ownAddress, bo
     private static final List<Path> CONTAINER = List.of(Path.of("/.dockerenv"), Path.of("/run/.containerenv"));
     private static final Path INTERFACES = Path.of("/sys/class/net");
 
-    /** Creates the finder for this machine's network and this node's templates. */
+    /** Creates the detector for this machine's network and this node's templates. */
     static ProxyLoopDetector here(NodeSettings settings, Predicate<String> ownAddress) {
         boolean bindsTcp = settings.templates().stream()
                 .map(NodeSettings.Template::input)

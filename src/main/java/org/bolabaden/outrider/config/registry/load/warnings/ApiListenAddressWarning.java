@@ -15,7 +15,7 @@ public final class ApiListenAddressWarning {
     private ApiListenAddressWarning() {}
 
     /**
-     * Returns the problem and its remedy. The result is empty if peers can reach this node, or if the files cannot
+     * Returns the warning and its remedy. The result is empty if peers can reach this node, or if the files cannot
      * tell: with {@code peers.list} a proxy or a tunnel may lead to any address, and with a store no peer polls.
      */
     public static Optional<String> of(NodeSettings settings, Registry registry) {

@@ -21,7 +21,7 @@ import org.bolabaden.outrider.support.secret.PathWritableByOtherUsers;
 
 /**
  * Warns of settings and files that give access to too many people. Each warning names the setting, who can do what, and
- * the remedy. This class does no I/O; the caller supplies the facts about files.
+ * the remedy. This class does no I/O; the caller supplies the details about files.
  */
 public final class InsecureAccessWarnings {
     private final NodeSettings settings;
